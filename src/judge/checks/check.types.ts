@@ -3,6 +3,7 @@ import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {ImpactAspect, Cause} from '../impact/index.ts';
+import type {Cost, Measure} from '../impact/changes/index.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {RoundTripRequest} from './_request.ts';
 
@@ -60,6 +61,33 @@ export type Caveat = {
 	readonly isHarmless?: true;
 };
 
+/** The three answers of a result. */
+type Question = 'latency' | 'quorum' | 'users';
+
+/** The kinds of harm that no shortened list of findings leaves out. */
+export type Harm = 'data' | 'every-guest' | 'hidden-dependency';
+
+/** Returns a clause that says why the premise does not hold, or `null` if it holds. `failed` returns the outcome of a check that has failed. */
+export type Premise = (facts: {
+	readonly network: Network;
+	readonly failed: (id: CheckId) => Pick<CheckOutcome, 'gate' | 'values'> | undefined;
+}) => string | null;
+
+/** A finding that shows harm without knowing why. */
+export type Symptom = {
+	readonly id: string;
+	readonly cause?: Cause | undefined;
+	readonly failures: readonly string[];
+};
+
+export type SymptomFacts = {
+	readonly network: Network;
+	/** Returns a check's values if it has failed, and empty values otherwise. */
+	readonly failed: (id: CheckId) => Pick<CheckOutcome, 'values'>;
+};
+
+export type SymptomTest = (symptom: Symptom, facts: SymptomFacts) => boolean;
+
 export type Check = {
 	readonly id: CheckId;
 	/** The check's title when it passes and when it fails. `afterFailure` names what is in doubt if only the state after a failure is unknown. */
@@ -69,6 +97,23 @@ export type Check = {
 	readonly source: string;
 	/** A failed gate makes the design not ready, whatever the score is. */
 	readonly gate: boolean;
+	/** The answers that the check bears on whenever it does not pass, even if it does not block. */
+	readonly questions: readonly Question[];
+	/** The answers that it denies when it blocks, if those are not the ones of its category. */
+	readonly denies?: readonly Question[];
+	/** What its failure means, if a shortened list of findings must keep it. */
+	readonly harm: Harm | null;
+	/** What has to hold for a pass to have tested anything. */
+	readonly premises: readonly Premise[];
+	/**
+	 * The findings whose cause this check names when it fails. They join its finding. If several checks explain one symptom, the lowest `rank` gets
+	 * it, and then the first in the registry.
+	 */
+	readonly symptoms: {readonly rank: 1 | 2 | 3 | 4 | 5; readonly include: SymptomTest} | null;
+	/** The `values` by which the check as a whole fails, for a comparison. The larger, the worse. */
+	readonly figures:
+		| Readonly<Record<string, Measure>>
+		| ((values: CheckOutcome['values']) => readonly Cost[]);
 	/** Whether the check only reports the impact table, which already weighs measured against simulated runs. */
 	readonly readsTable?: true;
 	/** The causes in the impact table that this check also finds. A result reports each cause once, from either the table or the check. */

@@ -185,3 +185,8 @@ export const CHECKS: readonly Check[] = [
 	cephOsdsEven,
 	backupOutsideCluster,
 ];
+
+const CHECKS_BY_ID = new Map<string, Check>(CHECKS.map(check => [check.id, check]));
+
+/** Returns `undefined` for an id that only another release knows. */
+export const findCheck = (id: string): Check | undefined => CHECKS_BY_ID.get(id);

@@ -1,8 +1,8 @@
 /** What code scanning and annotations show at the lines of files. An error is exactly what fails the pipeline. */
 import type {Place} from '../../core/errors.ts';
+import {findingOfCheck} from '../../judge/scoring/findings/of-one-check.ts';
 import {
 	type Finding,
-	findingOfCheck,
 	listOpenFindings,
 	UNTESTED,
 	formatRemedyWithDrawback,

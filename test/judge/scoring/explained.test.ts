@@ -1,7 +1,8 @@
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {withCausesFirst} from '../../../src/judge/scoring/findings/explained.ts';
-import {findingOfCheck, listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
+import {findingOfCheck} from '../../../src/judge/scoring/findings/of-one-check.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import type {CheckResult} from '../../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';

@@ -27,6 +27,11 @@ test('whatever a broken check throws is reported as it is', t => {
 		category: 'quorum',
 		source: 'this test',
 		gate: false,
+		questions: [],
+		harm: null,
+		premises: [],
+		symptoms: null,
+		figures: {},
 		judge: () => {
 			throw thrown;
 		},

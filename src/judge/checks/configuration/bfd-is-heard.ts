@@ -23,6 +23,11 @@ export const bfdIsHeard: Check = {
 		'Open vSwitch 3.1, ofproto/ofproto-dpif.c, port_run: ' +
 		'a port whose BFD session is down is taken from RSTP and from bonds; STP and the normal action do not ask.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const watched = network.overlays.filter(({bfd}) => bfd !== null);
 		if (watched.length === 0) {

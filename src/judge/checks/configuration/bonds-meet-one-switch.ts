@@ -14,6 +14,7 @@ import {listed, counted, joined} from '../../../core/text.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {readOutcomeFlags} from '../_flags.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {unstableMembership} from '../_symptoms.ts';
 
 const TEXT = {
 	none: 'No bond needs an aggregate on the switch.',
@@ -56,6 +57,11 @@ export const bondsMeetOneSwitch: Check = {
 	source:
 		'IEEE 802.1AX-2014, 6.3.2: links are aggregated between one pair of systems; Linux, Documentation/networking/bonding.rst, 11.2 and 12.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {rank: 5, include: unstableMembership},
+	figures: {},
 	caveats: network => [
 		{
 			failures: splittablePairs(network).flatMap(({peerCables}) =>

@@ -1,6 +1,7 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {unstableMembership} from '../_symptoms.ts';
 
 const TEXT = {
 	few: 'With fewer than three nodes a short consensus timeout does no harm.',
@@ -22,6 +23,12 @@ export const consensusVsToken: Check = {
 	source:
 		'corosync.conf(5), consensus: larger than the token for three and more nodes; exec/totemconfig.c: not below the join timeout.',
 	gate: true,
+	questions: [],
+	denies: ['quorum', 'users'],
+	harm: null,
+	premises: [],
+	symptoms: {rank: 4, include: unstableMembership},
+	figures: {},
 	judge({network: {cluster}}) {
 		if (cluster === null) {
 			return NO_CLUSTER;

@@ -8,6 +8,7 @@ import {listed} from '../../../core/text.ts';
 import {cableFailuresAt} from '../_caveats.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {isOutageOrReset} from '../_symptoms.ts';
 
 const TEXT = {
 	noBond: 'No corosync link runs over a bond.',
@@ -36,6 +37,16 @@ export const corosyncBondMode: Check = {
 	source:
 		'pve-docs, pvecm, Corosync Over Bonds: balance-rr, balance-xor, balance-tlb and balance-alb are advised against for any corosync link.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {
+		rank: 5,
+		include: (symptom, {failed}) =>
+			isOutageOrReset(symptom) &&
+			readOutcomeFlags(failed('corosync-bond-mode')).isEveryLink === true,
+	},
+	figures: {},
 	shownBy: ['cable-silent'],
 	caveats(network, outcome) {
 		const ends = workingLinks(network).flatMap(({addresses}) => addresses);

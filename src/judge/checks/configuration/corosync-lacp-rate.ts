@@ -25,6 +25,11 @@ export const corosyncLacpRate: Check = {
 	source:
 		'pve-docs, pvecm, Corosync Over Bonds: the fast LACP rate on node and switch, whenever a bond carries corosync.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['switching-vs-watchdog', 'switching-vs-token'],
 	judge({network}) {
 		if (!isProxmox(network)) {

@@ -46,6 +46,11 @@ export const corosyncOwnNic: Check = {
 		'pve-docs, pvecm, Requirements and Corosync Over Bonds: a dedicated physical NIC for the primary link. ' +
 		'Migration Network: by default migration uses the cluster’s network, which it can disrupt.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['ring-under-load', 'ring-and-storage'],
 	judge({network}) {
 		const links = workingLinks(network);

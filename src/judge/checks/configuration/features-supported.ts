@@ -50,6 +50,11 @@ export const featuresSupported: Check = {
 		'ifupdown2, addons/bond.py, and ovs-vswitchd.conf.db(5): the modes of bonds. pve-storage 9.0.1 removed GlusterFS. ' +
 		'corosync, exec/totemconfig.c: address families. OpenVPN, helper.c and multi.c: keepalive and MAC addresses.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const {devices, cluster, workload} = network;
 		const bonds = devices.flatMap(device => listRefusedBonds(device, false));

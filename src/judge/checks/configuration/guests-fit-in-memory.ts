@@ -39,6 +39,11 @@ export const guestsFitInMemory: Check = {
 	source:
 		'pve-docs, System Requirements: 2 GB for the host; pveceph, Memory: 4 GiB for each OSD. Whether guests fit after a failure is part of that failure’s cost.',
 	gate: false,
+	questions: ['users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {overcommitted: 'count'},
 	judge({network}) {
 		const {services} = network.workload;
 		const free = (server: DeviceId): number => freeMemoryBytes(network, server);

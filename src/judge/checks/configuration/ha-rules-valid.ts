@@ -48,6 +48,11 @@ export const haRulesValid: Check = {
 		'pve-ha-manager 5.2, Rules.pm and Rules/ResourceAffinity.pm: rules that fail its feasibility checks are disabled. ' +
 		'The groups of earlier versions have no affinity between guests.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {conflicts: 'count'},
 	judge({network}) {
 		const conflicts = ruleConflicts(network);
 		if (conflicts === null) {

@@ -18,6 +18,11 @@ export const importConfirmed: Check = {
 	category: 'configuration',
 	source: 'The design’s `unconfirmed` section, which `ringproof import` writes.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		// With `worstCase`, the design is already judged by the worse answer, so a ready verdict does not rest on that question.
 		const open = network.unconfirmed.filter(({worstCase, confirmed}) => !worstCase && !confirmed);

@@ -34,6 +34,11 @@ export const macAddressesFit: Check = {
 	category: 'configuration',
 	source: 'Hetzner docs, vSwitch: each switch port is limited to 32 MAC addresses.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const hasLimit = network.devices.some(
 			device => device.kind === 'switch' && device.macsPerPortMax !== undefined,

@@ -45,6 +45,12 @@ export const quorumConfiguration: Check = {
 		'corosync 3.1.7, exec/votequorum.c:1337-1537: options that exclude, imply or disable each other. ' +
 		'votequorum(5): last_man_standing needs wait_for_all in a high availability cluster, and two_node turns it on.',
 	gate: false,
+	questions: [],
+	denies: ['quorum', 'users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network: {cluster}}) {
 		if (cluster === null) {
 			return NO_CLUSTER;

@@ -23,6 +23,11 @@ export const releaseSupported: Check = {
 	category: 'configuration',
 	source: 'pve-docs, FAQ: the table of releases and the ends of their support.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		if (!isProxmox(network)) {
 			return NOT_PROXMOX;

@@ -37,6 +37,11 @@ export const resolvedNames: Check = {
 		'pve-cluster does not start on a node whose name is a loopback address (pmxcfs.c, ' +
 		'“Unable to resolve node name … to a non-loopback IP address”); ssh and migration go where the name leads.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network, runs}) {
 		if (network.cluster === null) {
 			return NO_CLUSTER;

@@ -20,7 +20,9 @@ import {
 } from '../_outcome.ts';
 import {listFaultFreeProbes} from '../_probes.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
-import {figures} from '../_figures.ts';
+import {readCheckFigures, figures} from '../_figures.ts';
+import {allNodesMeet} from '../_premises.ts';
+import {isOutageOf} from '../_symptoms.ts';
 
 const TEXT = {
 	nothingPassed: 'No packet passed between any two nodes.',
@@ -77,6 +79,15 @@ export const ringMtu: Check = {
 	source:
 		'RFC 1191; corosync’s netmtu is 1500 for udp, kronosnet looks for the path’s MTU every 30 s: until then large packets are lost while small ones pass.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [allNodesMeet],
+	symptoms: {
+		rank: 3,
+		include: (symptom, facts) =>
+			isOutageOf(symptom, readCheckFigures(facts.failed('ring-mtu')).discoveryMs ?? 0, facts),
+	},
+	figures: {},
 	judge(input) {
 		const {network, runs} = input;
 		if (network.cluster === null) {

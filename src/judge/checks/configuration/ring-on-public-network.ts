@@ -28,6 +28,13 @@ export const ringOnPublicNetwork: Check = {
 		'corosync.conf(5): without secauth messages are neither encrypted nor authenticated. ' +
 		'Ceph, Gluster and iSCSI do not encrypt data by default.',
 	gate: true,
+	questions: [],
+	// Whoever listens in takes neither quorum nor guests away.
+	denies: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const rings = ringPaths(network);
 		const storage = storagePaths(network);

@@ -28,6 +28,11 @@ export const servicesCanMove: Check = {
 	source:
 		'pve-docs, ha-manager, Requirements: three cluster nodes, shared storage, a watchdog. pve-ha-manager arms the watchdog only where such a guest runs.',
 	gate: false,
+	questions: ['users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {problems: 'count'},
 	followsFrom: ['services-run-once'],
 	finds: ['votes', 'pinned', 'disk-access'],
 	judge({network}) {

@@ -25,6 +25,11 @@ export const subnetsKeptApart: Check = {
 	source:
 		'Linux, Documentation/networking/ip-sysctl.rst, arp_ignore: by default a host replies for any local address, on any interface.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const shared = sharedSegments(network);
 		const [first] = shared;

@@ -1,6 +1,7 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {unstableMembership} from '../_symptoms.ts';
 
 const TEXT = {
 	long: (tokenMs: number) => `The token timeout is ${formatDurationMs(tokenMs)}.`,
@@ -23,6 +24,12 @@ export const tokenVsStalls: Check = {
 	source:
 		'corosync, exec/totemconfig.c: token 1000 ms up to 3.0, 3000 ms since 3.1.0, raised because hosts and hypervisors stall.',
 	gate: true,
+	questions: [],
+	denies: ['quorum', 'users'],
+	harm: null,
+	premises: [],
+	symptoms: {rank: 1, include: unstableMembership},
+	figures: {},
 	finds: ['unstable'],
 	judge({network: {cluster}}) {
 		if (cluster === null) {

@@ -27,6 +27,11 @@ export const tunnelsAreEncrypted: Check = {
 		'openvpn(8), --cipher none; RFC 7348, section 7 (VXLAN) and RFC 2784 (GRE): ' +
 		'frames pass readable and forgeable, which is fine where nobody else is on the wire.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {exposed: 'count'},
 	followsFrom: ['ring-on-public-network'],
 	judge({network}) {
 		const unencrypted = network.overlays.filter(({encrypts}) => !encrypts);

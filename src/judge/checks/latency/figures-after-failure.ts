@@ -24,6 +24,7 @@ import {
 	storageDetourBudgets,
 } from './_round-trips.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown} from '../_premises.ts';
 
 const TEXT = {
 	noDetours: 'No failure leaves another path that is slower or loses packets.',
@@ -65,6 +66,11 @@ export const figuresAfterFailure: Check = {
 	source:
 		'The limits of the paths without a failure: the design’s requirements, and what corosync did over delayed and lossy cables in the lab.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown],
+	symptoms: null,
+	figures: {rttMs: 'time', lossRatio: 'figure'},
 	caveats: (network, {status}) => (status === 'fail' ? listCaveats(network) : []),
 	judge({network}) {
 		if (!isImpaired(network)) {

@@ -15,6 +15,8 @@ import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
 import {designedRttMsMax, ringBudgets} from './_round-trips.ts';
 import {largest} from './_ranges.ts';
+import {allNodesMeet, distancesAreKnown} from '../_premises.ts';
+import {unstableMembership} from '../_symptoms.ts';
 
 const TEXT = {
 	figures: (rttMs: number, {rotationMs, orderedWriteMs}: TokenTiming) =>
@@ -38,6 +40,11 @@ export const latencyEffects: Check = {
 		'Run in the lab with corosync 3.1.7 over delayed cables: rotation is about N · D, ' +
 		'an ordered write N · D / 2, and the membership breaks at D > T / N (D: one way, T: effective token).',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [allNodesMeet, distancesAreKnown],
+	symptoms: {rank: 5, include: unstableMembership},
+	figures: {},
 	judge(input) {
 		const {network, runs} = input;
 		if (network.cluster === null) {

@@ -22,6 +22,11 @@ export const nodeidOrder: Check = {
 	source:
 		'corosync, exec/totemsrp.c:3310: the token goes round in the order of the nodeids. Each change of site is one long hop of every rotation.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const {cluster} = network;
 		const sites = (cluster?.members ?? []).map(({device}) => deviceOf(network, device).site);

@@ -11,6 +11,8 @@ import {percent} from '../_words.ts';
 import {figures} from '../_figures.ts';
 import {type PathLoss, pathLoss} from '../../../model/network/delays/path-loss.ts';
 import {describePingEnds} from '../../../model/network/delays/pinged.ts';
+import {allNodesMeet} from '../_premises.ts';
+import {unstableMembership} from '../_symptoms.ts';
 
 const TEXT = {
 	loss: ({ratio, pair, samples}: Loss, limit: string) =>
@@ -40,6 +42,12 @@ export const packetLoss: Check = {
 		'Run in the lab with corosync 3.1.7, three nodes, token 1000: ' +
 		'0.5 % loss on each uplink makes an ordered write take 101 ms, 1 % 199 ms with membership changes, 5 % 995 ms.',
 	gate: true,
+	questions: [],
+	denies: ['quorum'],
+	harm: null,
+	premises: [allNodesMeet],
+	symptoms: {rank: 4, include: unstableMembership},
+	figures: {lossRatio: 'figure'},
 	finds: ['unstable'],
 	judge(input) {
 		if (input.network.cluster === null) {

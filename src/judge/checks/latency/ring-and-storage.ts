@@ -70,6 +70,12 @@ export const ringAndStorage: Check = {
 	source:
 		'pve-docs, pvecm: a network of its own for corosync, storage only as a fallback of low priority; a full link delays the token and loses packets.',
 	gate: false,
+	questions: ['latency'],
+	denies: ['quorum', 'users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['ring-under-load'],
 	explains: ['ring-under-load'],
 	judge(input) {

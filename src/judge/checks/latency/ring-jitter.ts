@@ -12,6 +12,7 @@ import {roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {fallbackLinks} from './_fallback.ts';
 import {type IdlePair, idlePairs} from './_latency.ts';
 import {linkBudgets} from './_round-trips.ts';
+import {allNodesMeet} from '../_premises.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no jitter.',
@@ -34,6 +35,11 @@ export const ringJitter: Check = {
 	category: 'latency',
 	source: 'The requirement’s own source. Jitter: how far the statistic lies above the median.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [allNodesMeet],
+	symptoms: null,
+	figures: {jitterMs: 'time'},
 	judge(input) {
 		const {network} = input;
 		const required = requirementsFor(network, 'jitter');

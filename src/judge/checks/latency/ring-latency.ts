@@ -21,6 +21,7 @@ import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 import {ringBudgets} from './_round-trips.ts';
+import {allNodesMeet, idleIsKnown} from '../_premises.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no round trips between nodes.',
@@ -71,6 +72,11 @@ export const ringLatency: Check = {
 	source:
 		'The requirement’s own source; what latency costs: corosync over delayed cables in the lab.',
 	gate: true,
+	questions: ['latency'],
+	harm: null,
+	premises: [allNodesMeet, idleIsKnown],
+	symptoms: null,
+	figures: {p50Ms: 'time', rttMsMax: 'time'},
 	judge(input) {
 		const {network} = input;
 		const requirements = idleLimitsOf(network.requirements);

@@ -25,6 +25,7 @@ import {
 	unlessHostWasBusy,
 } from './_loaded.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {allNodesMeet, distancesAreKnown, linkIsFast} from '../_premises.ts';
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -42,6 +43,11 @@ export const ringUnderLoad: Check = {
 	source:
 		'pve-docs, pvecm, Migration Network: other traffic on corosync’s network disrupts it. A full queue adds its size over the cable’s rate.',
 	gate: false,
+	questions: ['latency'],
+	harm: null,
+	premises: [allNodesMeet, distancesAreKnown, linkIsFast],
+	symptoms: null,
+	figures: {rttMsMax: 'time', fallbackRttMsMax: 'time'},
 	caveats: listLoadCaveats,
 	judge(input) {
 		const {network} = input;

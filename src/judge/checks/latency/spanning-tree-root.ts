@@ -31,6 +31,11 @@ export const spanningTreeRoot: Check = {
 	source:
 		'IEEE 802.1D-2004, 17.6: of bridges with the same priority, the one with the lowest hardware address becomes the root.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		if (otherTrees(network).length === 0) {
 			return notApplicable(TEXT.oneTree);

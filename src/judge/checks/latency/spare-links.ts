@@ -53,6 +53,11 @@ export const spareLinks: Check = {
 	source:
 		'pve-docs, pvecm, Corosync Redundancy: kronosnet moves to the next link when the preferred one fails, so the same limits apply to it.',
 	gate: false,
+	questions: [],
+	harm: 'hidden-dependency',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge(input) {
 		const {network} = input;
 		if (network.cluster === null) {

@@ -35,6 +35,11 @@ export const arbiterIndependence: Check = {
 	source:
 		'corosync-qdevice(8): the device is there for the case that nodes are lost; it must not be lost with them.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	finds: ['votes', 'qdevice-path'],
 	judge({network}) {
 		const {cluster} = network;

@@ -10,6 +10,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
+import {allVotesCount} from '../_premises.ts';
 
 const TEXT = {
 	oddTitle: 'A QDevice weakens a cluster with an odd number of votes',
@@ -33,6 +34,11 @@ export const evenVotes: Check = {
 	source:
 		'pve-docs, pvecm: a QDevice for clusters with an even number of nodes, recommended for two, discouraged for odd numbers.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [allVotesCount],
+	symptoms: null,
+	figures: {},
 	finds: ['split-brain', 'votes'],
 	judge({network}) {
 		const {cluster} = network;

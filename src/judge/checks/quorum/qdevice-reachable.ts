@@ -34,6 +34,11 @@ export const qdeviceReachable: Check = {
 	source:
 		'corosync-qdevice(8), model net: each node keeps a TCP connection of its own to corosync-qnetd, and gets the vote over it.',
 	gate: false,
+	questions: ['quorum'],
+	harm: null,
+	premises: [],
+	symptoms: {rank: 1, include: ({cause}) => cause === 'qdevice-path'},
+	figures: {},
 	judge({network}) {
 		const qdevice = network.cluster?.qdevice ?? null;
 		if (qdevice === null) {

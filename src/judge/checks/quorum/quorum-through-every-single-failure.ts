@@ -6,6 +6,7 @@ import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
 import {describeRowEvidence} from '../_words.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	stopped: (lost: readonly string[], failures: number) =>
@@ -29,6 +30,11 @@ export const quorumThroughEverySingleFailure: Check = {
 	source:
 		'votequorum(5): quorum is more than half of the expected votes. One failure that costs it stops the whole cluster.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {},
 	readsTable: true,
 	judge({network, runs}) {
 		if (network.cluster === null) {

@@ -8,6 +8,8 @@ import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
 import {OPEN_LOOP, nameTests} from '../_words.ts';
 import {listed} from '../../../core/text.ts';
+import {unstableMembership} from '../_symptoms.ts';
+import {readCheckFigures} from '../_figures.ts';
 
 const TEXT = {
 	noBridges: 'The design has no bridges or switches.',
@@ -41,6 +43,17 @@ export const broadcastLoopsKeptOpen: Check = {
 	source:
 		'IEEE 802.1D-2004, 7.1: bridges need a loop-free active topology, as frames have no hop count and multiply at every round.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {
+		rank: 1,
+		include: (symptom, facts) =>
+			(symptom.id === 'cluster-forms' &&
+				readCheckFigures(facts.failed(symptom.id)).cause === 'loop') ||
+			unstableMembership(symptom, facts),
+	},
+	figures: {},
 	judge({network, runs}) {
 		const bridges = network.devices.filter(
 			({kind, ports}) => kind === 'switch' || ports.some(({over}) => over?.kind === 'bridge'),

@@ -43,6 +43,11 @@ export const clusterForms: Check = {
 	source:
 		'corosync, exec/totemsrp.c: a membership holds only nodes that all reach each other; it never relays.',
 	gate: true,
+	questions: ['quorum', 'users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network, runs}) {
 		const {cluster} = network;
 		if (cluster === null) {

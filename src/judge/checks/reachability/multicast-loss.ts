@@ -7,6 +7,8 @@ import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.t
 import {percent} from '../_words.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
+import {allNodesMeet, multicastLasts} from '../_premises.ts';
+import {unstableMembership} from '../_symptoms.ts';
 
 const TEXT = {
 	notNeeded: 'Neither the design nor its transport needs multicast.',
@@ -30,6 +32,11 @@ export const multicastLoss: Check = {
 	category: 'reachability',
 	source: 'The requirement’s own source; omping counts the same: packets to the group, one way.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [allNodesMeet, multicastLasts],
+	symptoms: {rank: 4, include: unstableMembership},
+	figures: {lossRatio: 'figure'},
 	followsFrom: ['cluster-forms'],
 	judge(input) {
 		const {network} = input;

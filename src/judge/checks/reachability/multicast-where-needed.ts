@@ -8,6 +8,7 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {listFaultFreeProbes, type ProbeReading} from '../_probes.ts';
 import {findReachCause} from '../_reach-causes.ts';
+import {unstableMembership} from '../_symptoms.ts';
 
 const TEXT = {
 	notNeeded: (transport: string) => `The transport ${transport} needs no multicast.`,
@@ -41,6 +42,11 @@ export const multicastWhereNeeded: Check = {
 	source:
 		'corosync.conf(5), transport udp: joins and messages go to a multicast group. Proxmox VE until 6 asked for multicast.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {rank: 4, include: unstableMembership},
+	figures: {},
 	followsFrom: ['cluster-forms'],
 	judge({network, runs}) {
 		if (network.cluster === null) {

@@ -21,6 +21,12 @@ export const usersReachServices: Check = {
 	source:
 		'pve-docs, ha-manager: a guest is started on another node only; its bridge, VLAN and gateway have to be there as well.',
 	gate: false,
+	questions: ['users'],
+	denies: ['users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {unreached: 'count'},
 	finds: ['subnet'],
 	followsFrom: ['cluster-forms', 'storage-reachable'],
 	judge({network, runs}) {

@@ -39,6 +39,15 @@ export const addressVsTunnel: Check = {
 	source:
 		'tinc 1.0, net_packet.c: broadcasts follow one spanning tree. RFC 5798, 6.1: a backup waits three intervals, as CARP does.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {
+		rank: 3,
+		include: ({cause, failures}, {network}) =>
+			cause === 'address' && failures.every(id => failuresOfRelays(network).includes(id)),
+	},
+	figures: {},
 	caveats: network =>
 		exposuresOf(network)
 			.filter(isTooLong)
@@ -79,7 +88,7 @@ const isTooLong = ({address, silentMs}: Exposure): boolean =>
 	silentMs > DEAD_RATIO * address.intervalMs;
 
 /** The failures after which a standby may take an address beside its holder. */
-export const failuresOfRelays = (network: Network): readonly string[] =>
+const failuresOfRelays = (network: Network): readonly string[] =>
 	exposuresOf(network)
 		.filter(isTooLong)
 		.flatMap(({relays}) => relays.flatMap(port => silencingFailures(network, port)));

@@ -23,6 +23,11 @@ export const coldStartOrder: Check = {
 	category: 'recovery',
 	source: 'pve-docs, pvecm, Cluster Cold Start: guests are started only once the node has quorum.',
 	gate: false,
+	questions: [],
+	harm: 'every-guest',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	finds: ['circular'],
 	judge({network, runs}) {
 		const machines = guestMachines(network).map(({machine}) => machine);

@@ -9,6 +9,7 @@ import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {tunnelWithGroup} from './_lost-group.ts';
 import {outcomeFlags} from '../_flags.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	untested: 'No scenario broke and repaired anything in a fully formed cluster.',
@@ -38,6 +39,11 @@ export const comesTogetherAgain: Check = {
 	source:
 		'Liveness: once every fault has ended, only the cluster’s own timers may keep its nodes apart.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['cluster-forms'],
 	judge({network, runs}) {
 		if (network.cluster === null) {

@@ -2,6 +2,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {fenceAgentOf} from '../../../model/network/queries/fencing.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {clusterHasFormed, noFenceLoop} from '../_premises.ts';
 
 const TEXT = {
 	noRace: 'Only two nodes with `two_node` can fence each other at the same time.',
@@ -23,6 +24,11 @@ export const fencingRace: Check = {
 	source:
 		'Pacemaker Explained, fencing, pcmk_delay_base: a static delay keeps two nodes from fencing each other at the same time (“fence death match”).',
 	gate: false,
+	questions: ['quorum', 'users'],
+	harm: 'every-guest',
+	premises: [clusterHasFormed, noFenceLoop],
+	symptoms: null,
+	figures: {},
 	judge({network: {cluster}}) {
 		const [a, b] = cluster?.fencing?.devices ?? [];
 		const isRace = isFencedByPeer(fenceAgentOf(cluster)) && cluster?.quorum.twoNode === true;

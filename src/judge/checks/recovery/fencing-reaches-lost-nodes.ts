@@ -3,6 +3,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {judgeFenceTimeout} from './_fence-timeout.ts';
 import {listed} from '../../../core/text.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	noDevice: 'No fence device has to be reached in this design.',
@@ -29,6 +30,11 @@ export const fencingReachesLostNodes: Check = {
 		'Pacemaker Explained, fencing: a resource is not recovered before its node is known to be off. ' +
 		'A BMC is taken to survive its server’s crash, but not the failure of its site or shared risk.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {unreached: 'count'},
 	finds: ['unfenced'],
 	judge({network}) {
 		const found = findFencingGaps(network);

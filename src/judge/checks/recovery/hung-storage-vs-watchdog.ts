@@ -55,6 +55,14 @@ export const hungStorageVsWatchdog: Check = {
 		'requests wait for node.session.timeo.replacement_timeout, and no signal ends a process meanwhile. ' +
 		'sanlock, src/timeouts.h: guests are killed when the lease has run out, and the watchdog fires 50 to 60 s later.',
 	gate: false,
+	questions: [],
+	harm: 'every-guest',
+	premises: [],
+	symptoms: {
+		rank: 1,
+		include: ({cause}, {network}) => cause === 'slow' && pauseBeyondLeases(network) !== undefined,
+	},
+	figures: {},
 	judge({network}) {
 		const leased = leasedDisk(network.workload);
 		if (leased === null || leased.guests.length === 0) {

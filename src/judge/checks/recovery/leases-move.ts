@@ -32,6 +32,12 @@ export const leasesMove: Check = {
 	source:
 		'sanlock, src/timeouts.h: host_dead_seconds after the last renewal the lease of a lost owner can be taken by others.',
 	gate: false,
+	questions: [],
+	denies: ['users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {longestMs: 'outage'},
 	judge({network, runs}) {
 		const leased = leasedDisk(network.workload);
 		if (leased === null || leased.guests.length === 0) {

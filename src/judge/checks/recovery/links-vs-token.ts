@@ -22,6 +22,11 @@ export const linksVsToken: Check = {
 	source:
 		'kronosnet, threads_heartbeat.c: a link is down after its ping timeout; exec/totemconfig.c: half the token unless it is set.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['token-vs-stalls'],
 	caveats(network, {status, values}) {
 		const {noticedMs = 0} = readCheckFigures({values});

@@ -29,6 +29,11 @@ export const networkBeforeCluster: Check = {
 		'802.1D (twice 15 s with STP, 3 s behind a port of RSTP), against consensus: ' +
 		'a corosync that hears nobody for so long forms a ring of its own (totemsrp.c, memb_consensus_timeout).',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const {cluster} = network;
 		if (cluster === null) {

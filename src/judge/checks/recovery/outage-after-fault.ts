@@ -11,6 +11,7 @@ import {singleFaults} from '../_single-faults.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no time without quorum.',
@@ -42,6 +43,11 @@ export const outageAfterFault: Check = {
 	source:
 		'Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {longestMs: 'time'},
 	judge({network, runs}) {
 		const requirement = lowestLimit(network, 'outage');
 		if (network.cluster === null || requirement === undefined) {

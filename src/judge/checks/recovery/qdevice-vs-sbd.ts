@@ -24,6 +24,11 @@ export const qdeviceVsSbd: Check = {
 		'sbd, src/sbd-cluster.c: quorum is distrusted while the QDevice’s sync_timeout is above the watchdog timeout. ' +
 		'crmsh sets 35 s (pull request 818); corosync-qdevice, issue 21.',
 	gate: true,
+	questions: [],
+	harm: 'every-guest',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network: {cluster}}) {
 		if (cluster?.fencing?.agent !== 'fence_watchdog' || cluster.qdevice === null) {
 			return notApplicable(TEXT.notBoth);

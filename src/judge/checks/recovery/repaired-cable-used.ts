@@ -25,6 +25,11 @@ export const repairedCableUsed: Check = {
 		'the first exchange lasts 5 s at least and times out after twice the hello interval times the multiplier. ' +
 		'Run in the lab with fabricd 8.4.4: up to 31 s with 1 s × 2.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network: {routing}}) {
 		if (routing?.protocol !== 'openfabric') {
 			return notApplicable(TEXT.noFabric);

@@ -15,6 +15,7 @@ import {nodesText} from '../../../engines/outcome/words.ts';
 import {listed} from '../../../core/text.ts';
 import {figures} from '../_figures.ts';
 import {describeWorstRun} from '../_words.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	noWatchdog: 'Nothing resets nodes of this design.',
@@ -42,6 +43,11 @@ export const resetsLeaveACluster: Check = {
 	source:
 		'pve-docs, pvecm and ha-manager: nodes with active guests fence themselves when they lose quorum, all of them if nobody has it.',
 	gate: false,
+	questions: [],
+	harm: 'every-guest',
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['cluster-forms'],
 	finds: ['split-brain', 'votes', 'partition', 'qdevice-path', 'unstable', 'unfenced'],
 	judge({network, runs}) {

@@ -35,6 +35,12 @@ export const sbdSettings: Check = {
 		'sbd-cluster.c: with two_node it requires both nodes present. ' +
 		'Pacemaker exits where stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT.',
 	gate: true,
+	questions: [],
+	denies: ['users'],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	finds: ['unfenced'],
 	judge({network}) {
 		const {cluster, workload} = network;

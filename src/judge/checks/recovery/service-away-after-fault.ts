@@ -14,6 +14,7 @@ import {
 import {roundedMs, nameTests} from '../_words.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {figures} from '../_figures.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no guest downtime.',
@@ -44,6 +45,12 @@ export const serviceAwayAfterFault: Check = {
 		'The design’s own requirement `service-away`. Proxmox VE needs about 110 to 150 s, ' +
 		'or 180 to 200 s for the guests of the node that was the HA master (pve-ha-manager 5.2.0).',
 	gate: true,
+	questions: [],
+	denies: ['users'],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {longestMs: 'outage'},
 	judge({network, runs}) {
 		const requirement = lowestLimit(network, 'service-away');
 		if (requirement === undefined || movedGuests(network).length === 0) {

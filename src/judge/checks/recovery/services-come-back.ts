@@ -24,6 +24,7 @@ import {guestsText} from '../../../engines/outcome/words.ts';
 import {describeRowFindings} from '../_row-findings.ts';
 import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
 import {joinRowTitles} from '../storage/_storage-outages.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',
@@ -54,6 +55,12 @@ export const servicesComeBack: Check = {
 	source:
 		'pve-ha-manager 5.2.0: a dead node’s lock runs out after 120 s, then its guests start on another node; pve-docs, ha-manager: about 2 minutes.',
 	gate: false,
+	questions: ['users'],
+	denies: ['users'],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {},
 	readsTable: true,
 	followsFrom: ['storage-reachable'],
 	judge({network, runs}) {

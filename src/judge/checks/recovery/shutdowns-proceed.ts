@@ -25,6 +25,11 @@ export const shutdownsProceed: Check = {
 		'pve-ha-manager 5.2, LRM.pm: in maintenance mode and under the `migrate` shutdown policy, ' +
 		'a node shuts down only after its last HA guest has left. systemd forces a shutdown after 30 minutes.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network, runs}) {
 		const tried = runsWithGuests(runs).filter(run => emptiesNode(network, run));
 		const blocked = tried.flatMap(({events}) =>

@@ -8,6 +8,7 @@ import {listFailoverMechanisms, COVERED_TITLE} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
+import {slowFailover} from '../_symptoms.ts';
 
 const TEXT = {
 	noFailover: 'The corosync path has no spanning tree and no LACP.',
@@ -31,6 +32,11 @@ export const switchingVsToken: Check = {
 		'IEEE 802.1D-1998, 8.6 (STP: 20 s and twice 15 s); 802.1D-2004, 17.21.23 (RSTP: three hellos of 2 s); ' +
 		'802.1AX, 6.4.4 (LACP: three times 1 s or 30 s), against corosync’s token and consensus.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {rank: 3, include: slowFailover},
+	figures: {silentMs: 'estimate'},
 	shownBy: ['cable-silent'],
 	followsFrom: ['switching-vs-watchdog'],
 	caveats: (network, {status}) =>

@@ -15,6 +15,7 @@ import {
 } from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
+import {resetsHealthyNodes} from '../_symptoms.ts';
 
 const TEXT = {
 	noWatchdog: 'No watchdog resets nodes of this design.',
@@ -41,6 +42,11 @@ export const switchingVsWatchdog: Check = {
 		'pve-ha-manager, watchdog-mux: 60 s, less a round of 10 s, a retry after 5 s and the time to re-form; ' +
 		'pve-docs, pvecm: LACP slow needs 90 s to fail over, which is more than fencing waits for.',
 	gate: false,
+	questions: ['quorum'],
+	harm: 'every-guest',
+	premises: [],
+	symptoms: {rank: 2, include: resetsHealthyNodes},
+	figures: {mendsMs: 'estimate'},
 	shownBy: ['cable-silent'],
 	caveats(network, {status}) {
 		if (status !== 'fail' || network.cluster === null) {

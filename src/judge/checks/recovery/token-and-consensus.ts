@@ -16,6 +16,11 @@ export const tokenAndConsensus: Check = {
 	source:
 		'pve-docs 9.2, pvecm, Changing the Token Coefficient: token and consensus together should stay below 30 s, with or without HA.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['token-vs-watchdog'],
 	judge({network}) {
 		const {cluster} = network;

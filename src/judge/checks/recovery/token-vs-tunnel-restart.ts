@@ -9,6 +9,7 @@ import {gapCaveat, tunnelGaps} from './_gaps.ts';
 import {reformMsOf} from './_reform.ts';
 import {figures} from '../_figures.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {slowFailover} from '../_symptoms.ts';
 
 const recoveryText = (ms: number): string =>
 	ms === 0
@@ -40,6 +41,11 @@ export const tokenVsTunnelRestart: Check = {
 	source:
 		'The tunnel’s own timers against corosync’s token and consensus (totemconfig.c): a tunnel that recovers later can drop nodes.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {rank: 3, include: slowFailover},
+	figures: {tunnelMs: 'estimate'},
 	followsFrom: ['switching-vs-watchdog'],
 	caveats(network) {
 		const limitMs = network.cluster === null ? Infinity : reformMsOf(network.cluster);

@@ -6,6 +6,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {reformMsOf, reformRemedy, describeReformTime} from './_reform.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
+import {isOutageOrReset} from '../_symptoms.ts';
 
 /** Proxmox VE's limit for token and consensus together in a cluster with HA. */
 const LIMIT_MS = 45_000;
@@ -32,6 +33,11 @@ export const tokenVsWatchdog: Check = {
 		'pve-docs 9.2, pvecm, Changing the Token Coefficient: with HA, token and consensus together must stay below 45 s, with a margin. ' +
 		'pve-ha-manager, watchdog-mux: 60 s client timeout.',
 	gate: true,
+	questions: [],
+	harm: 'every-guest',
+	premises: [],
+	symptoms: {rank: 2, include: isOutageOrReset},
+	figures: {tokenAndConsensusMs: 'estimate'},
 	judge({network: {cluster}}) {
 		if (cluster?.haFencing !== true) {
 			return notApplicable(TEXT.noWatchdog);

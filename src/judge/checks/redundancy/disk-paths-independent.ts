@@ -38,6 +38,11 @@ export const diskPathsIndependent: Check = {
 	source:
 		'multipath(8): a disk survives the loss of a path for as long as there is another one. Paths through one switch or NIC are lost together.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {sharedParts: 'count'},
 	finds: ['storage-path'],
 	judge({network}) {
 		const disks = network.workload.sharedDisks.filter(({multipath}) => multipath !== null);

@@ -40,6 +40,11 @@ export const firewallsTakeOver: Check = {
 		'keepalived.conf(5): track_interface follows only the interface’s state. ' +
 		'OPNsense, Configure CARP: a pair also shares an outside address, and uses it for NAT.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	caveats: (network, {status}) =>
 		firewallPairs(network)
 			.filter(pair => status === 'fail' && !pair.sharesOneLine && findFlaw(network, pair) !== null)

@@ -14,6 +14,7 @@ import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {sharedParts} from '../_shared-parts.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	oneLink: 'Corosync has only one link, so one fault on it can cut nodes off.',
@@ -55,6 +56,11 @@ export const redundantRingLinks: Check = {
 	source:
 		'pve-docs, pvecm: at least two links on different physical networks; corosync takes up to eight.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {},
 	finds: ['partition', 'qdevice-path'],
 	judge({network}) {
 		const {cluster} = network;

@@ -6,6 +6,7 @@ import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {causesValue, describeRowFindings} from '../_row-findings.ts';
 import {describeRowEvidence} from '../_words.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	nothing: 'Nothing to judge: no two servers form a cluster, or share storage or an address.',
@@ -28,6 +29,13 @@ export const requiredFailuresSurvived: Check = {
 	source:
 		'The design’s requirements (`purpose`, `survive`, `accept`), or the purpose that its guests suggest.',
 	gate: true,
+	questions: [],
+	// The rows of the table say which answers they deny.
+	denies: [],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {},
 	readsTable: true,
 	judge({network, runs}) {
 		if (hasNothingToJudge(network)) {

@@ -31,6 +31,11 @@ export const servicesOutliveTheirStorage: Check = {
 	source:
 		'RFC 3720: an iSCSI session ends at one target. A disk that is neither mirrored nor reached through a second target is as available as that server.',
 	gate: false,
+	questions: [],
+	harm: 'every-guest',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	finds: ['storage-host'],
 	judge({network, runs}) {
 		const users = listDiskUses({network, runs});

@@ -9,6 +9,7 @@ import {
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {causesValue, describeRowFindings} from '../_row-findings.ts';
+import {clusterHasFormed} from '../_premises.ts';
 
 const TEXT = {
 	none: (failures: number, site?: string) =>
@@ -25,6 +26,11 @@ export const singlePointsOfFailure: Check = {
 	category: 'redundancy',
 	source: 'A cluster is built to survive the loss of any one node, cable, switch or tunnel.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [clusterHasFormed],
+	symptoms: null,
+	figures: {},
 	readsTable: true,
 	judge({network, runs}) {
 		if (network.cluster === null) {

@@ -38,6 +38,11 @@ export const addressHeldOnce: Check = {
 	source:
 		'RFC 5798, 6.4.2: a VRRP backup that hears no advertisement takes the address, whether its master is dead or only not heard. CARP does the same.',
 	gate: true,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {heldTwice: 'count'},
 	judge({network, runs}) {
 		const {addresses} = network.workload;
 		if (addresses.length === 0) {

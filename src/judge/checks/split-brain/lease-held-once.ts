@@ -28,6 +28,11 @@ export const leaseHeldOnce: Check = {
 		'sanlock, src/timeouts.h: a lease moves after eight operations and the watchdog’s 60 s, ' +
 		'because by then the watchdog has reset its owner. Without a watchdog nothing has.',
 	gate: true,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network, runs}) {
 		const leased = leasedDisk(network.workload);
 		if (leased === null || leased.guests.length === 0) {

@@ -41,6 +41,11 @@ export const servicesRunOnce: Check = {
 		'and others may take the lock after 120 s (pve-cluster, memdb.c). ' +
 		'Without the watchdog nothing ends the guests of a node that was cut off.',
 	gate: true,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['sbd-settings', 'split-brain-never'],
 	finds: ['runs-twice'],
 	judge({network, runs}) {

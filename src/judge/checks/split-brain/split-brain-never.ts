@@ -40,6 +40,11 @@ export const splitBrainNever: Check = {
 		'votequorum(5). Two partitions with quorum both write, and nobody can merge that later. ' +
 		'An overlap that ends by itself within one round of the HA manager (10 s) starts nothing.',
 	gate: true,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	finds: ['split-brain'],
 	judge(input) {
 		const {cluster} = input.network;

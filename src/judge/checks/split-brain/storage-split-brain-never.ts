@@ -27,6 +27,11 @@ export const storageSplitBrainNever: Check = {
 		'two copies that each took a write without the other; reads give EIO until somebody throws one of them away. ' +
 		'DRBD 9 User’s Guide, Configuring quorum: without it both sides of a partition may be Primary.',
 	gate: true,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	finds: ['diverged'],
 	judge({network, runs}) {
 		const stores = sharedStores(network).flatMap(({name, mayDiverge, splitBrain}) =>

@@ -1,5 +1,6 @@
 /** A job's figures. A result stores them only among the `values` of jobs-finish-in-time, under names that begin with the job's kind. */
 import {JOB_KINDS, type TrafficJob} from '../../../model/workload/traffic/jobs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 import type {CheckOutcome} from '../check.types.ts';
 
 export type JobFigures = Pick<TrafficJob, 'kind' | 'durationMs'> & {
@@ -36,3 +37,11 @@ export function jobFiguresOf(values: Values): readonly JobFigures[] {
 			: [];
 	});
 }
+
+/** A job that fits into its interval counts as taking just that long. */
+export const listJobCosts = (values: Values): readonly Cost[] =>
+	jobFiguresOf(values).flatMap(({kind, repeat}): Cost | [] =>
+		repeat
+			? {subject: kind, measure: 'estimate', amount: Math.max(repeat.durationMs, repeat.everyMs)}
+			: [],
+	);

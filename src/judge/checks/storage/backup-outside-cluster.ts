@@ -23,6 +23,11 @@ export const backupOutsideCluster: Check = {
 	source:
 		'A restore needs the backup server, and a guest starts only on a working node with quorum. A backup also freezes or stops the guest that it reads.',
 	gate: false,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const target = network.traffic.backup?.ends[0]?.device;
 		if (target === undefined) {

@@ -71,6 +71,11 @@ export const capacityWithOneNodeDown: Check = {
 		'Ceph documentation, mon_osd_full_ratio: the copies of a lost host are rebuilt on the others, ' +
 		'and at 95 % all writes stop. Ceph warns at 85 %, and stops rebuilding at 90 %.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {neededGiB: 'size'},
 	judge({network}) {
 		const {ceph} = network.workload;
 		if (ceph === null || ceph.osdHosts.length === 0) {

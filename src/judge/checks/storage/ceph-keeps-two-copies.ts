@@ -32,6 +32,11 @@ export const cephKeepsTwoCopies: Check = {
 	source:
 		'Ceph documentation, Pools, min_size: what was written to one copy only is lost with that disk, and cannot be told from older copies when it comes back.',
 	gate: true,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const {ceph} = network.workload;
 		if (ceph === null) {

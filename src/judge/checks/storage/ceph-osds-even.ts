@@ -40,6 +40,11 @@ export const cephOsdsEven: Check = {
 	source:
 		'pve-docs, pveceph, Recommendations for a Healthy Ceph Cluster: disks of even size, and OSDs evenly distributed among the nodes.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['stretch-sites-equal', 'capacity-with-one-node-down'],
 	judge({network}) {
 		const hosts = network.workload.ceph?.osdHosts ?? [];

@@ -28,6 +28,11 @@ export const cephWritesWithOneHostDown: Check = {
 	source:
 		'Ceph documentation, Pools: an object with fewer than min_size copies takes no I/O. CRUSH places one copy a host by default.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	followsFrom: ['ceph-keeps-two-copies', 'stretch-sites-redundant'],
 	finds: ['monitors', 'copies'],
 	judge({network, runs}) {

@@ -28,6 +28,11 @@ export const disksFit: Check = {
 	source:
 		'A ZFS replica, a DRBD node with a disk and a Gluster brick each hold a full copy of a guest’s disk.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {overfull: 'count'},
 	judge({network}) {
 		const usage = diskUsage(network);
 		const stated = usage.filter(({totalBytes}) => totalBytes !== null);

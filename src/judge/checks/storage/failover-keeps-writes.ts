@@ -27,6 +27,11 @@ export const failoverKeepsWrites: Check = {
 	source:
 		'DRBD User’s Guide, Replication modes: with protocol A a write is complete once it is in the local send buffer, and a forced failover may lose data.',
 	gate: false,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const resources = network.workload.drbd.filter(({copies}) => copies > 1);
 		if (resources.length === 0) {

@@ -8,7 +8,7 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {missingPathOutcome} from '../_missing-path.ts';
-import {jobValues} from './_job-figures.ts';
+import {listJobCosts, jobValues} from './_job-figures.ts';
 
 const TEXT = {
 	noJobs: 'The design has no backup job, and no replication with `traffic.changedPerDay`.',
@@ -57,6 +57,11 @@ export const jobsFinishInTime: Check = {
 	source:
 		'The guests’ sizes over the rates of the cables and tunnels on the way. Disks and CPUs can only make a job slower, and are not modelled.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: listJobCosts,
 	judge({network}) {
 		const jobs = listLongestJobs(network);
 		const values = jobs.flatMap(job => Object.entries(valuesOf(job)));

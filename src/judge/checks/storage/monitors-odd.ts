@@ -24,6 +24,11 @@ export const monitorsOdd: Check = {
 	source:
 		'Ceph documentation, Monitor Config Reference: a quorum is more than half of the monitors; an even number survives no more failures than one less.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	finds: ['monitors'],
 	judge({network}) {
 		const {ceph} = network.workload;

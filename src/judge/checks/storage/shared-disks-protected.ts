@@ -24,6 +24,11 @@ export const sharedDisksProtected: Check = {
 		'lvmlockd(8): without locks, commands of two hosts on one volume group corrupt it. ' +
 		'A file system that is no cluster file system, mounted twice, is destroyed.',
 	gate: true,
+	questions: [],
+	harm: 'data',
+	premises: [],
+	symptoms: null,
+	figures: {unprotected: 'count'},
 	judge({network}) {
 		const {sharedDisks} = network.workload;
 		const shared = sharedDisks.filter(

@@ -11,6 +11,7 @@ import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {highEndMs, describeHowToMeasure, largest, leavesOpen} from '../latency/_ranges.ts';
 import {storageBudgets, judgedRttMs, type PairBudget} from '../latency/_round-trips.ts';
+import {storageIsKnown} from '../_premises.ts';
 
 const TEXT = {
 	noStorage: 'No write waits for the network.',
@@ -37,6 +38,11 @@ export const storageLatency: Check = {
 	category: 'storage',
 	source: `Ceph and Gluster answer a write when every copy has it. ${USUAL_STORAGE_LIMIT.source}`,
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [storageIsKnown],
+	symptoms: null,
+	figures: {rttMs: 'time'},
 	judge({network}) {
 		const outcomes = storageLimits(network).flatMap(limit => {
 			const slowest = slowestPair(network, limit);

@@ -31,6 +31,11 @@ export const storageLoss: Check = {
 		'Mathis and others, The Macroscopic Behavior of the TCP Congestion Avoidance Algorithm (1997): ' +
 		'the rate falls with the square root of the loss. Linux, include/net/tcp.h, TCP_RTO_MIN: 200 ms.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {lossRatio: 'figure'},
 	judge({network}) {
 		const worst = worstPath(network);
 		if (worst === null) {

@@ -52,6 +52,11 @@ export const storageRate: Check = {
 		'Ceph documentation, Hardware Recommendations: replicating 1 TB takes three hours over 1 Gbit/s, and a second failure meanwhile is a data loss. ' +
 		'That page and pve-docs, pveceph, Network, ask for at least 10 Gbit/s for Ceph.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const slowest = slowestPath(network);
 		if (slowest === null) {

@@ -25,6 +25,11 @@ export const storageVotersApart: Check = {
 	source:
 		'Ceph: a quorum is more than half of the monitors. Gluster documentation, Arbiter volumes: the arbiter must not be lost together with a brick.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	readsTable: true,
 	judge(input) {
 		const {network} = input;

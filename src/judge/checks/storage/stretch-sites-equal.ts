@@ -36,6 +36,11 @@ export const stretchSitesEqual: Check = {
 	source:
 		'Ceph, src/mon/OSDMonitor.cc, try_enable_stretch_mode: Reef refuses sites of different weights, and Tentacle a difference of more than 10 %.',
 	gate: true,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: null,
+	figures: {},
 	judge({network}) {
 		const sites = cephStretchSites(network);
 		if (sites.length === 0) {

@@ -2,6 +2,7 @@ import {counted, joined} from '../../../core/text.ts';
 import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
+import {failureKind} from '../../../model/network/failure-ids.ts';
 
 const TEXT = {
 	notStretched: 'The design has no Ceph in stretch mode.',
@@ -26,6 +27,16 @@ export const stretchSitesRedundant: Check = {
 	source:
 		'Ceph documentation, Stretch Clusters, Limitations of Stretch Mode: two monitors and two copies in each data center.',
 	gate: false,
+	questions: [],
+	harm: null,
+	premises: [],
+	symptoms: {
+		rank: 1,
+		include: ({cause, failures}) =>
+			['monitors', 'copies', 'storage-path'].includes(cause ?? '') &&
+			failures.some(id => ['server', 'daemon'].includes(failureKind({id}))),
+	},
+	figures: {},
 	judge({network}) {
 		const layout = copyLayout(network);
 		if (layout?.isStretched !== true) {

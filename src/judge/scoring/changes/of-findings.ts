@@ -4,9 +4,9 @@ import {findKnownRisks, type IdentifiedChange} from '../../impact/changes/index.
 import type {Row} from '../../impact/index.ts';
 import {partName} from '../../impact/words/index.ts';
 import {compareFindingSeverity} from '../findings/draft.ts';
+import {findingOfCheck} from '../findings/of-one-check.ts';
 import {
 	type Finding,
-	findingOfCheck,
 	isOfCheck,
 	rowsOfFinding,
 	listOpenFindings,

@@ -3,126 +3,14 @@
  * outage, and `switching-vs-token` knows that a bond fails over too slowly. They become one finding, which has the check's words and repair, and is
  * at least as severe as the symptom.
  */
-import {maxOf} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {CheckId} from '../../../model/network/check-ids.ts';
-import {failureKind} from '../../../model/network/failure-ids.ts';
+import type {SymptomFacts} from '../../checks/check.types.ts';
+import {findCheck} from '../../checks/index.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, compareFindingSeverity, isFatal, mergeFindings} from './draft.ts';
-import {findingOfCheck, isOfCheck, titleAsClause} from './read.ts';
-import {readOutcomeFlags} from '../../checks/_flags.ts';
+import {findingOfCheck} from './of-one-check.ts';
+import {isOfCheck, titleAsClause} from './read.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
-import {failuresOfRelays} from '../../checks/recovery/address-vs-tunnel.ts';
-import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';
-
-type Facts = {
-	readonly network: Network;
-	/** Returns a check's values if it has failed, and empty values otherwise. */
-	readonly failed: (id: CheckId) => Pick<CheckResult, 'values'>;
-};
-
-type Explains = (symptom: FindingDraft, facts: Facts) => boolean;
-
-const OUTAGE = 'outage-after-fault';
-const RESETS = 'resets-leave-a-cluster';
-const DOES_NOT_REJOIN = 'comes-together-again';
-
-/** An outage is corosync's own doing up to this multiple of its token and consensus timeouts. */
-const OWN_TIMERS_FACTOR = 1.5;
-
-/** A wait explains an outage if it makes up this share of it. The rest is the time that corosync needs to re-form. */
-const SHARE_MIN = 0.5;
-
-/** Whether the longest time without quorum fits a wait of this length beneath corosync. */
-function isOutageOf(waitMs: number, {network, failed}: Facts): boolean {
-	const {effectiveTokenMs = 0, consensusMs = 0} = network.cluster?.totem ?? {};
-	const outageMs = readCheckFigures(failed(OUTAGE)).longestMs ?? 0;
-	return (
-		outageMs > OWN_TIMERS_FACTOR * (effectiveTokenMs + consensusMs) &&
-		waitMs >= SHARE_MIN * outageMs
-	);
-}
-
-/** LACP, spanning tree, routing or a tunnel finds another path too late. */
-const slowFailover: Explains = ({id, cause, failures}, facts) => {
-	const {failed} = facts;
-	const failoverMs = maxOf(
-		[
-			readCheckFigures(failed('switching-vs-watchdog')).mendsMs,
-			readCheckFigures(failed('switching-vs-token')).silentMs,
-			readCheckFigures(failed('token-vs-tunnel-restart')).tunnelMs,
-		].map(ms => ms ?? 0),
-	);
-	const isOfPaths = failures.every(failure =>
-		['cable', 'switch'].includes(failureKind({id: failure})),
-	);
-	return id === OUTAGE ? isOutageOf(failoverMs, facts) : cause === 'slow' && isOfPaths;
-};
-
-const resetsHealthyNodes: Explains = (symptom, facts) =>
-	symptom.id === RESETS || slowFailover(symptom, facts);
-
-/** Memberships do not last, although every node has a path to every other. */
-const unstableMembership: Explains = ({id}, {failed}) =>
-	id === 'cluster-forms'
-		? readCheckFigures(failed(id)).cause === 'unknown'
-		: [OUTAGE, RESETS, DOES_NOT_REJOIN].includes(id);
-
-/** The checks that can be a cause. A symptom goes to the first one that has failed and explains it. */
-const CAUSES: readonly (readonly [CheckId, Explains])[] = [
-	['qdevice-reachable', ({cause}) => cause === 'qdevice-path'],
-	[
-		// If the loss of a server cuts the path to storage, the other nodes had no path except through that server.
-		'storage-reachable',
-		({cause, failures}) =>
-			cause === 'storage-path' && failures.some(id => failureKind({id}) === 'server'),
-	],
-	[
-		'broadcast-loops',
-		(symptom, facts) =>
-			(symptom.id === 'cluster-forms' &&
-				readCheckFigures(facts.failed(symptom.id)).cause === 'loop') ||
-			unstableMembership(symptom, facts),
-	],
-	[
-		'stretch-sites-redundant',
-		({cause, failures}) =>
-			['monitors', 'copies', 'storage-path'].includes(cause ?? '') &&
-			failures.some(id => ['server', 'daemon'].includes(failureKind({id}))),
-	],
-	[
-		'hung-storage-vs-watchdog',
-		({cause}, {network}) => cause === 'slow' && pauseBeyondLeases(network) !== undefined,
-	],
-	['token-vs-stalls', unstableMembership],
-	['token-vs-watchdog', ({id}) => id === OUTAGE || id === RESETS],
-	['switching-vs-watchdog', resetsHealthyNodes],
-	['token-vs-tunnel-restart', slowFailover],
-	['switching-vs-token', slowFailover],
-	[
-		'address-vs-tunnel',
-		({cause, failures}, {network}) =>
-			cause === 'address' && failures.every(id => failuresOfRelays(network).includes(id)),
-	],
-	[
-		'ring-mtu',
-		({id}, facts) =>
-			id === OUTAGE &&
-			isOutageOf(readCheckFigures(facts.failed('ring-mtu')).discoveryMs ?? 0, facts),
-	],
-	['multicast-where-needed', unstableMembership],
-	['multicast-loss', unstableMembership],
-	['packet-loss', unstableMembership],
-	['consensus-vs-token', unstableMembership],
-	['latency-effects', unstableMembership],
-	['bonds-meet-one-switch', unstableMembership],
-	[
-		'corosync-bond-mode',
-		({id}, {failed}) =>
-			(id === OUTAGE || id === RESETS) &&
-			readOutcomeFlags(failed('corosync-bond-mode')).isEveryLink === true,
-	],
-];
 
 const isKnownFlaw = ({state, unanswered}: FindingDraft): boolean =>
 	unanswered !== true && (state === 'blocks' || state === 'to-decide');
@@ -136,16 +24,19 @@ export function withCausesFirst(
 	const failed = new Map(
 		results.flatMap(result => (result.status === 'fail' ? [[result.id, result]] : [])),
 	);
-	const facts: Facts = {network, failed: id => failed.get(id) ?? {values: {}}};
+	const facts: SymptomFacts = {network, failed: id => failed.get(id) ?? {values: {}}};
+	const causes = [...failed.values()]
+		.flatMap(check => {
+			const rule = findCheck(check.id)?.symptoms;
+			return rule ? {check, ...rule} : [];
+		})
+		.sort((a, b) => a.rank - b.rank);
 	let drafts = found;
-	for (const [id, explains] of CAUSES) {
-		const check = failed.get(id);
-		if (check !== undefined) {
-			const symptoms = drafts.filter(
-				draft => isKnownFlaw(draft) && draft.explains === undefined && explains(draft, facts),
-			);
-			drafts = withCause(drafts, check, symptoms);
-		}
+	for (const {check, include} of causes) {
+		const symptoms = drafts.filter(
+			draft => isKnownFlaw(draft) && draft.explains === undefined && include(draft, facts),
+		);
+		drafts = withCause(drafts, check, symptoms);
 	}
 	return [...failed.values()].reduce(withWeakSpot, drafts);
 }

@@ -15,7 +15,8 @@ import {
 } from './draft.ts';
 import type {NotUp} from './not-up.ts';
 import {REQUIRED_FAILURES_CHECK} from './of-failures.ts';
-import {findingOfCheck, isNoted, UNTESTED} from './read.ts';
+import {findingOfCheck} from './of-one-check.ts';
+import {isNoted, UNTESTED} from './read.ts';
 import {markAsUntried} from './untried.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';

@@ -2,7 +2,6 @@
 
 import type {CheckResult, Result} from '../result.types.ts';
 
-import {questionsOfCheck} from './questions.ts';
 import type {Finding} from './schema.ts';
 import {groupRowsIntoFindings} from '../../impact/findings.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
@@ -59,24 +58,6 @@ export const isNoted = ({status, gate, values}: CheckResult): boolean =>
 	(status === 'unknown' || status === 'fail') &&
 	!gate &&
 	readOutcomeFlags({values}).isNote === true;
-
-/** The finding of a check that failed or has no answer. */
-export function findingOfCheck(check: CheckResult): Finding {
-	const {id, title, reason, remedy, gate, status, evidence} = check;
-	return {
-		id,
-		state: gate ? 'blocks' : isNoted(check) ? 'note' : 'to-decide',
-		...(status === 'unknown' && !isNoted(check) && {unanswered: true}),
-		title,
-		text: reason,
-		remedy,
-		...(check.request && {request: check.request}),
-		checks: [id],
-		failures: [],
-		questions: questionsOfCheck(check),
-		evidence,
-	};
-}
 
 /** Whether a finding has the words of a check, and not those of failures. */
 export const isOfCheck = ({id, checks}: Pick<Finding, 'id' | 'checks'>): boolean =>

@@ -6,9 +6,9 @@ import type {Answers} from '../answers/schema.ts';
 import {findingsOn, isUnformed, decideStateAndMark} from '../answers/state-and-mark.ts';
 import {isAccessUnchecked} from '../answers/unchecked-access.ts';
 import {compareFindingSeverity, DRAFT_DEFAULTS} from '../findings/draft.ts';
+import {findingOfCheck} from '../findings/of-one-check.ts';
 import {
 	type Finding,
-	findingOfCheck,
 	mainText,
 	listOpenFindings,
 	UNTESTED,

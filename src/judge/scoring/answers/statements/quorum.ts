@@ -9,13 +9,8 @@ import {
 	waitsForFence,
 } from '../../../impact/index.ts';
 import {FORMS, type Remark} from '../../../impact/words/index.ts';
-import {
-	type Finding,
-	findingOfCheck,
-	isNoted,
-	titleAsClause,
-	UNTESTED,
-} from '../../findings/read.ts';
+import {findingOfCheck} from '../../findings/of-one-check.ts';
+import {type Finding, isNoted, titleAsClause, UNTESTED} from '../../findings/read.ts';
 import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
 import {findFailedSplitBrainCheck, stateOfQuorumAlone} from '../quorum.ts';
 import {decideStateAndMark, keepWorstRows} from '../state-and-mark.ts';
