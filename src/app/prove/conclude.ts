@@ -6,6 +6,7 @@ import {isReset} from '../../engines/outcome/harm/incidents.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {describeUntestedLines} from '../../report/summary/coverage.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
+import {forecastCards} from '../../judge/impact/judging.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {RESULT_SCHEMA_VERSION} from '../../judge/scoring/result.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -48,7 +49,7 @@ export async function concludeProof(found: Found, simulate: Simulate): Promise<R
 
 function inputOf(found: Found, judgement: ReturnType<typeof withRemedies>): ReportInput {
 	const {text: designText, network} = found.design;
-	const result = buildResult(found, judgement);
+	const result = {...buildResult(found, judgement), cards: forecastCards(network)};
 	return {result, network, runs: found.runs, designText, exploration: null};
 }
 

@@ -1,5 +1,6 @@
 /** Judges a saved run again. The verdict stays the same unless the checks have changed. */
 import type {ReportInput} from '../../report/report.types.ts';
+import {forecastCards} from '../../judge/impact/judging.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {withPipeline} from '../../judge/scoring/pipeline.ts';
@@ -29,7 +30,9 @@ export function recheck(kept: ReportInput): Rechecked {
 		hasRebuiltFindings: _rebuilt,
 		...saved
 	} = kept.result;
-	const result = withPipeline({...saved, ...judgement, ...provenSteps(kept.result, judgement)}, {});
+	const cards = forecastCards(design.network);
+	const steps = provenSteps(kept.result, judgement);
+	const result = withPipeline({...saved, ...judgement, cards, ...steps}, {});
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};
 }
 

@@ -1,6 +1,7 @@
 /** Building the impact table, and the rules about votes and guests that checks, repairs and plans share with it. */
 export {findAnsweringServers, isGatewayAddress} from './addresses.ts';
 export {judgeExploredFailure, judgeCombinations} from './explored-rows.ts';
+export {forecastCards} from './cards/failures.ts';
 export {findRootLosses} from './causes.ts';
 export {coldStartLoss, coldStarts} from './cold-start.ts';
 export {FAILURES_JUDGED_MAX, failuresDemanded, violatingPairs} from './combinations.ts';

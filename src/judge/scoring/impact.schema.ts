@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import {
 	IMPACT_ASPECTS,
+	cardsSchema,
 	costSchema,
 	evidenceSchema,
 	OUTAGE_STATUSES,
@@ -66,6 +67,7 @@ const usersSchema = z.object({
 
 export const impactFields = {
 	users: usersSchema.describe('Whether guests stay available.').optional(),
+	cards: cardsSchema.optional(),
 	otherHarm: z
 		.array(otherHarmSchema)
 		.describe('Harm in the scenarios that have no row in `consequences`, worst first.')

@@ -56,7 +56,7 @@ export function isUnneededServer(network: Network, {kind, devices}: FailureDomai
 	return kind === 'device' && !devices.some(id => isNeeded(deviceOf(network, id)));
 }
 
-function domainFailure(network: Network, domain: FailureDomain): Failure {
+export function domainFailure(network: Network, domain: FailureDomain): Failure {
 	const {id, title, devices, cables, overlays, reliability} = domain;
 	const kind = kindOf(network, domain);
 	const isController =

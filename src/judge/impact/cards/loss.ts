@@ -1,0 +1,50 @@
+/** Forecasts the loss of a card, and compares it with the loss of each of its cables. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {type Card, cablesAt} from '../../../model/network/queries/cards.ts';
+import {cablesLostWith} from '../../../model/network/queries/lines-on-nic.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
+import {domainFailure} from '../catalogue/failures.ts';
+import {severityOf} from '../consequence.ts';
+import type {Row} from '../consequence.types.ts';
+import {forecastFailures} from '../cost.ts';
+import {combineEvidence} from '../evidence.ts';
+import {judgeRow} from '../row.ts';
+import {listWorseTopics, readHarm} from '../silent/harm.ts';
+import {buildImpactTable} from '../table.ts';
+
+/** The cables of a card's ports, and the uplinks that run over them. */
+export const cablesLostWithCard = (network: Network, {ports}: Card) =>
+	cablesAt(ports).flatMap(id => cablesLostWith(network, cableOf(network, id)));
+
+export type CardLoss = {
+	/** The row that the card would have as a shared risk. */
+	readonly row: Row;
+	/** Whether it costs more than the loss of any one of its cables. */
+	readonly isCostly: boolean;
+};
+
+/** Returns `null` if the design has no impact table. */
+export function forecastCardLoss(network: Network, card: Card): CardLoss | null {
+	const failure = domainFailure(network, {
+		id: `shared-risk:${card.server}-${card.name}`,
+		kind: 'shared-risk',
+		title: `card ${card.name} of ${card.server}`,
+		devices: [],
+		cables: cablesLostWithCard(network, card),
+		overlays: [],
+		reliability: null,
+	});
+	const [forecast] = forecastFailures(network, [failure]) ?? [];
+	if (forecast === undefined) {
+		return null;
+	}
+	const row = judgeRow(network, combineEvidence(network, forecast, []));
+	const ids = cablesAt(card.ports).map(id => `${cableOf(network, id).kind}:${id}`);
+	const ofCables = (buildImpactTable(network, []) ?? []).filter(({id}) => ids.includes(id));
+	return {row, isCostly: ids.length > 1 && ofCables.every(other => costsMore(row, other))};
+}
+
+/** Whether a failure is worse in any respect. A node that drops out of the cluster counts only by what that does to quorum and to guests. */
+export const costsMore = (row: Row, other: Row): boolean =>
+	listWorseTopics(readHarm(row, 0), readHarm(other, 0)).length > 0 ||
+	severityOf(row) > severityOf(other);
