@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {NAMED_TARGET_KINDS} from '../../src/engines/faults/_named-targets.ts';
 import {ROLES} from '../../src/engines/faults/_roles.ts';
 import type {Fault} from '../../src/engines/faults/_fault.ts';
+import {BLIND_SPOTS} from '../../src/engines/faults/_unseen.ts';
 import {FAULTS} from '../../src/engines/faults/index.ts';
 import {
 	faultStepSchema,
@@ -60,6 +61,7 @@ export function scenarioReference(): string {
 		`## \`configBefore\` and \`editConfig\`\n\n${keyTable(asSchema(root.properties?.['configBefore'] ?? {}))}`,
 		selectorTable(),
 		`## Faults\n\nEvery fault can be ended again, and then everything is as the design says. All faults have these keys:\n\n${keyTable(commonKeys())}`,
+		blindSpotTable(),
 		...FAULTS.map(faultSection),
 		'## Other steps\n\nAll of them take `at` or `after` too.\n',
 		...otherStepSchemas.map(otherSection),
@@ -77,6 +79,18 @@ function commonKeys(): Schema {
 	}
 	const own = Object.keys(first.params.shape);
 	return without(jsonSchema(faultStepSchema(first)), ['fault', ...own]);
+}
+
+function blindSpotTable(): string {
+	const rows = Object.entries(BLIND_SPOTS).map(([id, {engines, text}]) => {
+		const kinds = FAULTS.filter(({unseen = []}) => unseen.some(one => one === id));
+		const names = kinds.map(({kind}) => `\`${kind}\``).join(', ');
+		const who = engines.length > 1 ? 'both' : engines[0] === 'docker' ? 'live lab' : 'simulator';
+		return `| ${who} | ${text} | ${kinds.length > 6 ? 'most outages' : names} |\n`;
+	});
+	const lead =
+		'A claim that rests on what its engine cannot see has no answer, or names the assumption:';
+	return `${lead}\n\n| engine | cannot see | under |\n| --- | --- | --- |\n${rows.join('')}`;
 }
 
 function faultSection({kind, description, accepts, params}: Fault): string {

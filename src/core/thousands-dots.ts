@@ -22,7 +22,11 @@ const RULES: readonly Rule[] = [
 		parseDurationMs,
 		'100ms',
 	],
-	['downFor|wait|within|withoutQuorumMax|downtimeMax|stallMax', parseDurationMs, '100ms'],
+	[
+		'downFor|wait|within|withoutQuorumMax|downtimeMax|stallMax|dataLostMax',
+		parseDurationMs,
+		'100ms',
+	],
 	[String.raw`resources\.memory`, parseMemoryBytes, '7GiB'],
 	[String.raw`resources\.disk|capacity`, parseMemoryBytes, '16GB'],
 	['memory|hostMemory|osd_memory_target|disk', parseMemoryBytes, '1GB'],

@@ -6,6 +6,7 @@ import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 import type {Target, TargetKind} from './_target.types.ts';
+import type {BlindSpotId} from './_unseen.ts';
 
 export type Fault = {
 	/** The fault's name in a scenario, in kebab-case. Its source file has the same name. */
@@ -31,6 +32,8 @@ export type Fault = {
 	readonly details: (params: Params) => readonly string[];
 	/** The time of the design for which a restart lasts without `downFor`. */
 	readonly bootTime?: 'reset-time' | 'switch-boot';
+	/** What an engine cannot see of this fault. `listUnseen` says which of it matters in a design. */
+	readonly unseen?: readonly BlindSpotId[];
 };
 
 /** How long the effects are in force each time, and how long they pause. */
@@ -61,6 +64,7 @@ type Definition<S extends z.ZodObject> = Omit<
 	'params' | 'start' | 'healsAfterMs' | 'statedMs' | 'rhythm' | 'details' | 'targets'
 > & {
 	readonly params: S;
+	readonly unseen: readonly BlindSpotId[];
 	readonly start: (request: FaultRequest<z.output<S>>) => readonly Effect[];
 	readonly statedMs?: (params: z.output<S>) => number | undefined;
 	readonly rhythm?: (params: z.output<S>) => Rhythm;

@@ -7,6 +7,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {setting, shareText} from './_params.ts';
 import {directionsOf, waitingMs} from './_queues.ts';
+import {OF_BAD_PATH} from './_unseen.ts';
 
 /** The share of frames that a storm pushes out of the queues. This is a guess, as reports only say that almost nothing passes. */
 const LOSS_RATIO = 0.5;
@@ -17,6 +18,7 @@ export const broadcastStorm = defineFault({
 	description:
 		'A cabling loop, or a booting server, floods the network of a switch: every queue in it is full, and half of all frames are dropped.',
 	accepts: ['switch'],
+	unseen: OF_BAD_PATH,
 	params: z.strictObject({
 		loss: share('Frames dropped by the full queues. Default: 50%.').optional(),
 	}),

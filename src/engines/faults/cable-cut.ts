@@ -2,6 +2,7 @@ import * as z from 'zod';
 
 import {defineFault, Mistake} from './_fault.ts';
 import {directionSchema, linkLossSchema} from './_params.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const cableCut = defineFault({
 	kind: 'cable-cut',
@@ -9,6 +10,7 @@ export const cableCut = defineFault({
 	description:
 		'A cable stops passing frames, in one or both directions. By default its link stays up; `mode: no-carrier` is a pulled plug.',
 	accepts: ['cable'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({mode: linkLossSchema.default('silent'), direction: directionSchema}),
 	start({targets, params: {mode, direction}}) {
 		if (mode === 'no-carrier' && direction !== 'both') {

@@ -6,6 +6,7 @@ import {formatDurationMs} from '../../core/units.ts';
 import {cuts} from './_effects.ts';
 import {defineFault, Mistake} from './_fault.ts';
 import {linkLossSchema} from './_params.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 /** The lab needs some milliseconds for each change, and the history has an event for each. */
 const PHASE_MS_MIN = 100;
@@ -16,6 +17,7 @@ export const cableFlap = defineFault({
 	description:
 		'A link goes down and comes back, again and again, as with a loose plug or a dying transceiver. With `for`, it flaps for that long.',
 	accepts: ['cable'],
+	unseen: [...OF_SILENT_OUTAGE, 'flapping-ceph'],
 	params: z.strictObject({
 		down: durationMsSchema('How long the link is down each time.').prefault('2s'),
 		up: durationMsSchema('How long it works in between.').prefault('2s'),

@@ -6,6 +6,7 @@ import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {portOf} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import type {Target} from './_target.types.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const cablesSwapped = defineFault({
 	kind: 'cables-swapped',
@@ -16,6 +17,7 @@ export const cablesSwapped = defineFault({
 		'so that the cluster may go on working, until a cable is lost that it should not need. ' +
 		'Aimed at two cables, or at a server for its first two that lead into different networks.',
 	accepts: ['cable', 'node'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({}),
 	start: ({network, targets}) => [{kind: 'swap', cables: pairOf(network, targets)}],
 });

@@ -8,6 +8,7 @@ export const cephNoout = defineFault({
 	description:
 		'`ceph osd set-group noout HOST`: while the fault lasts, Ceph does not mark these hosts’ OSDs out after ten minutes, and so rebuilds none of their copies.',
 	accepts: ['node', 'group'],
+	unseen: [],
 	params: z.strictObject({}),
 	start({network, targets}) {
 		const servers = new Set(targets.flatMap(({devices}) => devices));

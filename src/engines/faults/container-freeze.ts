@@ -9,6 +9,7 @@ export const containerFreeze = defineFault({
 	description:
 		'Every process of one of your containers is stalled. Its connections stay open, and its node stays up.',
 	accepts: ['container'],
+	unseen: ['containers'],
 	params: z.strictObject({}),
 	start: ({targets}) => onEachContainer(targets, 'freeze'),
 });

@@ -9,6 +9,7 @@ export const containerKill = defineFault({
 	description:
 		'One of your containers is killed while its node stays up. It stays down until the fault ends, whatever its restart policy says.',
 	accepts: ['container'],
+	unseen: ['containers'],
 	params: z.strictObject({}),
 	start: ({targets}) => onEachContainer(targets, 'kill'),
 });

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import {nodesOf} from '../../model/workload/participants.ts';
 
 import {defineFault, notRealisable} from './_fault.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const firewallDrops = defineFault({
 	kind: 'firewall-drops',
@@ -10,6 +11,7 @@ export const firewallDrops = defineFault({
 		'A new rule on a node, or on another server such as the witness, drops what comes from the nodes and goes to them. ' +
 		'Everybody else still reaches it, so that it looks healthy from outside.',
 	accepts: ['node'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({}),
 	start({network, targets}) {
 		const withRule = [...new Set(targets.flatMap(({devices}) => devices))];

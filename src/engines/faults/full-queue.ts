@@ -15,6 +15,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {defineFault} from './_fault.ts';
 import {bytesText, directionSchema, setting, shareText} from './_params.ts';
 import {directionsOf, waitingMs} from './_queues.ts';
+import {OF_BAD_PATH} from './_unseen.ts';
 
 const params = z.strictObject({
 	queue: lineQueueBytes('The queue in front of each cable, instead of the design’s.').optional(),
@@ -29,6 +30,7 @@ export const fullQueue = defineFault({
 		'Bulk traffic saturates a cable: every frame waits in a full queue, and some are dropped. A backup or a migration fills one `direction`, a rebuild both. ' +
 		'The queue drains at the rate in force, and its wait and loss add to those of other faults.',
 	accepts: ['cable', 'node', 'provider'],
+	unseen: OF_BAD_PATH,
 	params,
 	details: ({queue, loss}) => [
 		...setting('queue', queue, bytesText),

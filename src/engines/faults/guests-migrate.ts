@@ -14,6 +14,7 @@ export const guestsMigrate = defineFault({
 		'Guests outside HA are migrated by hand, and back when the fault ends. ' +
 		'A guest stays where it is without a path. The next step follows their arrival, whose time `within` counts. A container restarts, which counts as 10 s.',
 	accepts: ['node'],
+	unseen: ['migration-data'],
 	params: z.strictObject({
 		to: z
 			.record(z.string(), guestNames, {error: 'servers with their guests, such as `{pve2: [web]}`'})

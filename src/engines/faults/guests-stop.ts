@@ -10,6 +10,7 @@ export const guestsStop = defineFault({
 		'The guests are shut down on purpose, and started when the fault ends. ' +
 		'That time counts neither for `downtimeMax` nor as harm. HA guests need quorum for it, and up to 10 s.',
 	accepts: ['node', 'group'],
+	unseen: ['ha-manager'],
 	params: z.strictObject({
 		guests: guestNames
 			.optional()

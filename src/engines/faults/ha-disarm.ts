@@ -11,6 +11,7 @@ export const haDisarm = defineFault({
 		'the nodes release their watchdogs. That needs quorum, and up to 30 s. ' +
 		'Until the fault ends, no node is reset and no guest is moved or started, and a `node-maintenance` is dropped.',
 	accepts: ['node', 'group'],
+	unseen: ['ha-manager'],
 	params: z.strictObject({}),
 	start({network}) {
 		if (movedGuests(network).length === 0 || haManagerOf(network) === 'pacemaker') {

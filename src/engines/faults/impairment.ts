@@ -9,6 +9,7 @@ import type {Effect} from '../interface/effect.types.ts';
 import {spedUp} from '../interface/sped-up.ts';
 import {defineFault, Mistake} from './_fault.ts';
 import {bytesText, directionSchema, setting, shareText} from './_params.ts';
+import {OF_BAD_PATH} from './_unseen.ts';
 
 const params = z.strictObject({
 	extraDelay: lineDelayMs(
@@ -46,6 +47,7 @@ export const impairment = defineFault({
 	title: 'Impairment of',
 	description: 'Degrades a cable: delay, jitter, loss, duplication, reordering, rate, MTU.',
 	accepts: ['cable', 'node', 'provider'],
+	unseen: OF_BAD_PATH,
 	params,
 	details: written => [
 		...setting('delay', written.delay, formatDurationMs),

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {cablesBeneath} from '../../model/network/queries/cables-beneath.ts';
 import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const interfaceDown = defineFault({
 	kind: 'interface-down',
@@ -11,6 +12,7 @@ export const interfaceDown = defineFault({
 		'Somebody takes an interface of a server down (`ip link set … down`, `ifdown`): the NICs beneath it lose their links, at both ends. ' +
 		'An OpenVPN client on it has no route, and backs off.',
 	accepts: ['node'],
+	unseen: OF_OUTAGE,
 	params: z.strictObject({
 		interface: z
 			.string()

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {wholeNumber} from '../../core/fields.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const interfaceMtu = defineFault({
 	kind: 'interface-mtu',
@@ -10,6 +11,7 @@ export const interfaceMtu = defineFault({
 	description:
 		'Somebody lowers the MTU of a server’s interface (`ip link set … mtu`). To raise one, begin with this fault and end it.',
 	accepts: ['node'],
+	unseen: [...OF_OUTAGE, 'large-packets'],
 	params: z.strictObject({
 		interface: z.string().min(1).max(15).describe('Its name, such as `eth1`.'),
 		mtu: wholeNumber('In bytes, at most the design’s.', {min: 576, max: 65_535}),

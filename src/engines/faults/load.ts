@@ -24,6 +24,7 @@ export const load = defineFault({
 	description:
 		'Migration, backup, replication or storage traffic runs at full speed on the networks that the design gives it. Migration evacuates one of the targets.',
 	accepts: ['node', 'group', 'site'],
+	unseen: ['scale-model', 'ha-manager'],
 	params,
 	start({network, targets, params: {traffic}}) {
 		const nodes = new Set(targets.flatMap(({devices}) => devices));

@@ -4,6 +4,7 @@ import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import type {Target} from './_target.types.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const multicastBlock = defineFault({
 	kind: 'multicast-block',
@@ -13,6 +14,7 @@ export const multicastBlock = defineFault({
 		'A running one falls apart within seconds with corosync 2, and within minutes from corosync 3.1.6 on. ' +
 		'At a node or an overlay it is also dropped inside the tunnels, which a block at a cable or a switch does not see.',
 	accepts: ['cable', 'switch', 'provider', 'node', 'overlay'],
+	unseen: OF_OUTAGE,
 	params: z.strictObject({}),
 	start: ({network, targets}) => targets.flatMap(target => blocksAt(network, target)),
 });

@@ -2,6 +2,7 @@ import * as z from 'zod';
 
 import {defineFault} from './_fault.ts';
 import {onEachDevice} from './_effects.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const nodeFreeze = defineFault({
 	kind: 'node-freeze',
@@ -9,6 +10,7 @@ export const nodeFreeze = defineFault({
 	description:
 		'Every process hangs, as in a stalled virtual machine, and resumes when the fault ends.',
 	accepts: ['node', 'group'],
+	unseen: OF_OUTAGE,
 	params: z.strictObject({}),
 	start: ({targets}) => onEachDevice(targets, 'freeze'),
 });

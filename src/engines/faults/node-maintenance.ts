@@ -10,6 +10,7 @@ export const nodeMaintenance = defineFault({
 		'`ha-manager crm-command node-maintenance enable`: highly available guests move to other servers while they run, ' +
 		'and return when the fault ends. What the HA manager does not run stays.',
 	accepts: ['node'],
+	unseen: ['ha-manager', 'migration-data'],
 	params: z.strictObject({}),
 	start({network, targets}) {
 		const devices = [...new Set(targets.flatMap(target => target.devices))];

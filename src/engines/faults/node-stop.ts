@@ -2,12 +2,14 @@ import * as z from 'zod';
 
 import {defineFault} from './_fault.ts';
 import {onEachDevice} from './_effects.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const nodeStop = defineFault({
 	kind: 'node-stop',
 	title: 'Orderly shutdown of',
 	description: 'The node shuts down cleanly. It boots when the fault ends.',
 	accepts: ['node', 'group'],
+	unseen: [...OF_OUTAGE, 'migration-data'],
 	params: z.strictObject({}),
 	start: ({targets}) => onEachDevice(targets, 'stop'),
 });

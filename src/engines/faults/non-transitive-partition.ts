@@ -15,6 +15,7 @@ import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
 import {acrossGroups, findSeparation, type Separation} from './_separation.ts';
 import {firewallRules, inFixedOrder, type Means, partsOthers} from './_sides.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 /**
  * Returns the effects that part two nodes, and no others. The cabling alone does not tell whether a cut does that: a network without
@@ -74,6 +75,7 @@ export const nonTransitivePartition = defineFault({
 		'Two servers lose contact while both still reach every other node, which makes memberships flap. ' +
 		'Where no cables do that, a proof skips it, and a test drops the packets between the two.',
 	accepts: ['node'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({mode: linkLossSchema.default('silent'), networks: networksSchema}),
 	start({network, targets, params: {mode, networks}, isOwnTest, isNamed, schemaVersion}) {
 		const [first, second, ...more] = targets.flatMap(({devices}) => devices);

@@ -5,6 +5,7 @@ import {nodesOf} from '../../model/workload/participants.ts';
 import {defineFault, type FaultRequest, Mistake, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
 import {firewallRules, inFixedOrder, parting} from './_sides.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const partition = defineFault({
 	kind: 'partition',
@@ -15,6 +16,7 @@ export const partition = defineFault({
 		'In version 2 the order of the sides changes nothing, and the largest stays plugged in. ' +
 		'Where no cables separate the sides, a proof skips it, and a test drops the packets between them.',
 	accepts: ['node', 'group', 'site'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({
 		mode: linkLossSchema.default('silent'),
 		networks: networksSchema,

@@ -2,6 +2,7 @@ import * as z from 'zod';
 
 import {wholeNumber} from '../../core/fields.ts';
 import {defineFault} from './_fault.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const portBlock = defineFault({
 	kind: 'port-block',
@@ -10,6 +11,7 @@ export const portBlock = defineFault({
 		'A firewall rule on a server stops what other machines send to one TCP or UDP port, on open connections too. ' +
 		'The simulator knows only the ports of corosync’s knet links; any other needs the live lab.',
 	accepts: ['node', 'group'],
+	unseen: [...OF_OUTAGE, 'other-ports'],
 	params: z.strictObject({
 		port: wholeNumber('The port on which the service listens.', {min: 1, max: 65_535}),
 		protocol: z

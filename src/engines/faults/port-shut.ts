@@ -2,12 +2,14 @@ import * as z from 'zod';
 
 import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const portShut = defineFault({
 	kind: 'port-shut',
 	title: 'Shut port at the switch end of',
 	description: 'A port of a switch is shut: both ends of its cable see the link go down.',
 	accepts: ['cable'],
+	unseen: OF_OUTAGE,
 	params: z.strictObject({}),
 	start({network, targets}) {
 		const switches = new Set(

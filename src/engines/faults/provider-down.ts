@@ -2,6 +2,7 @@ import * as z from 'zod';
 
 import {silentCuts} from './_effects.ts';
 import {defineFault} from './_fault.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const providerDown = defineFault({
 	kind: 'provider-down',
@@ -9,6 +10,7 @@ export const providerDown = defineFault({
 	description:
 		"A provider's network stops forwarding. The servers' links stay up: the outage is beyond the first hop.",
 	accepts: ['provider'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({}),
 	start: ({targets}) => silentCuts(targets.flatMap(({cables}) => cables)),
 });

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {dualSuppliedBy} from '../../model/network/queries/power.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
+import {OF_POWER_LOSS} from './_unseen.ts';
 
 export const sharedRisk = defineFault({
 	kind: 'shared-risk',
@@ -11,6 +12,7 @@ export const sharedRisk = defineFault({
 		'Everything listed under a `sharedRisks` entry fails at once: servers and switches lose power, ' +
 		'cables lose carrier. A feed under `power` takes the devices that have no other feed left.',
 	accepts: ['shared-risk'],
+	unseen: OF_POWER_LOSS,
 	params: z.strictObject({}),
 	start: ({network, targets}) => [
 		...onEachDevice(targets, 'kill'),

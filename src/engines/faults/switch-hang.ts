@@ -2,6 +2,7 @@ import * as z from 'zod';
 
 import {defineFault} from './_fault.ts';
 import {silentCuts} from './_effects.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const switchHang = defineFault({
 	kind: 'switch-hang',
@@ -9,6 +10,7 @@ export const switchHang = defineFault({
 	description:
 		'A switch forwards nothing any more while the links at its ports stay up: bonds that only look at links keep using it.',
 	accepts: ['switch'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({}),
 	start: ({targets}) => silentCuts(targets.flatMap(({cables}) => cables)),
 });

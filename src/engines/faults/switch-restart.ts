@@ -4,6 +4,7 @@ import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {switchGroups} from '../../model/network/queries/mlag.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
+import {OF_OUTAGE} from './_unseen.ts';
 
 export const switchRestart = defineFault({
 	kind: 'switch-restart',
@@ -11,6 +12,7 @@ export const switchRestart = defineFault({
 	description:
 		'A switch reboots and loses its learned state, as after an update. The switches of a stack restart together.',
 	accepts: ['switch'],
+	unseen: OF_OUTAGE,
 	params: z.strictObject({
 		downFor: durationMsSchema(
 			'How long it does not forward. Default: the design’s `times.switchBoot`, or 3min.',

@@ -3,12 +3,14 @@ import * as z from 'zod';
 import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema} from './_params.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const uplinkDown = defineFault({
 	kind: 'uplink-down',
 	title: 'Loss of the uplink of',
 	description: 'An uplink to a provider fails. If the target is a node, all its uplinks fail.',
 	accepts: ['cable', 'node'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({mode: linkLossSchema.default('no-carrier')}),
 	start({network, targets, params: {mode}}) {
 		const uplinks = new Set(

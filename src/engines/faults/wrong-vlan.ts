@@ -2,6 +2,7 @@ import * as z from 'zod';
 
 import {defineFault, notRealisable} from './_fault.ts';
 import {silentCuts} from './_effects.ts';
+import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 export const wrongVlan = defineFault({
 	kind: 'wrong-vlan',
@@ -9,6 +10,7 @@ export const wrongVlan = defineFault({
 	description:
 		'A port of a switch is put into a VLAN where nobody else is: the link stays up, and no frame gets anywhere.',
 	accepts: ['cable'],
+	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({}),
 	start({network, targets}) {
 		const switches = new Set(

@@ -37,7 +37,12 @@ export const claimBodySchema = z.discriminatedUnion('kind', [
 	// The longest time since the first step in which no member was quorate.
 	z.object({kind: z.literal('without-quorum'), durationMsMax: z.number().nonnegative()}),
 	// The longest time since the first step for which any guest was stopped, or waited for its disk.
-	z.object({kind: z.enum(['downtime', 'stall']), durationMsMax: z.number().nonnegative()}),
+	z.object({
+		kind: z.enum(['downtime', 'stall']),
+		durationMsMax: z.number().nonnegative(),
+		/** If set, a `downtime` limits the writes that these guests lose instead. The published kinds of claim cannot grow. */
+		lostWritesOf: z.array(z.string()).optional(),
+	}),
 	// Whether the last edit was written, and every listed node has the shared corosync.conf and runs it.
 	z.object({kind: z.literal('config'), isApplied: z.boolean()}),
 	// `links`: all links of the shared corosync.conf are connected. `mtu`: no cable drops full-size packets.

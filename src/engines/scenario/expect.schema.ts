@@ -40,6 +40,8 @@ const places = (words: readonly [yes: string, no: string], description: string) 
 		.meta({description});
 };
 
+const lostData = durationMsSchema('The time whose writes may be lost.');
+
 const REACH = ['reached', 'cut-off'] as const;
 
 export const expectSchema = z.strictObject({
@@ -95,6 +97,16 @@ export const expectSchema = z.strictObject({
 	stallMax: durationMsSchema(
 		'The longest time for which any running guest waited for its disk since the first step.',
 	).optional(),
+	dataLostMax: z
+		.union([lostData, z.record(z.string(), lostData)], {
+			error: 'a duration for all guests, or a mapping of names to one, such as `{db: 1min}`',
+		})
+		.meta({
+			description:
+				'The most writes that a failover since the first step may cost any guest, or each by name or range: `15min`, or `{db: 0s}`. ' +
+				'A ZFS replica lacks its job’s interval, and more if it fell behind. DRBD lacks what it had not sent.',
+		})
+		.optional(),
 	roundTripMax: durationMsSchema(
 		'The 99th percentile of 200 round trips, at this moment and once the cluster has settled, between any two running nodes, on each uncut corosync link. ' +
 			'A lost one counts as too slow.',

@@ -73,6 +73,7 @@ export function planExpected(
 		]),
 		...guestsMax('downtimeMax', 'downtime'),
 		...guestsMax('stallMax', 'stall'),
+		...dataClaims(expected.dataLostMax, aim.network),
 		...claimFor('config', state => [state, {kind: 'config', isApplied: state === 'applied'}]),
 		...claimFor('links', text => [text, {kind: 'links'}]),
 		...claimFor('mtu', text => [text, {kind: 'mtu'}]),
@@ -148,14 +149,8 @@ function placeClaims(
 	if (Object.keys(written).length === 0) {
 		return [{key, text: `${key}: {}`, path: [key], claims: []}];
 	}
-	const known = new Set(names);
 	return Object.entries(written).map(([range, place]) => {
-		const wanted = namesIn(range);
-		const stranger = wanted.find(name => !known.has(name));
-		if (stranger !== undefined) {
-			const message = `\`${key}\`: the design "${aim.network.name}" has no "${stranger}".`;
-			throw wrongName(message, stranger, names);
-		}
+		const wanted = knownNamesIn(range, names, {key, network: aim.network});
 		const places = [place].flat();
 		const at = place === yes ? 'any' : place === no ? 'none' : serversIn(places, aim, [yes, no]);
 		return {
@@ -168,6 +163,42 @@ function placeClaims(
 					: wanted.map(name => ({kind, name, at, ...pendingOthers(places, aim)})),
 		};
 	});
+}
+
+function dataClaims(written: Expected['dataLostMax'], network: Network): readonly Written[] {
+	const key = 'dataLostMax';
+	const names = network.workload.services.map(({name}) => name);
+	const claimsOf = (lostWritesOf: readonly string[], durationMsMax: number): readonly Claim[] =>
+		lostWritesOf.length === 0
+			? []
+			: [{kind: 'downtime', durationMsMax, lostWritesOf: [...lostWritesOf]}];
+	if (typeof written === 'number') {
+		const text = `${key}: ${formatDurationMs(written)}`;
+		return [{key, text, path: [key], claims: claimsOf(names, written)}];
+	}
+	if (written !== undefined && Object.keys(written).length === 0) {
+		return [{key, text: `${key}: {}`, path: [key], claims: []}];
+	}
+	return Object.entries(written ?? {}).map(([range, limitMs]) => ({
+		key: `${key}.${range}`,
+		text: `${key}: {${range}: ${formatDurationMs(limitMs)}}`,
+		path: [key, range],
+		claims: claimsOf(knownNamesIn(range, names, {key, network}), limitMs),
+	}));
+}
+
+function knownNamesIn(
+	range: string,
+	names: readonly string[],
+	{key, network}: {readonly key: string; readonly network: Network},
+): readonly string[] {
+	const wanted = namesIn(range);
+	const stranger = wanted.find(name => !names.includes(name));
+	if (stranger !== undefined) {
+		const message = `\`${key}\`: the design "${network.name}" has no "${stranger}".`;
+		throw wrongName(message, stranger, names);
+	}
+	return wanted;
 }
 
 function membersIn(

@@ -26,6 +26,8 @@ export type Crippling = {
 	readonly impaired: readonly CableId[];
 	/** Says what these cables together do to packets that cross them all, or returns `null` if TCP gets through, or nothing does. */
 	readonly along: (cables: readonly CableId[]) => string | null;
+	/** How long a write across these cables may have to wait, if they stay impaired for this long. */
+	readonly longestWaitMs: (cables: readonly CableId[], durationMs: number) => number;
 };
 
 /** Grades what is in force on the impaired cables, however many faults it takes to write that. */
@@ -47,6 +49,7 @@ export function cripplingBy(
 					isDead: [aToB, bToA].some(settings => losesAll({settings})),
 					lossRatio: maxOf(directionCosts.map(way => way.lossRatio)),
 					oneWayDelayMs: maxOf(directionCosts.map(way => way.oneWayDelayMs)),
+					directionCosts,
 					sendingMs: isThrottled ? (8000 * neededBytes) / rateBps : 0,
 				},
 			];
@@ -76,7 +79,34 @@ export function cripplingBy(
 			? say('has a very low rate', 'have a very low rate')
 			: null;
 	};
-	return {impaired: [...costs.keys()], along};
+	const longestWaitMs: Crippling['longestWaitMs'] = (cables, durationMs) => {
+		const alive = [...new Set(cables)]
+			.flatMap(id => costs.get(id) ?? [])
+			.filter(({isDead}) => !isDead);
+		const ways = alive.flatMap(({directionCosts}) => directionCosts);
+		const rttMs = sum(ways.map(way => way.oneWayDelayMs));
+		const failRatio = 1 - ways.reduce((passed, {lossRatio}) => passed * (1 - lossRatio), 1);
+		const backoffMs = (RETRANSMIT_MS + rttMs) * (2 ** lossesInRow(failRatio, durationMs) - 1);
+		const sendingMs = Math.max(0, ...alive.map(cost => cost.sendingMs));
+		// The first attempt after the fault's end gets through, and no pause is longer than the wait so far.
+		return rttMs + sendingMs + Math.min(backoffMs, 2 * durationMs);
+	};
+	return {impaired: [...costs.keys()], along, longestWaitMs};
+}
+
+/** TCP's first wait for an acknowledgement, which doubles with each further loss (Linux, TCP_RTO_MIN). */
+const RETRANSMIT_MS = 200;
+
+/** Guests are taken to write this often, and what happens in fewer than one of twenty runs is left out. Both are guesses. */
+const WRITES_PER_SECOND = 100;
+const RARE_RATIO = 0.05;
+
+/** The most attempts in a row that one write may lose in this time, if each is lost with this chance. */
+function lossesInRow(failRatio: number, durationMs: number): number {
+	const writes = Math.max(1, (WRITES_PER_SECOND * durationMs) / 1000);
+	return failRatio > 0 && failRatio < 1
+		? Math.floor(Math.log(RARE_RATIO / writes) / Math.log(failRatio))
+		: 0;
 }
 
 /** Below these, an impairment takes no node, link or store away. Both are guesses, far inside the timers of corosync and Ceph. */

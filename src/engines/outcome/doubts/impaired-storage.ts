@@ -1,8 +1,12 @@
 /**
  * The simulator sends the small messages of a store's daemons, but not the guests' writes. A path that passes the first
- * and stalls the second would look healthy, so it confirms nothing about that store.
+ * and stalls the second would look healthy, so it confirms nothing about that store. A milder impairment rules out only
+ * the limits on stalls that TCP's retransmissions could miss.
  */
+import type {CableId} from '../../../core/ids.ts';
+import {maxOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
 import {possibleHosts} from '../../../model/network/queries/moved-guests.ts';
@@ -10,24 +14,25 @@ import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
-import type {Effect} from '../../interface/effect.types.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
-import {runTimeline} from '../../interface/timeline.ts';
+import {lengthOf} from '../../interface/spans.ts';
+import {type FaultSpan, runTimeline} from '../../interface/timeline.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {storesBehind} from './left-out-stores.ts';
-import {mtuGap} from '../expectations/mtu-answer.ts';
+import {gapWords, mtuGap, openConnectionGap} from '../expectations/mtu-answer.ts';
 import {cripplingBy, NEEDED_BYTES} from './crippled.ts';
+
+/** A write that waits no longer than this is no stall in the simulator either. */
+const UNNOTICED_MS = 500;
+
+const NO_WRITES = 'but the simulator sends no writes of guests';
 
 export function unlessStorageIsImpaired(
 	answer: ClaimAnswer,
 	claim: Claim,
 	context: Case,
 ): ClaimAnswer {
-	if (
-		answer.status !== 'pass' ||
-		context.run.evidence === 'measured' ||
-		('at' in claim && claim.at === 'none')
-	) {
+	if (answer.status !== 'pass' || ('at' in claim && claim.at === 'none')) {
 		return answer;
 	}
 	const needed = storesBehind(context.network, claim, answer);
@@ -35,7 +40,10 @@ export function unlessStorageIsImpaired(
 		needed.length === 0
 			? []
 			: doubtsOf(context)(['stall', 'downtime'].includes(claim.kind) ? ALL_FAULTS : ACTIVE_FAULTS);
-	const found = doubts.find(({store}) => needed.includes(store))?.found;
+	const limitMs = claim.kind === 'stall' ? claim.durationMsMax : Number.MAX_VALUE;
+	const found = doubts.find(
+		({store, waitMs}) => needed.includes(store) && waitMs > Math.max(limitMs, UNNOTICED_MS),
+	)?.found;
 	return found === undefined ? answer : {status: 'unknown', found};
 }
 
@@ -43,9 +51,18 @@ export function unlessStorageIsImpaired(
 const ACTIVE_FAULTS = {hasEnded: false};
 const ALL_FAULTS = {hasEnded: true};
 
+/** `waitMs` is how long a write may wait without the engine seeing it. */
+type StoreDoubt = {readonly found: string; readonly waitMs: number};
+
+/** Faults that were in force together. */
+type State = readonly FaultSpan[];
+
+const effectsOf = (faults: State) => faults.flatMap(({effects}) => effects);
+
 const doubtsOf = memoize(({network, run, mark}: Case) =>
 	memoize(({hasEnded}: typeof ACTIVE_FAULTS) => {
-		const faults = runTimeline(network, run).faults.filter(
+		const all = runTimeline(network, run).faults;
+		const faults = all.filter(
 			({fromMs, toMs}) => fromMs <= mark.atMs && (hasEnded || toMs >= mark.atMs),
 		);
 		// Impairments add up or replace each other only while they overlap.
@@ -54,24 +71,18 @@ const doubtsOf = memoize(({network, run, mark}: Case) =>
 		);
 		const states = (hasEnded ? [...timesMs] : [])
 			.map(atMs => faults.filter(({fromMs, toMs}) => fromMs <= atMs && atMs < toMs))
-			.concat([faults.filter(({toMs}) => toMs >= mark.atMs)])
-			.map(inForce => inForce.flatMap(fault => fault.effects));
-		const effects = faults.flatMap(fault => fault.effects);
-		return sharedStores(network).flatMap(store => {
-			const obstacle = obstacleOf(network, store, {effects, states});
-			const found = `${obstacle}, which can stall ${store.name}, but the simulator sends no writes of guests`;
-			return obstacle === null ? [] : {store: store.name, found};
-		});
+			.concat([faults.filter(({toMs}) => toMs >= mark.atMs)]);
+		const isLive = run.evidence === 'measured';
+		return sharedStores(network).flatMap(store =>
+			[
+				...underLoweredInterface(network, store, {all, faults, isLive}),
+				...(isLive ? [] : onBadPath(network, store, states)),
+			].map(doubt => ({...doubt, store: store.name})),
+		);
 	}),
 );
 
-type Faults = {
-	readonly effects: readonly Effect[];
-	/** The effects that were in force together. */
-	readonly states: readonly (readonly Effect[])[];
-};
-
-function obstacleOf(network: Network, store: Store, {effects, states}: Faults): string | null {
+function endsOf(network: Network, store: Store) {
 	const hosts = new Set(guestsOn(network.workload, store.name).flatMap(possibleHosts));
 	const ends = [
 		...store.traffic.flatMap(({froms, tos}) => [...froms, ...tos]),
@@ -79,24 +90,77 @@ function obstacleOf(network: Network, store: Store, {effects, states}: Faults): 
 		...(store.networks[0] ?? []).filter(({device}) => hosts.has(device)),
 	];
 	const addresses = new Set(ends.map(({address}) => address));
-	const gap = mtuGap(network, effects, address => addresses.has(address));
-	if (gap !== null) {
-		return `the cable ${gap.cable} passes only ${gap.bytes} of ${gap.sentBytes} bytes`;
+	return {ends, isEnd: (address: string): boolean => addresses.has(address)};
+}
+
+/** A live lab's steps that follow each other at once start within this time. It is a guess. */
+const LIVE_STEPS_MS = 2000;
+
+/** The lab misses this too, because its TAP devices take frames of any size. */
+function underLoweredInterface(
+	network: Network,
+	store: Store,
+	{all, faults, isLive}: {readonly all: State; readonly faults: State; readonly isLive: boolean},
+): readonly StoreDoubt[] {
+	return faults
+		.filter(({effects}) => effects.some(({kind}) => kind === 'mtu'))
+		.flatMap(({effects: lowering, fromMs: startMs}) => {
+			const untilMs = startMs + (isLive ? LIVE_STEPS_MS : 0);
+			const inForce = effectsOf(
+				all.filter(({fromMs, toMs}) => fromMs <= untilMs && startMs < toMs),
+			);
+			const gap = openConnectionGap(network, {lowering, inForce}, endsOf(network, store).isEnd);
+			const found = `which can stall ${store.name}, but no engine drops its large packets there`;
+			return gap === null ? [] : {found: `${gapWords(gap)}, ${found}`, waitMs: Infinity};
+		});
+}
+
+function onBadPath(
+	network: Network,
+	store: Store,
+	states: readonly State[],
+): readonly StoreDoubt[] {
+	const {ends, isEnd} = endsOf(network, store);
+	const stalling = (obstacle: string): StoreDoubt => ({
+		found: `${obstacle}, which can stall ${store.name}, ${NO_WRITES}`,
+		waitMs: Infinity,
+	});
+	const narrowing = states
+		.map(effectsOf)
+		.filter(effects =>
+			effects.some(effect => 'mtuBytes' in (effect.kind === 'impair' ? effect.settings : effect)),
+		);
+	const [gap] = (narrowing.length === 0 ? [[]] : narrowing).flatMap(
+		effects => mtuGap(network, effects, isEnd) ?? [],
+	);
+	if (gap !== undefined) {
+		return [stalling(gapWords(gap))];
 	}
-	if (effects.every(({kind}) => kind !== 'impair')) {
-		return null;
+	const impairing = states
+		.map(state => state.filter(({effects}) => effects.some(({kind}) => kind === 'impair')))
+		.filter(({length}) => length > 0);
+	if (impairing.length === 0) {
+		return [];
 	}
 	const paths = storagePaths(network).flatMap(({to, path}) =>
-		addresses.has(to.address) ? [cablesOf(path)] : [],
+		isEnd(to.address) ? [cablesOf(path)] : [],
 	);
-	const cables = new Set([
+	const cables = new Set<CableId>([
 		...paths.flat(),
 		...ends.flatMap(({device, port}) => cablesBeneath(network, device, port)),
 	]);
-	const [obstacle = null] = states.flatMap(state => {
-		const {impaired, along} = cripplingBy(network, state, NEEDED_BYTES.disk);
-		const alone = impaired.filter(cable => cables.has(cable)).map(cable => [cable]);
-		return (alone.length > 1 ? [...alone, ...paths] : alone).flatMap(way => along(way) ?? []);
+	const doubts = impairing.map((state): StoreDoubt => {
+		const crippling = cripplingBy(network, effectsOf(state), NEEDED_BYTES.disk);
+		const alone = crippling.impaired.filter(cable => cables.has(cable)).map(cable => [cable]);
+		const ways = alone.length > 1 ? [...alone, ...paths] : alone;
+		const [obstacle] = ways.flatMap(way => crippling.along(way) ?? []);
+		const durationMs = maxOf(state.map(lengthOf));
+		const waitMs = maxOf(
+			ways.map(way => crippling.longestWaitMs(way, durationMs)),
+			0,
+		);
+		const found = `on the impaired path, a write to ${store.name} may wait ${formatDurationMs(waitMs)} by an estimate, ${NO_WRITES}`;
+		return obstacle === undefined ? {found, waitMs} : stalling(obstacle);
 	});
-	return obstacle;
+	return doubts.sort((a, b) => Number(b.waitMs > a.waitMs) - Number(a.waitMs > b.waitMs));
 }

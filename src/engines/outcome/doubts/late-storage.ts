@@ -29,6 +29,13 @@ const FLAP_MS = 60_000;
  */
 const RETRANSMIT_MS_MAX = 60_000;
 
+/**
+ * After three minutes, a mount gives up its connection, and pauses ever longer between new ones (Linux, net/sunrpc/xprt.c,
+ * xprt_reconnect_backoff). The simulator's longest such pause is the margin. After five minutes without its server, the live lab's NFS
+ * client came back 15 to 26 s later than the simulated one.
+ */
+const MOUNT = {reconnectsAfterMs: 180_000, pauseMsMax: 32_000};
+
 export function unlessStorageMayBeLater(
 	answer: ClaimAnswer,
 	claim: Claim,
@@ -63,15 +70,24 @@ function findDelays(answer: ClaimAnswer, claim: Claim, {network, run, mark, span
 	const [begin = mark] = span.before;
 	const fromMs = 'durationMsMax' in claim ? begin.atMs : mark.sinceMs;
 	const toMs = (span.watchOf(claim).at(-1) ?? mark).atMs;
-	const outagesMs = ((answer.measured ?? 0) > 0 ? tunnelledReturns(network)(run) : [])
-		.filter(({store, atMs}) => needed.includes(store) && fromMs <= atMs && atMs <= toMs)
+	const returns = ((answer.measured ?? 0) > 0 ? returnsAfterRepair(network)(run) : []).filter(
+		({store, atMs}) => needed.includes(store) && fromMs <= atMs && atMs <= toMs,
+	);
+	const outagesMs = returns
+		.filter(({store}) => tunnelledStores(network).has(store))
 		.map(({outageMs}) => outageMs);
 	const laterMs = longestPauseMs(network, maxOf(outagesMs, 0));
 	const tunnelled = laterMs > 0 && {
 		laterMs,
 		doubt: `through a tunnel, real storage can return up to ${formatDurationMs(laterMs)} later than the simulated one`,
 	};
-	return [flapping, tunnelled].filter(delay => delay !== false);
+	const remounted = returns.some(
+		({store, outageMs}) => isMount(store) && outageMs >= MOUNT.reconnectsAfterMs,
+	) && {
+		laterMs: MOUNT.pauseMsMax,
+		doubt: `after so long an outage, a real mount can return up to ${formatDurationMs(MOUNT.pauseMsMax)} later than the simulated one`,
+	};
+	return [flapping, tunnelled, remounted].filter(delay => delay !== false);
 }
 
 /** The longest pause between two attempts of TCP or of a tunnel, in whole seconds. None is longer than the outage so far. */
@@ -80,14 +96,16 @@ function longestPauseMs(network: Network, outageMs: number): number {
 	return 1000 * Math.ceil(Math.min(outageMs, pauseMs) / 1000);
 }
 
-/** The moments at which a running client got a store back through a tunnel, after it had waited for the end of a fault. */
-const tunnelledReturns = memoize((network: Network) =>
+/** The moments at which a running client got a mount or a tunnelled store back, after it had waited for the end of a fault. */
+const returnsAfterRepair = memoize((network: Network) =>
 	memoize(({events}: ScenarioRun) => {
 		const tunnelled = tunnelledStores(network);
+		const mayBeLate = (store: string): boolean => tunnelled.has(store) || isMount(store);
+		const isNeeded = tunnelled.size + network.workload.sharedDisks.length > 0;
 		const idle = new Set<DeviceId>();
 		const waiting = new Map<string, {readonly node: DeviceId; readonly sinceMs: number}>();
 		let repairMs = -Infinity;
-		return (tunnelled.size === 0 ? [] : inTimeOrder(events)).flatMap(event => {
+		return (isNeeded ? inTimeOrder(events) : []).flatMap(event => {
 			if (event.kind === 'device') {
 				idle[event.state === 'running' ? 'delete' : 'add'](event.device);
 				waiting.forEach(({node}, key) => node === event.device && waiting.delete(key));
@@ -106,12 +124,14 @@ const tunnelledReturns = memoize((network: Network) =>
 			}
 			waiting.delete(key);
 			const store = storeOf(event.store);
-			return tunnelled.has(store) && sinceMs < repairMs
+			return mayBeLate(store) && sinceMs < repairMs
 				? [{store, atMs, outageMs: atMs - sinceMs}]
 				: [];
 		});
 	}),
 );
+
+const isMount = (store: string): boolean => /^(nfs|smb):/.test(store);
 
 const storeOf = (reported: string): string => (reported === CEPH_POOL ? 'ceph' : reported);
 

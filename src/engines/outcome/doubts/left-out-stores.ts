@@ -4,6 +4,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {ClaimAnswer} from '../expectations/answer.types.ts';
+import {limitsData} from '../expectations/claims.ts';
 
 /** Returns the stores whose state the answer rests on. A guest whose node is off is down whatever its storage does. */
 export function storesBehind(
@@ -17,6 +18,10 @@ export function storesBehind(
 	if (claim.kind === 'service' || claim.kind === 'users') {
 		const isUp = (answer.status === 'pass') === (claim.at !== 'none');
 		return isUp ? [guestNamed(network, claim.name)?.storage ?? ''] : [];
+	}
+	if (limitsData(claim)) {
+		const stores = claim.lostWritesOf.map(name => guestNamed(network, name)?.storage ?? '');
+		return stores.filter(store => store.startsWith('drbd:'));
 	}
 	if (claim.kind === 'split-brain' && answer.status === 'pass') {
 		return sharedStores(network).flatMap(({name, mayDiverge}) => (mayDiverge ? name : []));

@@ -4,7 +4,8 @@ import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {migrationDataPairs, migrationPairs} from '../../../model/workload/traffic/networks.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
-import {mtuGap} from '../expectations/mtu-answer.ts';
+import {subjectOf} from '../expectations/claims.ts';
+import {gapWords, mtuGap} from '../expectations/mtu-answer.ts';
 import {effectsDuring, type MigrationInRun, listRunMigrations} from '../migrations.ts';
 import {sshPaths} from '../tcp-paths.ts';
 import {cripplingBy, isSlight, NEEDED_BYTES} from './crippled.ts';
@@ -16,7 +17,7 @@ export function unlessMigrationIsUnproven(
 ): ClaimAnswer {
 	const namesGuestsNode =
 		(claim.kind === 'service' || claim.kind === 'users') && typeof claim.at !== 'string';
-	if (answer.status !== 'pass' || (!namesGuestsNode && claim.kind !== 'downtime')) {
+	if (answer.status !== 'pass' || (!namesGuestsNode && subjectOf(claim) !== 'downtime')) {
 		return answer;
 	}
 	const {network, run, mark, expectation} = context;
@@ -50,7 +51,7 @@ function whyMayStall(context: Case, migration: MigrationInRun): string | null {
 	const addresses = new Set(pairs.flat().map(({address}) => address));
 	const gap = mtuGap(context.network, effects, address => addresses.has(address));
 	const obstacle =
-		(gap && `the cable ${gap.cable} passes only ${gap.bytes} of ${gap.sentBytes} bytes`) ??
+		(gap && gapWords(gap)) ??
 		cripplingBy(context.network, effects, NEEDED_BYTES.disk).along(cables) ??
 		(migration.isUnproven ? 'a fault drops packets while links stay up' : null);
 	return obstacle === null

@@ -19,6 +19,7 @@ import type {Removal} from '../../../model/network/queries/removal.ts';
 import {accessOf, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {ClaimAnswer} from '../expectations/answer.types.ts';
+import {loweredBeneath} from '../expectations/mtu-answer.ts';
 import {measuredReach, type RunningGuest, visitOf} from '../harm/reach.ts';
 import {showsFailovers} from '../harm/remaining-network.ts';
 import type {RunSituation} from '../situation.ts';
@@ -44,6 +45,10 @@ export function doubtAboutUsers(
 	}
 	if (accessOf(network, running.guest, running.server).basis === 'unknown') {
 		return {found: UNKNOWN_NETWORK};
+	}
+	const narrow = narrowInterface(network, running, situation);
+	if (narrow !== undefined) {
+		return {found: `${narrow.part} passes only ${narrow.bytes} bytes, ${NOT_SENT} through`};
 	}
 	const {impaired, along, unnoticed} = obstaclesIn(network)(situation.broken);
 	if (impaired.length + unnoticed.length === 0) {
@@ -76,6 +81,16 @@ export function doubtAboutUsers(
 	return showsFailovers(network, situation)
 		? null
 		: {found: `${LINKS_UP}; use \`--engine simulator\``, needsSimulator: true};
+}
+
+/** Users send packets of up to this size. */
+const ETHERNET_MTU_BYTES = 1500;
+
+/** A running guest does not learn that its bridge or a NIC beneath it was lowered. */
+function narrowInterface(network: Network, {guest, server}: RunningGuest, {broken}: RunSituation) {
+	return accessOf(network, guest, server)
+		.attachments.flatMap(({port}) => loweredBeneath(network, port, broken.effects))
+		.find(({bytes}) => bytes < ETHERNET_MTU_BYTES);
 }
 
 /** The largest packet that a guest's ports carry now. TCP agrees on no larger one. */

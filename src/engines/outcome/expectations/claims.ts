@@ -41,6 +41,18 @@ export type CountedClaim = Extract<Claim, {kind: (typeof LIMITS)[number]}>;
 export const isCountedClaim = (claim: Claim): claim is CountedClaim =>
 	LIMITS.some(kind => kind === claim.kind);
 
+/** A limit on the writes that guests lose. */
+export type DataClaim = Extract<Claim, {kind: 'downtime' | 'stall'}> & {
+	readonly lostWritesOf: readonly string[];
+};
+
+export const limitsData = (claim: Claim): claim is DataClaim =>
+	'lostWritesOf' in claim && claim.lostWritesOf !== undefined;
+
+/** What a claim is about. Claims with the same subject speak of the same harm. */
+export const subjectOf = (claim: Claim): string =>
+	'name' in claim ? `${claim.kind}:${claim.name}` : limitsData(claim) ? 'lost-writes' : claim.kind;
+
 /** A step `run` is judged like an expectation, but it is no `expect`. */
 export const isRunStep = (expectation: Expectation | undefined): boolean =>
 	expectation?.claims.some(claim => claim.kind === 'command' && claim.way === 'once') === true;
@@ -226,6 +238,10 @@ const PLACE_WORDS = {
 
 /** Words a claim as a test's name: `web runs on pve2`. */
 export function claimWords(claim: Claim): string {
+	if (limitsData(claim)) {
+		const who = formatNameList(claim.lostWritesOf);
+		return `at most ${formatDurationMs(claim.durationMsMax)} of the writes of ${who} are lost`;
+	}
 	if ('at' in claim) {
 		return placeWords(claim, PLACE_WORDS[claim.kind]);
 	}

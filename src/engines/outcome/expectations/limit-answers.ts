@@ -7,7 +7,8 @@ import {quorateSpans} from '../../interface/quorum-time.ts';
 import {clip, complement, lengthOf} from '../../interface/spans.ts';
 import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
-import type {CountedClaim} from './claims.ts';
+import {type CountedClaim, limitsData, subjectOf} from './claims.ts';
+import {judgeLostData} from './lost-data-answer.ts';
 import {type LimitedOutage, unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
 import {recordsDeadline, unlessLate} from './deadline.ts';
 import {cutShort} from './kept-answer.ts';
@@ -49,6 +50,11 @@ function countedAnswer(claim: CountedClaim, given: Case): ClaimAnswer {
 	const {repairMs, toMs: runEndMs} = runTimeline(network, run);
 	const toMs = span.endsInHeal ? end.atMs : end.atMs <= repairMs ? repairMs : runEndMs;
 	const covered = {...given, counted, end, watched: {fromMs: begin.atMs, toMs}};
+	if (limitsData(claim)) {
+		const isCounted = (outage: Span): boolean =>
+			outage.fromMs >= begin.atMs && hadBegun(outage, covered);
+		return judgeLostData(claim, given, {watched: covered.watched, isCounted});
+	}
 	switch (claim.kind) {
 		case 'reset':
 			return resetAnswer(claim.nodes, covered);
@@ -277,7 +283,7 @@ function downtimeAnswer(
 		return answer;
 	}
 	const lastLimit = run.expectations?.findLast(({claims}) =>
-		claims.some(({kind}) => kind === 'downtime'),
+		claims.some(other => subjectOf(other) === 'downtime'),
 	);
 	return span.needsSettling && lastLimit === expectation && expectation.since === undefined
 		? {...afterRepair, found: `after the repair, ${afterRepair.found}`}

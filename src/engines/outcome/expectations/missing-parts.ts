@@ -38,6 +38,7 @@ const NEEDED_PARTS: Readonly<Record<string, WhyMissing>> = {
 	users: guests,
 	downtimeMax: guests,
 	stallMax: guests,
+	dataLostMax: guests,
 	addresses: ({workload}) =>
 		workload.addresses.length === 0 ? 'the design has no virtual IP' : null,
 	storage: network =>

@@ -15,7 +15,7 @@ import {aroundPhase} from '../../interface/timeline.ts';
 import {isSlight} from '../doubts/crippled.ts';
 import {stepIdOf} from '../faults/fault-words.ts';
 import type {CoveredSpan, Mark} from './answer.types.ts';
-import {expectsHealth, isCountedClaim, isRunStep} from './claims.ts';
+import {expectsHealth, isCountedClaim, isRunStep, subjectOf} from './claims.ts';
 
 type Events = readonly HistoryEvent[];
 
@@ -120,9 +120,6 @@ function watchInVersionOne(marked: Marked): Watch {
 		needsSettling: false,
 	};
 }
-
-const subjectOf = (claim: Claim): string =>
-	'name' in claim ? `${claim.kind} ${claim.name}` : claim.kind;
 
 /** Splits the events after the mark where the watch ends. Older runs record that end only after `within`, and name no moments. */
 function aroundWatchEnd({after, mark, expectation}: Marked): {

@@ -1,11 +1,8 @@
 /** How many of its writes a guest lacks when it starts from a replica. No engine replicates, so this follows from the paths. */
-import {maxOf} from '../../../core/lists.ts';
-import {formatDurationMs} from '../../../core/units.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {replicasLag} from '../../../model/workload/traffic/jobs.ts';
 import {type GuestMove, replicationPairs} from '../../../model/workload/traffic/networks.ts';
-import type {Guest} from '../../../model/network/workload.types.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {clip, lengthOf, mergeSpans} from '../../interface/spans.ts';
@@ -14,55 +11,19 @@ import {mtuGap} from '../expectations/mtu-answer.ts';
 import {followSituation} from '../situation.ts';
 import {type BrokenParts, sshPaths} from '../tcp-paths.ts';
 import {HARM_MS} from '../thresholds.ts';
-import {guestsText} from '../words.ts';
-import {downtimeOf} from './downtime.ts';
 
 /** A job that has failed is tried again after these pauses, and then every 30 min (pve-guest-common, ReplicationState.pm, job_status). */
 const RETRY_PAUSES_MS = [300_000, 600_000, 900_000];
 const RETRY_PAUSE_MS_MAX = 1_800_000;
 
-/** Says which guests restarted from a replica within a span, and how much the worst of them lost. */
-export function lostWritesWords(
-	network: Network,
-	run: ScenarioRun,
-	within: Span,
-): readonly string[] {
-	const restarts = downtimeOf(network, run).guests.flatMap(({guest, failovers}) =>
-		(guest.replication === null ? [] : failovers)
-			.filter(({fromMs}) => fromMs >= within.fromMs)
-			.map(failover => {
-				const behindMs = replicaBehindMs(network, run, {guest, failover});
-				return {name: guest.name, behindMs, lostMs: behindMs + (guest.replication?.everyMs ?? 0)};
-			}),
-	);
-	const mostMs = maxOf(
-		restarts.map(({lostMs}) => lostMs),
-		0,
-	);
-	const worst = restarts.find(({lostMs}) => lostMs === mostMs);
-	if (worst === undefined) {
-		return [];
-	}
-	const who = guestsText(network, [...new Set(restarts.map(({name}) => name))]);
-	const amount = mostMs === Infinity ? 'any amount' : `up to ${formatDurationMs(mostMs)}`;
-	const why = worst.behindMs === 0 ? '' : ', as replication had fallen behind';
-	return [`${who} restarted from a replica, losing ${amount} of writes${why}`];
-}
-
 /** Returns for how long before a failover the replica may have missed its jobs. That is infinite if it was never up to date. */
-function replicaBehindMs(
+export function replicaBehindMs(
 	network: Network,
 	run: ScenarioRun,
-	{guest, failover}: {readonly guest: Guest; readonly failover: Span},
+	{move, failover}: {readonly move: GuestMove; readonly failover: Span},
 ): number {
+	const {guest, from} = move;
 	const stays = heldSpans(run, 'service', guest.name).filter(({nodes}) => nodes.length > 0);
-	const before = stays.findLast(({fromMs}) => fromMs < failover.fromMs);
-	const [from] = before?.nodes ?? [];
-	const [to] = stays.find(({toMs}) => toMs > failover.toMs)?.nodes ?? [];
-	if (from === undefined || to === undefined || from === to) {
-		return 0;
-	}
-	const move = {guest, from, to};
 	if (replicasLag(network) || !hasPath(network, move, {effects: [], devices: []})) {
 		return Infinity;
 	}

@@ -76,7 +76,8 @@ const SUBJECTS: Partial<Record<Claim['kind'], Symptom['about']>> = {
 /** Returns the symptom of a failed claim. If the claim expected something to be down, there is no harm to explain. */
 export function symptomOf(claim: Claim, atMs: number): Symptom {
 	const expectsDown = 'at' in claim && claim.at === 'none';
-	const about = expectsDown ? 'other' : (SUBJECTS[claim.kind] ?? 'other');
+	const about =
+		expectsDown || 'lostWritesOf' in claim ? 'other' : (SUBJECTS[claim.kind] ?? 'other');
 	return {
 		atMs,
 		about,

@@ -25,6 +25,7 @@ import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.typ
 import {type ClaimRow, claimRows} from '../../../engines/outcome/expectations/claim-rows.ts';
 import {checksAfterRepair} from '../../../engines/outcome/containers/container-health.ts';
 import {firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
+import {crashAssumption} from '../../../engines/outcome/doubts/bmc-power.ts';
 import {fasterQuestion} from '../../../engines/outcome/doubts/faster-times.ts';
 import {findUnwatchedHarm} from '../../../engines/outcome/doubts/unwatched-harm.ts';
 import {judgeExpectations} from '../../../engines/outcome/expectations/judge-expectations.ts';
@@ -108,7 +109,7 @@ const cachedAssessments = memoize((network: Network) =>
 			],
 			rows: [...written, ...furtherRows],
 			harm,
-			unwatched: describeLeftOut(network, run) ?? describeUnseen(unseen),
+			unwatched: describeUnwatched(network, run, unseen),
 		};
 	}),
 );
@@ -154,8 +155,17 @@ function unwatchedBy(network: Network, run: ScenarioRun, claims: readonly Judged
 	);
 }
 
-const describeUnseen = (doubt: {readonly found: string} | undefined): string | null =>
-	doubt === undefined ? null : `Harm may have gone unseen: ${doubt.found}.`;
+function describeUnwatched(
+	network: Network,
+	run: ScenarioRun,
+	doubt: {readonly found: string} | undefined,
+): string | null {
+	const sentences = [
+		describeLeftOut(network, run) ?? (doubt && `Harm may have gone unseen: ${doubt.found}.`),
+		crashAssumption(network, run),
+	].filter(Boolean);
+	return sentences.length === 0 ? null : sentences.join(' ');
+}
 
 /** Whether the lab's harm is its own doing, so that only the simulator's counts. */
 const isMisleading = (run: ScenarioRun): boolean =>

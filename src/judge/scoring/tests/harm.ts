@@ -20,7 +20,8 @@ import {
 } from '../../../engines/outcome/harm/downtime.ts';
 import {memoryShortagesAt} from '../../../engines/outcome/harm/memory.ts';
 import {isLongOutage, lengthText} from '../../../engines/outcome/harm/outages.ts';
-import {lostWritesWords} from '../../../engines/outcome/harm/stale-replicas.ts';
+import {listLostWrites, lostWritesWords} from '../../../engines/outcome/harm/lost-writes.ts';
+import {limitsData, subjectOf} from '../../../engines/outcome/expectations/claims.ts';
 import {
 	checksAfterRepair,
 	unrecoveredWords,
@@ -74,7 +75,7 @@ export function findUnmentionedHarm(
 	}
 	const claims = groupBy(
 		answers.filter(({status}) => status !== 'unknown'),
-		({asked}) => ('name' in asked ? `${asked.kind}:${asked.name}` : asked.kind),
+		({asked}) => subjectOf(asked),
 	);
 	const watchedRun = {network, run, watched: {fromMs: steps.fromMs, toMs}, repairMs, claims};
 	return [
@@ -106,7 +107,8 @@ function allowedSplitBrain({network, run, watched, claims}: WatchedRun): readonl
 	];
 }
 
-function dataAtRisk({network, run, watched, claims}: WatchedRun): readonly TestHarm[] {
+function dataAtRisk(watchedRun: WatchedRun): readonly TestHarm[] {
+	const {network, run, watched, claims} = watchedRun;
 	const {addresses} = downtimeOf(network, run);
 	const hasFailedIn = (address: string, {fromMs, toMs}: Span): boolean =>
 		(claims.get(`address:${address}`) ?? []).some(
@@ -121,10 +123,24 @@ function dataAtRisk({network, run, watched, claims}: WatchedRun): readonly TestH
 	const texts = [
 		failed.length > 0 && `writes to ${formatNameList(failed)} ended with errors`,
 		addressesTwice.length > 0 && `two servers held ${formatNameList(addressesTwice)} at once`,
-		...lostWritesWords(network, run, watched),
+		...lostWritesWords(network, unmentionedLosses(watchedRun)),
 	];
 	const symptom = {atMs: watched.toMs, about: 'other'} as const;
 	return texts.filter(text => text !== false).map(text => ({kind: 'data', text, symptom}));
+}
+
+/** The writes that were lost where no `dataLostMax` covers that guest and that time. */
+function unmentionedLosses(watchedRun: WatchedRun) {
+	const {network, run, watched, claims} = watchedRun;
+	return listLostWrites(network, run).filter(({name, failover, lostMs}) => {
+		const limits = (claims.get('lost-writes') ?? []).filter(
+			({asked, measured = Infinity}) =>
+				limitsData(asked) && asked.lostWritesOf.includes(name) && measured >= lostMs,
+		);
+		const ofGuest = {...watchedRun, claims: new Map([['lost-writes', limits]])};
+		const start = {fromMs: failover.fromMs, toMs: failover.fromMs};
+		return failover.fromMs >= watched.fromMs && !isLimited(ofGuest, 'lost-writes', start);
+	});
 }
 
 /** No expectation can mention a crash, because none is about a container's exit. */
@@ -354,7 +370,11 @@ function isMentioned({claims, run}: WatchedRun, subject: string, span: Span): bo
  * Whether a claim that sets a limit, such as on downtime, covers this span. Such a claim counts the time up to its own moment. So a pass covers a
  * loss of quorum only if that had ended by then, or the faults had been repaired.
  */
-function isLimited({claims, repairMs, run}: WatchedRun, kind: Claim['kind'], span: Span): boolean {
+function isLimited(
+	{claims, repairMs, run}: WatchedRun,
+	kind: Claim['kind'] | 'lost-writes',
+	span: Span,
+): boolean {
 	const neededMs = kind === 'without-quorum' ? Math.min(span.toMs, repairMs) : span.fromMs;
 	// Whether the claim had begun to count. With `since`, it counts from the first expectation, which must not be later than the span's start.
 	const isCounted = ({since}: JudgedClaim['expectation'], {startSeq = 0}: Mark): boolean => {

@@ -66,7 +66,7 @@ export function describeNarrowCable({network}: ChangeSide): string | null {
 	const gap = mtuGap(network);
 	return (
 		gap &&
-		`in the new design ${portKey(gap.from)} sends ${gap.sentBytes} bytes, and the cable ${gap.cable} passes only ${gap.bytes}`
+		`in the new design ${portKey(gap.from)} sends ${gap.sentBytes} bytes, and ${gap.part} passes only ${gap.bytes}`
 	);
 }
 

@@ -6,6 +6,7 @@ import {
 } from '../../../../src/engines/scenario/expect.schema.ts';
 import {chaos} from '../../../_support/chaos.ts';
 import {smallCluster, TWO_NODE} from '../../../_support/small-clusters.ts';
+import {storedGuests} from '../../../_support/stored-guests.ts';
 
 const DESIGN = `schemaVersion: 1
 name: three
@@ -215,6 +216,9 @@ const ROWS: Readonly<Record<Key, readonly Row[]>> = {
 		},
 		{expect: 'reset: none, within: 20s', holdsAfter: cut('ring3'), failsAfter: [cut('ring1')]},
 		{expect: 'downtimeMax: 0s, within: 20s', holdsAfter: cut('ring3'), failsAfter: [cut('ring1')]},
+	],
+	dataLostMax: [
+		{expect: 'dataLostMax: 5min', design: storedGuests('zfs'), failsAfter: [kill('n1')]},
 	],
 	since: [
 		{

@@ -1,0 +1,65 @@
+/** Judges `dataLostMax`. A failover that began in the covered time counts, even if the guest starts only after it. */
+import type {Span} from '../../interface/timeline.ts';
+import {downtimeOf} from '../harm/downtime.ts';
+import {listLostWrites, lostWritesWords} from '../harm/lost-writes.ts';
+import {divergedCopies} from '../harm/split-brains.ts';
+import {guestsText} from '../words.ts';
+import type {Case, ClaimAnswer} from './answer.types.ts';
+import type {DataClaim} from './claims.ts';
+
+type Covered = {readonly watched: Span; readonly isCounted: (outage: Span) => boolean};
+
+export function judgeLostData(
+	{lostWritesOf, durationMsMax}: DataClaim,
+	context: Case,
+	covered: Covered,
+): ClaimAnswer {
+	const {network, run} = context;
+	const {isCounted} = covered;
+	const asked = new Set(lostWritesOf);
+	const losses = listLostWrites(network, run).filter(
+		({name, failover}) => asked.has(name) && isCounted(failover),
+	);
+	// A send buffer holds something, but how much is not known.
+	const tooMuch = losses.filter(
+		({lostMs, bufferedMs}) => durationMsMax === 0 || lostMs - bufferedMs > durationMsMax,
+	);
+	const [worst] = tooMuch.length > 0 ? tooMuch : losses;
+	const [found = 'no guest restarted from an older copy'] = lostWritesWords(
+		network,
+		tooMuch.length > 0 ? tooMuch : losses,
+	);
+	const {lostMs = 0} = worst ?? {};
+	const figure = lostMs === Infinity ? {} : {measured: lostMs};
+	if (worst !== undefined && tooMuch.length > 0) {
+		const hit = [...new Set(tooMuch.map(({name}) => name))];
+		return {status: 'fail', found, ...figure, hit, failedAtMs: worst.failover.fromMs};
+	}
+	if (lostMs > durationMsMax) {
+		return {status: 'unknown', found: `${found}; no engine shows how full the send buffer was`};
+	}
+	const doubt = doubtAboutData(asked, context, covered);
+	return doubt === null ? {status: 'pass', found, ...figure} : {status: 'unknown', found: doubt};
+}
+
+/** Says why guests may lose more than their failovers show. */
+function doubtAboutData(
+	asked: ReadonlySet<string>,
+	{network, run}: Case,
+	{watched, isCounted}: Covered,
+): string | null {
+	const guests = downtimeOf(network, run).guests.filter(({name}) => asked.has(name));
+	const isOpen = ({fromMs, toMs}: Span): boolean => fromMs <= watched.toMs && watched.toMs <= toMs;
+	const stranded = guests
+		.filter(({guest, failovers}) => guest.storage === 'local' && !failovers.some(isOpen))
+		.filter(({away}) => away.some(span => isCounted(span) && isOpen(span)))
+		.map(({name}) => name);
+	if (stranded.length > 0) {
+		return `${guestsText(network, stranded)} stayed down on a local disk, which may not come back`;
+	}
+	const isSplit =
+		guests.some(({twice}) => twice.some(isCounted)) ||
+		(guests.some(({guest}) => /^(drbd|gluster):/.test(guest.storage)) &&
+			divergedCopies(network, run, {...watched, toMs: Infinity}) !== null);
+	return isSplit ? 'there was a split brain, and its repair decides what is lost' : null;
+}

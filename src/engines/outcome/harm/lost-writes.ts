@@ -1,0 +1,119 @@
+/** The confirmed writes that a guest lacks after a failover, because it started from a ZFS replica or from a DRBD copy that was behind. */
+import {groupBy} from '../../../core/group-by.ts';
+import {memoize} from '../../../core/memoize.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {GuestMove} from '../../../model/workload/traffic/networks.ts';
+import {heldSpans} from '../../interface/guest-spans.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {inTimeOrder, type Span} from '../../interface/timeline.ts';
+import {guestsText} from '../words.ts';
+import {downtimeOf} from './downtime.ts';
+import {replicaBehindMs} from './stale-replicas.ts';
+
+type Amount = {
+	readonly source: 'replica' | 'drbd';
+	/** For how long before the failover nothing was replicated. */
+	readonly behindMs: number;
+	/** The most that is lost, in time of writing. */
+	readonly lostMs: number;
+	/** The part of that which is only a bound on what DRBD's send buffer held. */
+	readonly bufferedMs: number;
+};
+
+export type LostWrites = Amount & {readonly name: string; readonly failover: Span};
+
+type Failover = {readonly move: GuestMove; readonly failover: Span};
+
+/** Lists the failovers of a run that lose writes, the largest loss first. */
+export const listLostWrites = (network: Network, run: ScenarioRun): readonly LostWrites[] =>
+	cached(network)(run);
+
+const cached = memoize((network: Network) =>
+	memoize((run: ScenarioRun) =>
+		downtimeOf(network, run)
+			.guests.flatMap(({name, guest, failovers}) =>
+				failovers.flatMap(failover => {
+					const stays = heldSpans(run, 'service', name).filter(({nodes}) => nodes.length > 0);
+					const [from] = stays.findLast(({fromMs}) => fromMs < failover.fromMs)?.nodes ?? [];
+					const [to] = stays.find(({toMs}) => toMs > failover.toMs)?.nodes ?? [];
+					const move = from && to && from !== to ? {guest, from, to} : null;
+					if (guest.replication === null) {
+						const amount = move && lostByDrbd(network, run, {move, failover});
+						return amount ? {...amount, name, failover} : [];
+					}
+					const behindMs = move ? replicaBehindMs(network, run, {move, failover}) : 0;
+					const lostMs = behindMs + guest.replication.everyMs;
+					return {source: 'replica', behindMs, lostMs, bufferedMs: 0, name, failover} as const;
+				}),
+			)
+			.sort((a, b) => Number(b.lostMs > a.lostMs) - Number(a.lostMs > b.lostMs)),
+	),
+);
+
+/**
+ * The new node lacks what the old one wrote without a connection to any copy on the new node's side. Under protocol A it also lacks
+ * what was still in the send buffer, which is no older than the time in which DRBD drops a silent peer.
+ */
+function lostByDrbd(network: Network, run: ScenarioRun, {move, failover}: Failover): Amount | null {
+	const {guest, from, to} = move;
+	const resource = network.workload.drbd.find(({store}) => store === guest.storage);
+	if (resource === undefined || resource.copies < 2) {
+		return null;
+	}
+	const {reports, stops} = drbdEvents(run);
+	const viewsOf = (node: string) => reports.get(`${resource.store} ${node}`) ?? [];
+	const hasCrashed = stops.some(
+		({device, atMs}) => device === from && failover.fromMs <= atMs && atMs <= failover.toMs,
+	);
+	const newSide = (viewsOf(to).findLast(({atMs}) => atMs <= failover.toMs)?.members ?? []).filter(
+		node => !hasCrashed || node !== from,
+	);
+	const views = viewsOf(from).filter(({atMs}) => atMs < failover.fromMs);
+	const apart = views.slice(
+		views.findLastIndex(({members}) => members.some(node => newSide.includes(node))) + 1,
+	);
+	const {atMs: aloneSinceMs = failover.fromMs} =
+		apart.find(({state}) => state === 'available') ?? {};
+	const behindMs = failover.fromMs - aloneSinceMs;
+	const bufferedMs =
+		resource.isAsynchronous && (hasCrashed || apart.length > 0)
+			? resource.pingIntervalMs + resource.pingTimeoutMs
+			: 0;
+	const lostMs = behindMs + bufferedMs;
+	return lostMs === 0 ? null : {source: 'drbd', behindMs, lostMs, bufferedMs};
+}
+
+const drbdEvents = memoize(({events}: ScenarioRun) => ({
+	reports: groupBy(
+		inTimeOrder(events).filter(event => event.kind === 'storage'),
+		({store, node}) => `${store} ${node}`,
+	),
+	stops: events
+		.filter(event => event.kind === 'device')
+		.filter(({state}) => state === 'killed' || state === 'frozen'),
+}));
+
+/** Says which guests lost writes, and how much the worst of them lost, in one clause for each kind of storage. */
+export function lostWritesWords(
+	network: Network,
+	losses: readonly LostWrites[],
+): readonly string[] {
+	return [...groupBy(losses, ({source}) => source).values()].map(group => {
+		const [{source, behindMs, lostMs}] = group;
+		const names = new Set(group.map(({name}) => name));
+		const who = guestsText(
+			network,
+			network.workload.services.flatMap(({name}) => (names.has(name) ? name : [])),
+		);
+		const amount = lostMs === Infinity ? 'any amount' : `up to ${formatDurationMs(lostMs)}`;
+		const why =
+			behindMs > 0
+				? ', as replication had fallen behind'
+				: source === 'drbd'
+					? ', which protocol A confirms before it sends them'
+					: '';
+		const copy = source === 'drbd' ? 'another DRBD copy' : 'a replica';
+		return `${who} restarted from ${copy}, losing ${amount} of writes${why}`;
+	});
+}

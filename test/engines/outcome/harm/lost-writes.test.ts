@@ -1,0 +1,81 @@
+/** Writes that a failover loses are harm, and `dataLostMax` limits them. */
+import test from 'ava';
+import {chaosTest} from '../../../_support/chaos.ts';
+import {storedGuests} from '../../../_support/stored-guests.ts';
+
+const ZFS = storedGuests('zfs');
+const DRBD = storedGuests('drbd');
+const ASYNC = DRBD.replace('protocol: C', 'protocol: A');
+const CRASH = {fault: 'node-kill', target: 'node:n1'};
+const CUT_OFF = [{fault: 'cable-cut', target: 'cable:n1-st'}, {wait: '20min'}];
+
+async function judged(design: string, steps: readonly object[], expect: object) {
+	const {claims, harm} = await chaosTest(design, {steps, expect, failOnHarm: false});
+	const [{status, measured} = {status: 'none', measured: null}] = claims;
+	return {status, measured, losesData: harm.some(({kind}) => kind === 'data')};
+}
+
+const limited = (design: string, steps: readonly object[], dataLostMax: unknown) =>
+	judged(design, steps, {dataLostMax});
+
+test('a crash under DRBD loses writes with protocol A only, and a shutdown none', async t => {
+	const running = {services: 'running'};
+	t.like(await judged(ASYNC, [CRASH], running), {losesData: true});
+	t.like(await judged(DRBD, [CRASH], running), {losesData: false});
+	t.like(await judged(ASYNC, [{...CRASH, fault: 'node-stop'}], running), {losesData: false});
+});
+
+test('a replica loses its interval, which a limit allows or forbids', async t => {
+	const measured = 15 * 60_000;
+	t.deepEqual(await limited(ZFS, [CRASH], '15min'), {status: 'pass', measured, losesData: false});
+	t.deepEqual(await limited(ZFS, [CRASH], '14min'), {status: 'fail', measured, losesData: false});
+	t.like(await limited(ZFS, [{wait: '1min'}], '0s'), {status: 'pass', measured: 0});
+});
+
+test('a replica that fell behind loses more', async t => {
+	const {status, measured} = await limited(ZFS, [...CUT_OFF, CRASH], '30min');
+	t.is(status, 'fail');
+	t.is(Math.round((measured ?? 0) / 60_000), 20 + 15);
+});
+
+test('a limit for named guests covers no other guest, and no other harm', async t => {
+	t.like(await limited(ZFS, [CRASH], {'vm2..3': '0s'}), {status: 'pass', losesData: true});
+	t.like(await limited(ZFS, [CRASH], {vm1: '1min'}), {status: 'fail'});
+	const {harm} = await chaosTest(ZFS, {steps: [CRASH], expect: {dataLostMax: '1h'}});
+	t.deepEqual(
+		harm.map(({kind}) => kind),
+		['guests'],
+	);
+	t.like(await judged(ZFS, [CRASH], {downtimeMax: '1h'}), {status: 'pass', losesData: true});
+});
+
+test('a limit covers no later failover', async t => {
+	const steps = [{expect: {dataLostMax: '0s'}}, CRASH, {wait: 'settled'}];
+	t.like(await judged(ZFS, steps, {quorate: 'others'}), {status: 'pass', losesData: true});
+});
+
+test('what DRBD’s send buffer held is bounded, but not known', async t => {
+	t.like(await limited(ASYNC, [CRASH], '0s'), {status: 'fail'});
+	t.like(await limited(ASYNC, [CRASH], '1s'), {status: 'unknown', losesData: true});
+	t.like(await limited(ASYNC, [CRASH], '1min'), {status: 'pass', losesData: false});
+	t.like(await limited(DRBD, [CRASH], '0s'), {status: 'pass', measured: 0});
+});
+
+test('DRBD without quorum loses what a node wrote alone before its crash', async t => {
+	const design = DRBD.replace('quorum: majority', 'quorum: off');
+	const {status, measured} = await limited(design, [...CUT_OFF, CRASH], '5min');
+	t.is(status, 'fail');
+	t.is(Math.round((measured ?? 0) / 60_000), 20);
+	t.like(await limited(DRBD, [...CUT_OFF, CRASH], '0s'), {status: 'pass'});
+});
+
+test('a guest that stays down has lost nothing on shared storage, and no answer on a local disk', async t => {
+	const withoutHa = (design: string) => design.replace('highlyAvailable: true', '');
+	t.like(await limited(withoutHa(storedGuests('ceph')), [CRASH], '0s'), {status: 'pass'});
+	t.like(await limited(withoutHa(ZFS), [CRASH], '1h'), {status: 'unknown'});
+});
+
+test('an unknown guest and a limit without a unit are refused', async t => {
+	await t.throwsAsync(limited(ZFS, [CRASH], {db: '1min'}), {message: /has no "db"/});
+	await t.throwsAsync(limited(ZFS, [CRASH], 'none'), {message: /dataLostMax/});
+});
