@@ -205,8 +205,8 @@ function ownDurationMs(step: Step): number {
 		return waitMs(step);
 	}
 	if (step.kind === 'ramp') {
-		const heldMs = step.holdMs + (step.probe === null ? 0 : probeMs(step.probe));
-		return step.values.length * Math.max(heldMs, step.confirmMs ?? 0);
+		// `confirm` ends once the membership changes, so only the run shows how long it takes.
+		return step.values.length * (step.holdMs + (step.probe === null ? 0 : probeMs(step.probe)));
 	}
 	if (step.kind === 'run') {
 		return step.limitMs ?? 0;

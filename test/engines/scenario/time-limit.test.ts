@@ -31,7 +31,6 @@ const TAKES_TIME: Readonly<Record<string, readonly string[]>> = {
 	down: ['{fault: cable-flap, target: any-one-cable, $}'],
 	up: ['{fault: cable-flap, target: any-one-cable, $}'],
 	hold: [`{${RAMP}, $}`],
-	confirm: [`{${RAMP}, $}`],
 	interval: ['{probe: rtt, $}', `{${RAMP}, probe: {kind: rtt, $}}`],
 	within: ['{expect: {quorate: members, $}}', '{run: "true", in: web, $}'],
 };
@@ -41,6 +40,9 @@ const DELAYS = ['delay', 'extraDelay', 'jitter'];
 
 /** These are compared with what happened, and nothing waits for them. */
 const BOUNDS = ['downtimeMax', 'roundTripMax', 'stallMax', 'withoutQuorumMax'];
+
+/** This ends once the membership changes, so only a run shows how long it takes. */
+const ENDS_EARLY = ['confirm'];
 
 function durationKeysIn(schema: unknown, key = ''): readonly string[] {
 	if (Array.isArray(schema)) return schema.flatMap(inner => durationKeysIn(inner, key));
@@ -55,7 +57,10 @@ function durationKeysIn(schema: unknown, key = ''): readonly string[] {
 
 test('every duration of the schema is listed', t => {
 	const keys = durationKeysIn(z.toJSONSchema(completeScenarioSchema, {io: 'input'}));
-	t.deepEqual([...new Set(keys)].sort(), [...Object.keys(TAKES_TIME), ...DELAYS, ...BOUNDS].sort());
+	t.deepEqual(
+		[...new Set(keys)].sort(),
+		[...Object.keys(TAKES_TIME), ...DELAYS, ...BOUNDS, ...ENDS_EARLY].sort(),
+	);
 });
 
 test('each duration that takes time counts against the limit', t => {
@@ -82,6 +87,30 @@ test('a time after the repair ends the run only if it has to wait for it', async
 		const args = ['--engine', 'simulator', '--scenario', file, '--out', join(folder, 'runs')];
 		const ran = await ringproofHere(['prove', design, ...args]);
 		t.is(ran.exitCode, exitCode, ran.stderr);
+		t.is(ran.stderr.includes('scenario-too-long'), exitCode === EXIT.inconclusive);
+	}
+});
+
+/** With all nodes off, no membership changes and the simulator passes a month at once. */
+const ALL_OFF = '{fault: node-kill, target: "all:node"}, {wait: 1min},';
+
+test('a ramp’s `confirm` ends the run only if the clock reaches the limit (long)', async t => {
+	const folder = await ownFolder(t);
+	const [design, file] = [join(folder, 'design.yaml'), join(folder, 'test.yaml')];
+	await writeFile(design, SMALLEST_DESIGN);
+	for (const [before, confirm, exitCode] of [
+		['', '10years', EXIT.ready],
+		[ALL_OFF, '350h', EXIT.ready],
+		[ALL_OFF, '370h', EXIT.inconclusive],
+	] as const) {
+		const ramp = `{ramp: impairment, target: "ring:0", parameter: loss, values: [90%, 95%], hold: 1min, confirm: ${confirm}}`;
+		await writeFile(
+			file,
+			`schemaVersion: 2\nsteps: [${before}${ramp}]\nexpectAfterRepair: {quorate: members}\n`,
+		);
+		const args = ['--engine', 'simulator', '--scenario', file, '--out', join(folder, 'runs')];
+		const ran = await ringproofHere(['prove', design, ...args]);
+		t.is(ran.exitCode, exitCode, ran.stderr + ran.stdout);
 		t.is(ran.stderr.includes('scenario-too-long'), exitCode === EXIT.inconclusive);
 	}
 });

@@ -1,6 +1,8 @@
 /** Carries out one step in a lab. */
 import {WAITED} from '../../interface/stored-words.ts';
+import {invalid} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {formatDurationMs} from '../../../core/units.ts';
 import type {Probe, ProbeResult} from '../../interface/probe.types.ts';
 import {situationAfter} from '../../outcome/situation.ts';
 import {HARM_MS} from '../../outcome/thresholds.ts';
@@ -8,6 +10,7 @@ import {awaitExpected} from '../await-expected.ts';
 import {startJob} from '../commands/await-commands.ts';
 import {editLocal, editShared, noteUnlisted, restartDaemons} from '../config/cluster-files.ts';
 import type {ScenarioLab} from '../lab.ts';
+import {SCENARIO_LIMITS} from '../limits.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {breaksMembership} from '../../interface/beliefs.ts';
@@ -138,8 +141,17 @@ function startConfirmation({engine, waitFor}: ScenarioLab, confirmMs: number | u
 	return {
 		hasFailed: (): boolean => applies && holds(engine.history()),
 		holdFrom: async (startedAtMs: number): Promise<void> => {
-			if (applies) {
-				await waitFor({title: WAITED.rampHold, holds}, startedAtMs + confirmMs - engine.nowMs());
+			if (!applies) return;
+			const {durationMs: limitMs} = SCENARIO_LIMITS;
+			const endMs = startedAtMs + confirmMs;
+			const leftMs = Math.min(endMs, limitMs) - engine.nowMs();
+			const outcome = await waitFor({title: WAITED.rampHold, holds}, leftMs);
+			if (outcome === 'limit' && endMs > limitMs) {
+				throw invalid(
+					'scenario-too-long',
+					`The ramp was still being confirmed after ${formatDurationMs(limitMs)}, and no engine runs a scenario for longer.`,
+					'Shorten `confirm`, or give the ramp fewer values.',
+				);
 			}
 		},
 	};
