@@ -1,10 +1,11 @@
-/** Pins a release: `npm run record release -- BUILT_CHECKOUT COMMIT` writes its surface and its declarations to test/fixtures/released. */
+/** Pins a release: `npm run record release -- BUILT_CHECKOUT COMMIT` writes its surface, declarations and calls to test/fixtures/released. */
 import {execFile} from 'node:child_process';
 import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {publishedDeclarations} from './_support/declarations.ts';
 import {pinDeclarations} from './_support/frozen.ts';
+import {makeCalls, saveRecording} from './_support/replay/recordings.ts';
 import {type Run, surfaceOf} from './_support/surface.ts';
 
 const [root, commit] = process.argv.slice(2);
@@ -21,3 +22,4 @@ const names = await surfaceOf(root, run, out);
 await rm(out, {recursive: true});
 await writeFile(`test/fixtures/released/surface-${commit}.txt`, `${names.join('\n')}\n`);
 pinDeclarations(commit, publishedDeclarations(root));
+saveRecording(commit, await makeCalls(root));

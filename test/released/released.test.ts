@@ -70,6 +70,7 @@ const SAVED_RUNS = {
 	'run-f1ce4b80': 4,
 	'run-a6244b62': 4,
 	'run-ad4ad552': 4,
+	'run-1b0705a6': 4,
 };
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {

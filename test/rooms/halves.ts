@@ -50,6 +50,9 @@ export const SIDE = [
 	'long/against',
 	'report',
 
+	// The calls of the last releases
+	'released/replay',
+
 	// The project's own tools
 	'differences',
 	'runner',

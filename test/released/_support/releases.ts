@@ -1,5 +1,5 @@
 /** The commit of the newest release, with which the tasks and benchmarks compare a build. */
-export const LAST_RELEASE = 'ad4ad552';
+export const LAST_RELEASE = '1b0705a6';
 
 /** The commits that were released, the oldest first. Each has its files in test/fixtures/released. */
 export const RELEASES = [
@@ -18,5 +18,9 @@ export const RELEASES = [
 	'6214bcc8',
 	'f1ce4b80',
 	'a6244b62',
+	'ad4ad552',
 	LAST_RELEASE,
 ];
+
+/** The versions whose calls are replayed, with their commits. */
+export const REPLAYED = {'0.11.0': 'ad4ad552', '0.12.0': LAST_RELEASE};
