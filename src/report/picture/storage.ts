@@ -1,6 +1,6 @@
 /** Arrays and storage servers in the picture. */
 import type {Cable, Device, FailureDomain, Network} from '../../model/network/network.types.ts';
-import {arrayOf, arraysOf} from '../../model/network/queries/arrays.ts';
+import {arrayOf, arraysOf, isChassis} from '../../model/network/queries/arrays.ts';
 import {isHba} from '../../model/network/queries/hbas.ts';
 import {portOf} from '../../model/network/queries/lookup.ts';
 import type {StorageArray} from '../../model/network/workload.types.ts';
@@ -41,15 +41,14 @@ export function arrayGroups(network: Network): readonly BoxGroup[] {
 
 /** The shared risk that takes all of an array's controllers and nothing else. */
 export function chassisOf(
-	{failureDomains, power}: Network,
+	network: Network,
 	{controllers}: StorageArray,
 ): FailureDomain | undefined {
-	return failureDomains.find(
-		({id, kind, devices}) =>
-			kind === 'shared-risk' &&
-			!power.some(({domain}) => domain === id) &&
-			devices.length === controllers.length &&
-			controllers.every(controller => devices.includes(controller)),
+	return network.failureDomains.find(
+		domain =>
+			domain.devices.length === controllers.length &&
+			controllers.every(controller => domain.devices.includes(controller)) &&
+			isChassis(network, domain),
 	);
 }
 

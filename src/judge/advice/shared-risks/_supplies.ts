@@ -5,12 +5,12 @@ import {drop} from '../../../model/edit/spec.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
 import {unique} from '../_repair.ts';
 import {asName, joined} from '../../../core/text.ts';
+import {namesPower} from '../../../model/network/queries/arrays.ts';
 
 const poweredDevicesByName = (spec: DesignSpec) => Object.fromEntries(poweredDevices(spec));
 
-/** Whether a shared risk is a power feed. Shared risks have no kind, so this is guessed from the name and the title. */
 export const isPowerRisk = ({sharedRisks = {}}: DesignSpec, name: string): boolean =>
-	/(?<![a-z])(ups|pdu|feed|power|strip)/i.test(`${name} ${sharedRisks[name]?.title ?? ''}`);
+	namesPower(`${name} ${sharedRisks[name]?.title ?? ''}`);
 
 /** Returns, for each power feed, the devices that have no other feed. A feed is listed under `power` or written as a shared risk. */
 export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string[]> {

@@ -3,6 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {asName} from '../../../core/text.ts';
 import type {FailureClass} from '../../../model/design/presets/purposes.ts';
 import type {FailureDomain, Network} from '../../../model/network/network.types.ts';
+import {isChassis} from '../../../model/network/queries/arrays.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {portRole} from '../../../model/workload/roles.ts';
@@ -11,7 +12,7 @@ import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Failure} from './failure.types.ts';
 
 export function classOf(network: Network, domain: FailureDomain): FailureClass {
-	if (isArrayLost(network, domain)) {
+	if (isArrayPart(network, domain)) {
 		return 'array';
 	}
 	switch (domain.kind) {
@@ -133,10 +134,11 @@ export function isSingleController(network: Network, {kind, devices}: FailureDom
 	return holdsHaGuests && !isRented;
 }
 
-/** Whether the failure takes an array, or the only cable to it. */
-function isArrayLost(network: Network, {devices, cables}: FailureDomain): boolean {
-	if (devices.length > 0) {
-		return isArray(network, devices);
+/** Whether the failed part is an array, or the only cable to it. A feed, a rack or a site keeps its own class, even if it holds nothing else. */
+function isArrayPart(network: Network, domain: FailureDomain): boolean {
+	const {kind, devices, cables} = domain;
+	if (kind !== 'cable') {
+		return isArray(network, devices) && (kind === 'device' || isChassis(network, domain));
 	}
 	const lostCables = network.cables.filter(({id}) => cables.includes(id));
 	return lostCables.some(({a, b}) =>
