@@ -20,6 +20,7 @@ import {timeMs} from '../../../model/network/times.ts';
 import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
 import {type Stay, staysByHand, withoutPlannedStops} from './planned-outages.ts';
 import {bootsOf, withStops} from './restarts.ts';
+import {wouldServe} from './unused-stores.ts';
 import {followSituation, mayChangeStores, type RunSituation} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 
@@ -284,7 +285,7 @@ function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
 		}
 		const seen = situation.see(event);
 		isBooting = seen.awaitingQuorum.size > 0;
-		const now = new Set(conditionsIn(seen));
+		const now = new Set(conditionsIn(network, seen, open));
 		for (const [condition, span] of [...open].filter(([key]) => !now.has(key))) {
 			span.toMs = event.atMs;
 			open.delete(condition);
@@ -302,15 +303,25 @@ function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
 
 const mayGiveQuorum = ({kind}: HistoryEvent): boolean => kind === 'quorum' || kind === 'probe';
 
-function* conditionsIn({workload, idle, awaitingQuorum}: RunSituation): Generator<string> {
+function* conditionsIn(
+	network: Network,
+	{workload, idle, awaitingQuorum}: RunSituation,
+	before: ReadonlyMap<string, unknown>,
+): Generator<string> {
 	yield* [...awaitingQuorum].map(node => spaced('booting', node));
 	yield* [...idle].map(node => spaced('off', node));
 	for (const [store, views] of workload.stores) {
 		const running = [...views].filter(([node]) => !idle.has(node));
 		const blocked = running.filter(([, {state}]) => state !== 'available');
 		yield* blocked.map(([node]) => blockedKey(store, node));
-		if (blocked.length === running.length) {
-			yield `away ${store}`;
+		const away = `away ${store}`;
+		// A store does not come back because its last user has gone, and it is not lost for that either.
+		const isLost =
+			running.length === 0
+				? before.has(away) || !wouldServe(network, store, idle)
+				: blocked.length === running.length;
+		if (isLost) {
+			yield away;
 		}
 	}
 }
