@@ -1,7 +1,7 @@
 /** What runs showed of a single failure, in the same terms as the forecast. An outage `isOpen` if it still lasts when the steps end. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {clip, lengthOf, longestMsOf} from '../../../engines/interface/spans.ts';
+import {clip, lengthOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
 import {
 	addressDowntime,
@@ -15,12 +15,13 @@ import type {Span} from '../../../engines/interface/timeline.ts';
 import {whyUnreached} from '../../../model/network/queries/users.ts';
 import {usedGuests} from '../users.ts';
 import {expiredLeases} from './leases.ts';
+import {longestOutageMs} from './slowest-failover.ts';
 import {hungGuests, observedStorage} from './storage.ts';
 import {observedUsers, guestsWithObservedUsers} from './users.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {FloatingAddress} from '../../../model/network/workload.types.ts';
 import {movedGuests, restartedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {NOTHING_REMOVED, type Removal} from '../../../model/network/queries/removal.ts';
+import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {exemptionForUnreachedAddress, groupHolders, isGatewayAddress} from '../addresses.ts';
 import {exemptIf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
@@ -65,7 +66,7 @@ function lossesOfMovedGuests(
 	observation: ObservedFault,
 	within: Span,
 ): readonly Loss[] {
-	const {run, removal, lasted} = observation;
+	const {run} = observation;
 	const restarted = new Set(restartedGuests(network));
 	return downtimeOf(network, run).guests.flatMap((downtime): readonly Loss[] => {
 		const {name, guest, isManaged, isLeased = false, away, failovers, twice} = downtime;
@@ -93,10 +94,7 @@ function lossesOfMovedGuests(
 				},
 			];
 		}
-		const outageMs = measureOutage(network, downtime, {
-			within,
-			removal: lasted ? removal : NOTHING_REMOVED,
-		});
+		const outageMs = measureOutage(network, downtime, {observation, within});
 		const lastsMs = outageMs + timeMs(network, 'guest-boot');
 		const loss: Loss = {
 			...common,
@@ -132,18 +130,21 @@ const waitsForFence = (
 function measureOutage(
 	network: Network,
 	downtime: GuestInRun,
-	{within, removal}: {readonly within: Span; readonly removal: Removal},
+	{observation, within}: {readonly observation: ObservedFault; readonly within: Span},
 ): number {
 	const {guest} = downtime;
+	const removal = observation.lasted ? observation.removal : NOTHING_REMOVED;
 	const outages = clip(outagesWithHangs(downtime), within);
 	const isCutOff =
 		whyUnreached(network, {guest, server: guest.server, removal})?.extent === 'all-users' &&
 		usedGuests(network).includes(guest);
 	const [first] = outages;
-	return Math.max(
-		longestMsOf(outages),
-		isCutOff && first !== undefined ? first.toMs - within.fromMs : 0,
-	);
+	const unreached = isCutOff && first !== undefined ? [{...first, fromMs: within.fromMs}] : [];
+	return longestOutageMs(network, observation.run, {
+		within,
+		outages: [...outages, ...unreached],
+		guest: guest.name,
+	});
 }
 
 /** The losses of floating addresses. Two holders do harm only if some machine can reach both. */

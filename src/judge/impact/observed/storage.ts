@@ -17,6 +17,7 @@ import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {hasUnseenPause} from '../../../engines/outcome/ceph/blind-spots.ts';
 import {readOnlyGuests} from '../../../engines/outcome/harm/read-only.ts';
+import {longestOutageMs} from './slowest-failover.ts';
 
 export function observedStorage(network: Network, run: ScenarioRun, within: Span): readonly Loss[] {
 	const diverged = divergedStores(run.events);
@@ -26,10 +27,10 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 			const detail = {kind: 'copies-diverge'} as const;
 			return [{...common, consequence: 'corrupts', cause: 'diverged', detail, lastsMs: null}];
 		}
-		const {longestMs, isOpen} = outageWithin(away, within);
-		if (isOpen) {
+		if (outageWithin(away, within).isOpen) {
 			return [{...common, consequence: 'down', detail: {kind: 'store-lost'}, lastsMs: null}];
 		}
+		const longestMs = longestOutageMs(network, run, {within, outages: clip(away, within)});
 		const consequence = longestMs > HARM_MS.noticed ? 'interrupted' : 'unnoticed';
 		const isUntimed = name === 'ceph' && hasUnseenPause(network, run, within);
 		return longestMs === 0
@@ -60,10 +61,14 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 	const {guests, stores} = downtimeOf(network, run);
 	const readOnly = readOnlyGuests(network, run, within.toMs);
 	const hung = guests
-		.map(downtime => ({
-			guest: downtime.guest,
-			...outageWithin(hangsApartFromRestarts(downtime, within), within),
-		}))
+		.map(downtime => {
+			const outages = clip(hangsApartFromRestarts(downtime, within), within);
+			return {
+				guest: downtime.guest,
+				longestMs: longestOutageMs(network, run, {within, outages}),
+				isOpen: outageWithin(outages, within).isOpen,
+			};
+		})
 		.filter(({guest, longestMs}) => longestMs > HARM_MS.noticed || readOnly.has(guest.name));
 	const down = hung.filter(({guest, isOpen}) => isOpen || readOnly.has(guest.name));
 	const isOneServer = new Set(down.map(({guest}) => guest.server)).size === 1;

@@ -16,6 +16,7 @@ import {statesUsers, type Unreached, whyUnreached} from '../../../model/network/
 import type {Guest} from '../../../model/network/workload.types.ts';
 import type {Loss} from '../consequence.types.ts';
 import type {ObservedFault} from './fault.ts';
+import {longestOutageMs} from './slowest-failover.ts';
 import {addressLeftBehind, unreachedLoss, usedGuests} from '../users.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {addressMoveMs} from '../../../engines/outcome/harm/reach.ts';
@@ -116,19 +117,20 @@ function followAccess(
 ): AccessHistory {
 	const {fault, run} = observation;
 	const workload = followWorkload();
-	const gap: {sinceMs: number | null; longestMs: number} = {sinceMs: null, longestMs: 0};
-	const extendGap = (atMs: number): void => {
-		gap.longestMs = Math.max(gap.longestMs, gap.sinceMs === null ? 0 : atMs - gap.sinceMs);
-	};
+	const outages: {fromMs: number; toMs: number}[] = [];
 	const stopped = new Set<DeviceId>();
 	let now: Pick<AccessHistory, 'why' | 'at'> = {why: null, at: guest.server};
 	const updateAccess = (state: WorkloadState, atMs: number): void => {
 		const failed = atMs >= fault.fromMs && atMs < fault.toMs ? broken : NOTHING_REMOVED;
 		const removal =
 			stopped.size === 0 ? failed : {...failed, devices: new Set([...failed.devices, ...stopped])};
+		const open = now.why === null ? undefined : outages.at(-1);
 		now = accessAt(network, guest, {state, removal, run});
-		extendGap(atMs);
-		gap.sinceMs = now.why === null ? null : (gap.sinceMs ?? atMs);
+		if (now.why !== null && open === undefined) {
+			outages.push({fromMs: atMs, toMs: within.toMs});
+		} else if (now.why === null && open !== undefined) {
+			open.toMs = atMs;
+		}
 	};
 	for (const event of eventsAbout(run, guest)) {
 		// The steps end with the repair, at one moment.
@@ -146,8 +148,7 @@ function followAccess(
 			updateAccess(state, event.atMs);
 		}
 	}
-	extendGap(within.toMs);
-	return {awayMs: gap.longestMs, ...now};
+	return {awayMs: longestOutageMs(network, run, {within, outages, guest: guest.name}), ...now};
 }
 
 const CHANGES: readonly HistoryEvent['kind'][] = ['holder', 'reach', 'fault', 'device'];

@@ -1,7 +1,11 @@
 /** Words the length of an outage. It varies by many seconds with timers and the moment of the failure, so it is rounded up. */
 import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {LOCK_LIFETIME_MS, HA_ROUND_MS} from '../../../model/cluster/ha/times.ts';
+import {
+	LOCK_LIFETIME_MS,
+	HA_ROUND_MS,
+	SLOWEST_FAILOVER_MS,
+} from '../../../model/cluster/ha/times.ts';
 import type {GuestInterruption} from '../effect.types.ts';
 
 /** Each entry is a time and the step to which times up to it are rounded. Longer times are rounded to five minutes. */
@@ -12,7 +16,7 @@ const STEPS_MS = [
 	[600_000, 60_000],
 ] as const;
 
-/** A run shows one moment of failure. At another, the HA manager and the guest's new node may each act a round later. */
+/** A time below the slowest failover may be that of one run. In another, the HA manager and the guest's new node may each act a round later. */
 const RESTART_SLACK_MS = 2 * HA_ROUND_MS;
 
 function roughMs(ms: number): number {
@@ -33,7 +37,8 @@ function statedMs({lastsMs, restarts, unknown, evidence}: GuestInterruption): nu
 		return 90_000;
 	}
 	const isUpperBound = restarts === true && unknown !== true && evidence !== 'static';
-	return roughMs(lastsMs + (isUpperBound && lastsMs >= LOCK_LIFETIME_MS ? RESTART_SLACK_MS : 0));
+	const mayVary = lastsMs >= LOCK_LIFETIME_MS && lastsMs < SLOWEST_FAILOVER_MS;
+	return roughMs(lastsMs + (isUpperBound && mayVary ? RESTART_SLACK_MS : 0));
 }
 
 /** Describes an interruption, such as `restart within 4 min` or `pause for 30 s`. */

@@ -22,6 +22,12 @@ export const IDLE_ROUNDS_MAX = 60;
 /** NodeStatus.pm, `fence_delay`: so long a node has to be gone before its services are fenced. */
 export const FENCE_DELAY_MS = 60_000;
 
+/**
+ * The longest time from a node's failure until its guests start elsewhere. If the node was the master, its lock has to run out before
+ * a successor waits the fence delay. That successor and the new node's LRM may each just miss a round, and rounds drift by some seconds.
+ */
+export const SLOWEST_FAILOVER_MS = LOCK_LIFETIME_MS + FENCE_DELAY_MS + 2.5 * HA_ROUND_MS;
+
 /** Resources.pm, the defaults of `max_restart` and `max_relocate`: how often a start is tried again, on the same node and on others. */
 export const RESTARTS_MAX = 1;
 export const RELOCATIONS_MAX = 1;
