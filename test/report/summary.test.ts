@@ -59,7 +59,7 @@ test('a row for several servers shows the worst time, wherever that server stand
 		.filter(({id}) => id.startsWith('server:'))
 		.map((row, index) => ({
 			...row,
-			cells: row.cells.map(cell => ({...cell, lastsMs: cell.lastsMs && cell.lastsMs + index})),
+			cells: row.cells.map(cell => ({...cell, lastsMs: (cell.lastsMs ?? 0) + index})),
 		}));
 	const times = servers.map(({cells}) => cells[0]?.lastsMs ?? 0);
 	t.true(new Set(times).size > 1);
