@@ -43,6 +43,12 @@ export const readEffect = memoize((row: Row): FailureEffect => {
 /** Whether both sides of a partition keep quorum, and go on running. */
 export const splitsQuorum = (row: Row): boolean => readEffect(row).quorum?.state === 'split';
 
+/** Whether a failure leaves a gateway's address on two servers. Results up to 0.12.0 only say that it is down, which gives `undefined`. */
+export function splitsGateway(row: Row): boolean | undefined {
+	const cell = findCell(row, 'addresses');
+	return cell !== undefined && staysDown(cell) && cell.heldTwice;
+}
+
 export const waitsForFence = (row: Row): boolean =>
 	readEffect(row).quorum?.state === 'awaits-fence';
 

@@ -29,6 +29,7 @@ export {
 	guestInterruptionMs,
 	isWithoutHa,
 	readEffect,
+	splitsGateway,
 	splitsQuorum,
 	takesEveryGuest,
 	takesGuests,

@@ -94,6 +94,10 @@ export const cellSchema = z.object({
 		.literal(true)
 		.describe('Both sides keep quorum, but neither can fence the other.')
 		.optional(),
+	heldTwice: z
+		.boolean()
+		.describe('Of an address that is down: two servers hold it, or none that its users reach.')
+		.optional(),
 	dataLostMs: z
 		.number()
 		.positive()

@@ -135,10 +135,19 @@ export function buildCells(
 			...(aspect === 'guests' && disksOf(network, aspectLosses)),
 			...originOf(worst),
 			...fenceMarkOf(worst),
+			...holdersMarkOf(worst),
 			...(isUnknown && {unknown: true as const}),
 		};
 	});
 }
+
+const holdersMarkOf = (worst: readonly Loss[]): Pick<Cell, 'heldTwice'> =>
+	worst.some(loss => loss.aspect === 'addresses' && staysDown(loss))
+		? {heldTwice: worst.some(hasTwoHolders)}
+		: {};
+
+const hasTwoHolders = ({detail: {kind}}: Loss): boolean =>
+	kind === 'address-held-twice' || kind === 'address-answered-twice';
 
 const fenceMarkOf = (worst: readonly Loss[]): Pick<Cell, 'awaitsFence'> =>
 	worst.length > 0 && worst.every(({detail}) => detail.kind === 'awaits-fence')

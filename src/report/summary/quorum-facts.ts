@@ -71,10 +71,14 @@ function kindsText(rows: readonly Row[], all: readonly Row[]): string {
 }
 
 /** Says what the answer about split brain rests on. */
-export function splitBrainFacts({checks}: JudgedWithAnswers): readonly Fact[] {
+export function splitBrainFacts({checks, answers}: JudgedWithAnswers): readonly Fact[] {
 	const deciding =
 		findFailedSplitBrainCheck(checks) ??
-		checks.find(({id, status}) => id === 'split-brain-never' && status === 'pass');
+		checks.find(({id, status}) => id === 'split-brain-never' && status === 'pass') ??
+		checks.find(
+			({id, status}) =>
+				id === 'storage-split-brain-never' && status === 'pass' && answers.quorum === undefined,
+		);
 	return deciding === undefined
 		? []
 		: [{label: 'Evidence', text: EVIDENCE_TAGS[deciding.evidence]}];

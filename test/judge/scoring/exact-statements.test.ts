@@ -5,6 +5,7 @@ import {init} from '../../../src/app/init/init.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {tells} from '../../_support/tells.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
+import {hiddenRoundTrips} from './_support/hidden-round-trips.ts';
 
 const forecast = (name: string) =>
 	withoutAdvice(readFileSync(`test/fixtures/statements/${name}.yaml`, 'utf8'));
@@ -12,7 +13,10 @@ const forecast = (name: string) =>
 test('a round trip under load is named with the traffic that causes it', t => {
 	const {latency} = forecast('school').answers;
 	t.like(latency, {about: 'ring-and-storage', decidingLoad: {traffic: 'guests'}});
-	tells(t, latency?.text, ['if guests fill the link']);
+	tells(t, latency?.text, [
+		'if storage traffic fills the link',
+		'Unplanned traffic can take it up to 5.46',
+	]);
 });
 
 test('the round trip of a kind of traffic is its worst, which may be on a spare line', t => {
@@ -67,8 +71,25 @@ test('a site counts as survived only if guests restart when it fails', t => {
 
 test('slower traffic than the one that decides the mark is not kept quiet', t => {
 	const {latency} = withoutAdvice(readFileSync('topology/gallery/vswitch.yaml', 'utf8')).answers;
-	tells(t, latency?.text, ['up to 11.7 ms if a migration', 'Other traffic can take it up to 22.1']);
-	t.notRegex(forecast('stretched').answers.latency?.text ?? '', /Other traffic/);
+	tells(t, latency?.text, [
+		'up to 11.7 ms if a migration',
+		'Unplanned traffic can take it up to 22.1',
+	]);
+	t.notRegex(forecast('stretched').answers.latency?.text ?? '', /traffic can take it/);
+});
+
+test('a planned load is named before a slower one that nobody planned', t => {
+	const result = forecast('planned-backup');
+	const {latency} = result.answers;
+	t.like(latency, {plannedLoad: {traffic: 'backup'}, decidingLoad: {traffic: 'guests'}});
+	t.regex(latency?.text ?? '', /if backups fill.*Unplanned traffic can take it up to 5\.46/);
+	t.deepEqual(hiddenRoundTrips(result), []);
+});
+
+test('an unknown answer on latency still gives the figure under load', t => {
+	const {latency} = forecast('rented-tinc').answers;
+	t.is(latency?.mark, 'unknown');
+	tells(t, latency?.text, ['0.09 to 2.44 ms idle', 'Up to 114 ms if a migration fills']);
 });
 
 test('a survivor that ignores its lost quorum is not said to start no guest', t => {

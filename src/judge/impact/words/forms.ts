@@ -39,6 +39,12 @@ type Figure = Range & {readonly basis: Basis};
 /** The idle round trip, and the slower one that decides the answer. */
 type Figures = {readonly idle: Figure; readonly slower: Figure};
 
+type Load = {
+	readonly traffic: Traffic;
+	readonly link: 'the link' | 'the spare link';
+	readonly isAfterFailure: boolean;
+};
+
 type Pair = {readonly from: string; readonly to: string};
 
 /** The most guests that one failure hits, of the design's `total`. `isSame`: each failure hits as many. */
@@ -65,6 +71,9 @@ const upTo = (figure: Range): string =>
 /** The basis stands once if both figures have the same. */
 const besideIdle = ({idle, slower}: Figures, text: string): string =>
 	`${range(idle)} idle${idle.basis === slower.basis ? '' : ` (${idle.basis})`}, ${text} (${slower.basis})`;
+
+const ifFills = ({traffic, link, isAfterFailure}: Load): string =>
+	`if ${TRAFFIC[traffic]} ${link}${isAfterFailure ? ' after a failure' : ''}`;
 
 const between = ({from, to}: Pair): string => `between ${from} and ${to}`;
 
@@ -93,18 +102,8 @@ export const FORMS = {
 	idleAndWorst: form((figures: Figures) =>
 		besideIdle(figures, `at most ${formatRoundTrips(figures.slower.highMs ?? Infinity)}`),
 	),
-	underLoad: form(
-		(
-			facts: Figures & {
-				traffic: Traffic;
-				link: 'the link' | 'the spare link';
-				isAfterFailure: boolean;
-			},
-		) =>
-			besideIdle(
-				facts,
-				`${upTo(facts.slower)} if ${TRAFFIC[facts.traffic]} ${facts.link}${facts.isAfterFailure ? ' after a failure' : ''}`,
-			),
+	underLoad: form((facts: Figures & Load) =>
+		besideIdle(facts, `${upTo(facts.slower)} ${ifFills(facts)}`),
 	),
 	afterFailure: form((facts: Figures & {part: string}) =>
 		besideIdle(facts, `${range(facts.slower)} if ${facts.part} fails`),
@@ -155,9 +154,9 @@ export const FORMS = {
 		({limitMs, toleratedMs}: {limitMs: number; toleratedMs: number}) =>
 			`Proxmox VE asks for ${formatRoundTrips(limitMs)}, and tolerates about ${formatRoundTrips(toleratedMs)} in a cluster this small.`,
 	),
-	withinLimit: form(
-		({typicalMs, limitMs}: {typicalMs: number; limitMs: number}) =>
-			`Typically ${formatRoundTrips(typicalMs)}, within the limit of ${formatRoundTrips(limitMs)}.`,
+	typically: form(
+		(facts: {typicalMs: number; limitMs: number; stays: 'within' | 'but it may exceed'}) =>
+			`Typically ${formatRoundTrips(facts.typicalMs)}, ${facts.stays} the limit of ${formatRoundTrips(facts.limitMs)}.`,
 	),
 	slowestPart: form(({part}: {part: string}) => `Most of that comes from ${part}.`),
 	openParts: form(
@@ -166,7 +165,14 @@ export const FORMS = {
 	),
 	unstated: form(({what}: {what: string}) => `The design does not state ${what}.`),
 	otherPairs: form((others: Range) => `Other pairs may take ${upTo(others)}.`),
-	otherLoad: form((load: Range) => `Other traffic can take it ${upTo(load)}.`),
+	otherLoad: form(
+		(load: Range & {which: 'Other' | 'Unplanned'}) =>
+			`${load.which} traffic can take it ${upTo(load)}.`,
+	),
+	slowerIf: form(
+		(slower: Range & (Load | {part: string}) & {isOnlyEstimate: boolean}) =>
+			`${capital(upTo(slower))} ${'part' in slower ? `if ${slower.part} fails` : ifFills(slower)}${slower.isOnlyEstimate ? ' (estimated)' : ''}.`,
+	),
 	spareLink: form((spare: Range) => `The spare link takes ${range(spare)}.`),
 	missedPair: form((pair: Pair) => `No ping of yours covers ${pair.from} and ${pair.to}.`),
 	warning: form(({text}: {text: string}) => `${capital(text)}.`),

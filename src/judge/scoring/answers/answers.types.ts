@@ -21,7 +21,7 @@ export type UnwordedAnswers = {
 /** The round trips between nodes. All but `links` are about the links that corosync uses. */
 export type AnswerRoundTrips = {readonly idle: Range} & Pick<
 	LatencyAnswer,
-	'afterFailure' | 'loaded' | 'decidingLoad' | 'links' | 'pinged' | 'beyondPlatform'
+	'afterFailure' | 'loaded' | 'decidingLoad' | 'plannedLoad' | 'links' | 'pinged' | 'beyondPlatform'
 >;
 
 /** What the answers need beyond the other fields of a result. */

@@ -66,7 +66,7 @@ function roundTripsOf(
 	const excessMs = parts.find(({kind}) => kind === 'run')?.typicalMs;
 	const idle = {lowMs, typicalMs, highMs, ...findUsualReply(ringBudgets(network), excessMs)};
 	const afterFailure = afterFailureOf(network, idle);
-	const {loaded, decidingLoad} = loadsInUse(input, {idle, afterFailure});
+	const {loaded, ...namedLoads} = loadsInUse(input, {idle, afterFailure});
 	const budget = ringBudgets(network).find(
 		pair => pair.from.device === from && pair.to.device === to,
 	);
@@ -78,7 +78,7 @@ function roundTripsOf(
 		idle,
 		afterFailure,
 		loaded,
-		...(decidingLoad && {decidingLoad}),
+		...namedLoads,
 		links: (network.cluster?.rings ?? []).map(ring => ({
 			link: ring.linkNumber,
 			over: ring.over,
@@ -192,7 +192,7 @@ function worstCaseTripOn(network: Network, ring: Ring): LoadedRoundTrip | null {
 function loadsInUse(
 	{network, runs}: CheckInput,
 	idle: IdleRanges,
-): Pick<AnswerRoundTrips, 'loaded' | 'decidingLoad'> {
+): Pick<AnswerRoundTrips, 'loaded' | 'decidingLoad' | 'plannedLoad'> {
 	const typical = roundTripInUse(network);
 	const slow = withSlowestTunnels(network);
 	// `slow` is the network itself unless bulk traffic crosses a tunnel with a guessed rate or queue.
@@ -215,12 +215,27 @@ function loadsInUse(
 	const chosen = chooseDecidingTrips(network, judged, worst);
 	// The figure of a kind of traffic is its worst one, which may need a failure.
 	const deciding = trafficIn(network, chosen) === trafficIn(network, worst) ? worst : chosen;
-	const [trip, range] = [deciding.typical ?? deciding.deepest, rangeOf(deciding)];
-	const load = trip && {
-		traffic: trafficOf(network, trip),
-		isAfterFailure: needsFailure(network, trip),
+	const decidingLoad = nameLoad(network, deciding, rangeOf(deciding));
+	const planned =
+		decidingLoad?.excuse === 'undeclared' ? (findStorageTrips(network) ?? judged) : null;
+	// What a run saw may come from the undeclared traffic, so it does not raise the planned load.
+	const plannedLoad = planned && nameLoad(network, planned, loadedRange(network, idle, planned));
+	return {
+		loaded: rangeOf(worst),
+		...(decidingLoad && {decidingLoad}),
+		...(plannedLoad && {plannedLoad}),
 	};
-	return {loaded: rangeOf(worst), ...(load && range && {decidingLoad: {...range, ...load}})};
+}
+
+function nameLoad(
+	network: Network,
+	{typical, deepest}: LoadedTrips,
+	range: LoadedRange | null,
+): DecidingLoad | null {
+	const trip = typical ?? deepest;
+	return trip === null || range === null
+		? null
+		: {...range, traffic: trafficOf(network, trip), isAfterFailure: needsFailure(network, trip)};
 }
 
 /** The verdict rests on declared traffic, and first on any that fills every link. Other traffic decides only if none of that misses the target. */

@@ -50,15 +50,10 @@ const loadedSchema = rangeSchema
 		'Under the worst load, from the smallest to the largest plausible buffers. null: there is no traffic, or no figure.',
 	);
 
-const decidingLoadSchema = loadedSchema
-	.unwrap()
-	.extend({
-		traffic: z.enum(Object.keys(TRAFFIC) as Traffic[]),
-		isAfterFailure: z.boolean(),
-	})
-	.describe(
-		'The load that the mark rests on. `loaded` can be worse, by traffic that the design does not declare.',
-	);
+const namedLoadSchema = loadedSchema.unwrap().extend({
+	traffic: z.enum(Object.keys(TRAFFIC) as Traffic[]),
+	isAfterFailure: z.boolean(),
+});
 
 const linkSchema = z.object({
 	link: z.int(),
@@ -95,7 +90,16 @@ const latencySchema = z.object({
 		.nullable()
 		.describe('Idle, on the slowest path of the active link that a single failure leaves.'),
 	loaded: loadedSchema,
-	decidingLoad: decidingLoadSchema.optional(),
+	decidingLoad: namedLoadSchema
+		.describe(
+			'The load that the mark rests on. `loaded` can be worse, by traffic that the design does not declare.',
+		)
+		.optional(),
+	plannedLoad: namedLoadSchema
+		.describe(
+			'Where `decidingLoad` is undeclared: the storage’s load on the link, or else the worst declared one.',
+		)
+		.optional(),
 	pinged: z
 		.enum(['every-pair', 'slowest-pair', 'similar-pair'])
 		.describe('Whose ping covers the whole path of the slowest pair, if any does.')

@@ -6,7 +6,8 @@ import type {Answers, StorageLatency} from '../schema.ts';
 import {findGuestsDown, findUnformedCluster} from './broken.ts';
 import {stateGuests} from './guests.ts';
 import {stateLatency, stateStorageLatency} from './latency.ts';
-import {stateQuorum, stateSplitBrain} from './quorum.ts';
+import {stateQuorum} from './quorum.ts';
+import {stateSplitBrain} from './split-brain.ts';
 import {type Statement, type StatementOn, toSentence} from './statement.ts';
 
 /** Lists the statements in the order of their questions: latency, quorum, split brain and guests. */
@@ -25,7 +26,7 @@ export function listStatements(
 		latency && stateLatency(judged, latency),
 		storageLatency && stateStorageLatency(storageLatency),
 		ofQuorum,
-		quorum && stateSplitBrain(judged, quorum),
+		stateSplitBrain(judged, quorum),
 		guests && stateGuestsAfter(judged, {latency, guests}, ofQuorum),
 	].filter(statement => statement !== undefined);
 }

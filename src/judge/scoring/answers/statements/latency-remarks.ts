@@ -1,16 +1,18 @@
 /** Chooses the sentences that follow the figures of the latency answer: where they come from, what limits them, and why a miss is tolerable. */
+import {maxOf} from '../../../../core/lists.ts';
 import {formatRoundTrips} from '../../../../core/quantity-text.ts';
 import {hasCheck} from '../../../../model/network/check-ids.ts';
 import type {Requirement} from '../../../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../../../model/network/rtt-gate.ts';
 import {allRttLimitsIn, rttLimitsIn} from '../../../../model/network/stored-requirements.ts';
-import {mayMissTarget, missesTarget, TARGET_RTT_MS} from '../../../../model/network/two-ms.ts';
+import {missesTarget, TARGET_RTT_MS} from '../../../../model/network/two-ms.ts';
 import {findCheckFigures} from '../../../checks/_figures.ts';
 import {highEndMs, largest} from '../../../checks/latency/_ranges.ts';
-import {FORMS, type FormText} from '../../../impact/words/index.ts';
+import {type Basis, FORMS, type FormText} from '../../../impact/words/index.ts';
 import type {AnswerInput, Unworded} from '../answers.types.ts';
 import {type LatencySubject, strictest} from '../latency.ts';
 import type {LatencyAnswer, Range} from '../schema.ts';
+import {CLOSE_SHARE, findLeadingLoad, listSlowerFigures} from './slower-figures.ts';
 import {listBehind} from './statement.ts';
 
 export type LatencyCase = LatencySubject & {
@@ -18,22 +20,9 @@ export type LatencyCase = LatencySubject & {
 	readonly answer: Unworded<LatencyAnswer> & {readonly idle: Range};
 };
 
-/** A round trip is close to a limit from this share of it on. */
-export const CLOSE_SHARE = 0.9;
-
 /** Whether the slowest pair's ping was too short to show spikes, so that the high end of its range is an estimate and not a reply. */
 export const hasShortPing = ({judged: {latency}}: LatencyCase): boolean =>
 	latency?.parts.some(({kind, highMs}) => kind === 'short-ping' && highMs !== 0) === true;
-
-/** The range of the fallback link with the largest high end. */
-export const findSlowestSpare = (
-	{links}: LatencyCase['answer'],
-	when: 'idle' | 'loaded',
-): Range | undefined =>
-	largest(
-		links.flatMap(link => (link.isFallback ? (link[when] ?? []) : [])),
-		highEndMs,
-	);
 
 /** What makes the idle round trip slow or unknown, and what other pairs may take. */
 export function listIdleRemarks(latencyCase: LatencyCase): readonly FormText[] {
@@ -72,48 +61,42 @@ function explainOpenRange(latencyCase: LatencyCase): readonly FormText[] {
 		: [FORMS.openParts({parts: wide.map(({title}) => title)})];
 }
 
-/** The remarks for any situation. `range` is the one that decides the answer. */
-export function listRemarks(latencyCase: LatencyCase, range: Range): readonly FormText[] {
+/** The remarks for any situation. `range` is the one that the answer begins with, and `basis` is that of its idle figure. */
+export function listRemarks(
+	latencyCase: LatencyCase,
+	range: Range,
+	basis: Basis,
+): readonly FormText[] {
 	const {judged, answer} = latencyCase;
 	const {latency} = judged;
+	const slower = listSlowerFigures(answer, range, basis);
+	const highestMs = maxOf([range, ...slower].map(highEndMs));
 	return [
 		latency?.assumesOneSite === true && FORMS.remark('one-site'),
 		latency?.parts.some(({basis}) => basis === 'lab') === true && FORMS.remark('lab-delay'),
 		latency?.otherPings !== undefined && FORMS.missedPair(latency),
-		...explainMark(latencyCase, range),
+		...explainMark(latencyCase, range, highestMs),
 		isCloseToLimit(answer) && FORMS.remark('close'),
 		answer.beyondPlatform !== undefined && FORMS.warning({text: answer.beyondPlatform}),
-		...warnOfOtherLoad(latencyCase, range),
-		...warnOfSpare(latencyCase),
+		...slower.map(({text}) => text),
 	].filter(remark => remark !== false);
-}
-
-/** The traffic that decides the answer need not be the one that delays corosync most. */
-function warnOfOtherLoad({answer, situation}: LatencyCase, range: Range): readonly FormText[] {
-	const loaded = situation === 'load' ? answer.loaded : null;
-	const isSlower = loaded !== null && CLOSE_SHARE * highEndMs(loaded) > highEndMs(range);
-	return isSlower && mayMissTarget(loaded) ? [FORMS.otherLoad(loaded)] : [];
-}
-
-/** An owner who counts on a spare link has to know that it is slow. */
-function warnOfSpare({answer, situation}: LatencyCase): readonly FormText[] {
-	const spare = situation.endsWith('fallback') ? undefined : findSlowestSpare(answer, 'idle');
-	return spare !== undefined && mayMissTarget(spare) && highEndMs(spare) > highEndMs(answer.idle)
-		? [FORMS.spareLink(spare)]
-		: [];
 }
 
 const isCloseToLimit = ({idle, limitMs}: LatencyCase['answer']): boolean =>
 	limitMs !== null && idle.typicalMs >= CLOSE_SHARE * limitMs && highEndMs(idle) < limitMs;
 
 /** Says why a miss is tolerable, or else which limit the figure is held against. */
-function explainMark(latencyCase: LatencyCase, range: Range): readonly FormText[] {
+function explainMark(
+	latencyCase: LatencyCase,
+	range: Range,
+	highestMs: number,
+): readonly FormText[] {
 	const {judged, answer, situation} = latencyCase;
 	if (answer.mark === 'pass') {
 		return answer.loaded === null ? [FORMS.remark('no-traffic')] : [];
 	}
 	if (answer.mark === 'accepted' && situation !== 'idle') {
-		return [explainTolerance(latencyCase, range)];
+		return [explainTolerance(latencyCase, range, highestMs)];
 	}
 	const limits = situation === 'idle' ? allRttLimitsIn(judged) : rttLimitsIn(judged);
 	if (isOfDrops(latencyCase, limits, range)) {
@@ -135,20 +118,48 @@ const isOfDrops = (
 	(limits.every(({value}) => highEndMs(range) < value) ||
 		hasCheck(finding?.checks ?? [], 'ring-and-storage'));
 
-function explainTolerance({judged, answer, situation}: LatencyCase, range: Range): FormText {
+/** `highestMs` is the highest figure of the whole answer, which has to be within the limit before the answer says so. */
+function explainTolerance(
+	{judged, answer, situation}: LatencyCase,
+	range: Range,
+	highestMs: number,
+): FormText {
 	if (listBehind(judged, answer).some(({accepted}) => accepted?.by === 'design')) {
 		return FORMS.remark('accepted');
 	}
-	const limitMs = strictest(rttLimitsIn(judged))?.value ?? 0;
-	const {excuse} = answer.decidingLoad ?? answer.loaded ?? {};
-	if (situation === 'load' && excuse !== undefined) {
+	const {excuse} = findLeadingLoad(answer) ?? {};
+	const isExcused = excuse !== 'undeclared' || !judgesPlannedLoad(judged);
+	if (situation === 'load' && excuse !== undefined && isExcused) {
 		return FORMS.remark(excuse);
 	}
-	if (range.highMs !== null && range.typicalMs < limitMs) {
-		return FORMS.withinLimit({typicalMs: range.typicalMs, limitMs});
-	}
-	return FORMS.remark(situation.endsWith('fallback') ? 'spare' : 'lasting');
+	return (
+		holdAgainstLimit(judged, range, highestMs) ??
+		FORMS.remark(situation.endsWith('fallback') ? 'spare' : 'lasting')
+	);
 }
+
+/** Returns `undefined` unless the range is typically below the limit. */
+function holdAgainstLimit(
+	judged: AnswerInput,
+	range: Range,
+	highestMs: number,
+): FormText | undefined {
+	const limitMs = strictest(rttLimitsIn(judged))?.value ?? 0;
+	if (range.highMs === null || range.typicalMs >= limitMs) {
+		return undefined;
+	}
+	const stays = range.highMs < limitMs ? 'within' : 'but it may exceed';
+	return stays === 'within' && highestMs >= limitMs
+		? FORMS.limit({whose: 'The limit is', limitMs})
+		: FORMS.typically({typicalMs: range.typicalMs, limitMs, stays});
+}
+
+/** Results up to 0.12.0 have a planned load only in its check, if an undeclared one is slower. */
+const judgesPlannedLoad = ({checks}: AnswerInput): boolean =>
+	checks.some(
+		({id, values}) =>
+			id === 'ring-under-load' && 'cause' in values && values['onlyUndeclared'] !== true,
+	);
 
 function nameLimit({judged, situation, finding}: LatencyCase, limit: Requirement): FormText[] {
 	const {value: limitMs} = limit;

@@ -9,14 +9,14 @@ import type {AnswerInput, Unworded} from '../answers.types.ts';
 import {chooseLatencySubject, hasUnreachablePair} from '../latency.ts';
 import type {LatencyAnswer, Range, StorageLatency} from '../schema.ts';
 import {isUnformed} from '../state-and-mark.ts';
+import {hasShortPing, type LatencyCase, listIdleRemarks, listRemarks} from './latency-remarks.ts';
 import {
 	CLOSE_SHARE,
+	describeLoad,
+	findLeadingLoad,
 	findSlowestSpare,
-	hasShortPing,
-	type LatencyCase,
-	listIdleRemarks,
-	listRemarks,
-} from './latency-remarks.ts';
+	listSlowerFigures,
+} from './slower-figures.ts';
 import {type StatementOn} from './statement.ts';
 import {findDecidingTraffic, quoteFlaw, readFlagsOf} from './reasons.ts';
 
@@ -39,9 +39,10 @@ export function stateLatency(
 }
 
 /** Whether the figure is that of other traffic than the finding's, which then needs a line of its own. */
-const isOfOtherTraffic = (answer: Unworded<LatencyAnswer>, finding: Finding | undefined): boolean =>
-	answer.decidingLoad !== undefined &&
-	answer.decidingLoad.traffic !== findDecidingTraffic(answer, finding);
+function isOfOtherTraffic(answer: Unworded<LatencyAnswer>, finding: Finding | undefined): boolean {
+	const traffic = findLeadingLoad(answer)?.traffic;
+	return traffic !== undefined && traffic !== findDecidingTraffic(answer, finding);
+}
 
 function explainNoFigure(judged: AnswerInput, mark: LatencyAnswer['mark']): Reason {
 	if (isUnformed(judged)) {
@@ -94,7 +95,10 @@ const TAIL_FACTOR = 1.1;
 function stateIdle(latencyCase: LatencyCase): Said {
 	const {answer} = latencyCase;
 	const word = chooseWord(latencyCase, answer.idle);
-	const remarks = [...listIdleRemarks(latencyCase), ...listRemarks(latencyCase, answer.idle)];
+	const remarks = [
+		...listIdleRemarks(latencyCase),
+		...listRemarks(latencyCase, answer.idle, findIdleBasis(latencyCase)),
+	];
 	if (
 		word === 'unknown' &&
 		highEndMs(answer.idle) < Math.min(TARGET_RTT_MS, answer.limitMs ?? Infinity)
@@ -108,10 +112,11 @@ function stateUnconfirmed(latencyCase: LatencyCase): Said {
 	const {hostWasBusy, untrusted} = findCheckFigures(latencyCase.judged.checks, 'ring-latency');
 	const reason = hostWasBusy === true || untrusted === true ? 'busy-host' : 'unconfirmed';
 	const idle = {...latencyCase.answer.idle, basis: findIdleBasis(latencyCase)};
+	const slower = listSlowerFigures(latencyCase.answer, idle, idle.basis).map(({text}) => text);
 	return {
 		word: 'unknown',
 		cause: FORMS.idleAlone({...idle, when: 'idle'}),
-		remarks: [FORMS.warning({text: FORMS.reason(reason)})],
+		remarks: [FORMS.warning({text: FORMS.reason(reason)}), ...slower],
 	};
 }
 
@@ -145,20 +150,22 @@ function stateSlower(latencyCase: LatencyCase): Said {
 		return {
 			word: chooseWord(latencyCase, range),
 			cause: FORMS.idleAlone({...range, basis, when}),
-			remarks: [...flaw, ...listRemarks(latencyCase, range)],
+			remarks: [...flaw, ...listRemarks(latencyCase, range, basis)],
 		};
 	}
 	// Only a ping is a measurement, and it measures neither load nor a detour.
 	const isSameBasis = basis === 'stated' && slower.isIdle;
 	return {
-		word: chooseWord(latencyCase, slower.range),
+		word: chooseWord(latencyCase, slower.deciding ?? slower.range),
 		cause: slower.form({idle, slower: {...slower.range, basis: isSameBasis ? basis : 'estimated'}}),
-		remarks: listRemarks(latencyCase, slower.range),
+		remarks: listRemarks(latencyCase, slower.range, basis),
 	};
 }
 
 type Slower = {
 	readonly range: Range;
+	/** The range that the mark rests on, if that is another. */
+	readonly deciding?: Range | undefined;
 	readonly form: typeof FORMS.onSpareLink;
 	readonly isIdle: boolean;
 };
@@ -180,14 +187,12 @@ function findSlower(latencyCase: LatencyCase): Slower | undefined {
 }
 
 function findLoad({judged, answer, finding}: LatencyCase): Slower | undefined {
-	const {loaded, decidingLoad} = answer;
-	if (typeof loaded?.cause !== 'string' || readFlagsOf(judged, finding).isOneSegment === true) {
+	const range = findLeadingLoad(answer);
+	if (range === undefined || readFlagsOf(judged, finding).isOneSegment === true) {
 		return undefined;
 	}
-	const {traffic = 'bulk', isAfterFailure = false} = decidingLoad ?? {};
-	const load = {traffic, link: 'the link', isAfterFailure} as const;
-	const form: Slower['form'] = facts => FORMS.underLoad({...facts, ...load});
-	return {range: decidingLoad ?? loaded, form, isIdle: false};
+	const form: Slower['form'] = facts => FORMS.underLoad({...facts, ...describeLoad(range)});
+	return {range, deciding: answer.decidingLoad, form, isIdle: false};
 }
 
 function findSpare({answer, situation}: LatencyCase): Slower | undefined {

@@ -1,7 +1,5 @@
-/** States whether quorum holds, and whether split brain is possible. A result stores both as one answer, with the worse of their marks. */
-import {hasCheck} from '../../../../model/network/check-ids.ts';
+/** States whether quorum holds. A result stores that and split brain as one answer, with the worse of their marks. */
 import {
-	damagesData,
 	losesQuorum,
 	type Row,
 	silentlyTakesQuorum,
@@ -9,15 +7,13 @@ import {
 	waitsForFence,
 } from '../../../impact/index.ts';
 import {FORMS, type Remark} from '../../../impact/words/index.ts';
-import {findingOfCheck} from '../../findings/of-one-check.ts';
-import {type Finding, isNoted, titleAsClause, UNTESTED} from '../../findings/read.ts';
+import {type Finding, UNTESTED} from '../../findings/read.ts';
 import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
-import {findFailedSplitBrainCheck, stateOfQuorumAlone} from '../quorum.ts';
+import {stateOfQuorumAlone} from '../quorum.ts';
 import {decideStateAndMark, keepWorstRows} from '../state-and-mark.ts';
 import {findTolerance, listRowsWithMark, nameCulprit} from './culprit.ts';
-import {explainUnknown, quoteFinding, quoteFlaw} from './reasons.ts';
+import {explainUnknown, quoteFlaw} from './reasons.ts';
 import {listBehind, type Mark, markOf, type StatementOn} from './statement.ts';
-import type {CheckResult} from '../../result.types.ts';
 
 type Quorum = NonNullable<UnwordedAnswers['quorum']>;
 
@@ -98,60 +94,4 @@ function explainLoss(rows: readonly Row[], all: readonly Row[]): Remark | undefi
 	const isPair =
 		nodes.length === 2 && nodes.every(row => rows.includes(row) && row.cause === 'votes');
 	return isPair ? 'no-majority' : undefined;
-}
-
-type SaidOfSplit = Omit<StatementOn<'split-brain'>, 'question'>;
-
-export function stateSplitBrain(judged: AnswerInput, answer: Quorum): StatementOn<'split-brain'> {
-	const failed = findFailedSplitBrainCheck(judged.checks);
-	const splitting = judged.consequences.filter(row => splitsQuorum(row) || damagesData(row));
-	const said =
-		failed === undefined
-			? (stateSplittingRows(judged, splitting) ?? stateNoSplit(judged, answer))
-			: stateFailedCheck(judged, failed);
-	return {question: 'split-brain', ...said};
-}
-
-function stateFailedCheck({findings}: AnswerInput, check: CheckResult): SaidOfSplit {
-	const finding = findings.find(({checks}) => hasCheck(checks, check.id)) ?? findingOfCheck(check);
-	const mark = check.gate ? 'fail' : markOf(finding);
-	const tolerance = finding.accepted?.by === 'design' ? 'accepted' : 'allowed';
-	return {
-		mark,
-		word: 'possible',
-		cause: FORMS.quoted({text: titleAsClause(check)}),
-		tolerance: mark === 'accepted' ? tolerance : undefined,
-		finding: findingOfCheck(check),
-	};
-}
-
-function stateSplittingRows(judged: AnswerInput, rows: readonly Row[]): SaidOfSplit | undefined {
-	return (['fail', 'risk', 'unknown', 'accepted'] as const).flatMap(mark => {
-		const [first, ...others] = listRowsWithMark(judged, rows, mark);
-		return first === undefined
-			? []
-			: {
-					mark,
-					word: 'possible' as const,
-					cause: FORMS.culprit(nameCulprit([first, ...others], judged.consequences)),
-					tolerance: findTolerance(judged, [first, ...others], mark),
-				};
-	})[0];
-}
-
-/** Storage, guests and addresses can split while quorum does not, so each of their checks needs an answer too. */
-function stateNoSplit({checks, consequences}: AnswerInput, {splitBrain}: Quorum): SaidOfSplit {
-	const open = checks.find(
-		check => check.category === 'split-brain' && check.status === 'unknown' && !isNoted(check),
-	);
-	if (splitBrain !== 'ruled-out') {
-		return {mark: 'unknown', word: 'unknown', cause: FORMS.reason('not-run')};
-	}
-	if (open !== undefined) {
-		const cause =
-			open.awaits === 'run' ? FORMS.reason('workload-not-run') : quoteFinding(findingOfCheck(open));
-		return {mark: 'unknown', word: 'unknown', cause};
-	}
-	const isOutright = consequences.some(({silent}) => silent?.quorum === 'split');
-	return {mark: 'pass', word: 'none', cause: isOutright ? FORMS.anyPart({isOutright}) : undefined};
 }

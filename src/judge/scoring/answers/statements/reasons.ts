@@ -65,7 +65,7 @@ export function quoteFinding(finding: Finding): FormText {
 
 /** The traffic that a finding about load is about. Results before 0.12.0 do not say which it is. */
 export function findDecidingTraffic(latency: Latency, finding: Finding | undefined): Traffic {
-	const traffic = latency?.decidingLoad?.traffic ?? 'bulk';
+	const traffic = (latency?.plannedLoad ?? latency?.decidingLoad)?.traffic ?? 'bulk';
 	return hasCheck(finding?.checks ?? [], 'ring-and-storage') && traffic !== 'ceph'
 		? 'storage'
 		: traffic;

@@ -1,0 +1,128 @@
+/** States whether split brain is possible: in quorum, or in storage, guests and addresses, which can split with or without corosync. */
+import {hasCheck} from '../../../../model/network/check-ids.ts';
+import {isOfKind} from '../../../../model/network/failure-ids.ts';
+import {
+	damagesData,
+	readEffect,
+	type Row,
+	splitsGateway,
+	splitsQuorum,
+} from '../../../impact/index.ts';
+import {FORMS, type Reason} from '../../../impact/words/index.ts';
+import {findingOfCheck} from '../../findings/of-one-check.ts';
+import {isNoted, titleAsClause} from '../../findings/read.ts';
+import type {CheckResult} from '../../result.types.ts';
+import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
+import {findFailedSplitBrainCheck} from '../quorum.ts';
+import {findTolerance, listRowsWithMark, nameCulprit} from './culprit.ts';
+import {quoteFinding} from './reasons.ts';
+import {markOf, type StatementOn} from './statement.ts';
+
+type Said = Omit<StatementOn<'split-brain'>, 'question'>;
+
+const GRAVEST_FIRST = ['fail', 'risk', 'unknown', 'accepted'] as const;
+
+/** Returns `undefined` if the design has nothing that can split. */
+export function stateSplitBrain(
+	judged: AnswerInput,
+	quorum: UnwordedAnswers['quorum'],
+): StatementOn<'split-brain'> | undefined {
+	const asked = judged.checks.filter(
+		({category, status}) => category === 'split-brain' && status !== 'not-applicable',
+	);
+	if (quorum === undefined && asked.length === 0) {
+		return undefined;
+	}
+	const failed = findFailedSplitBrainCheck(asked);
+	const splits = [
+		...(failed ? [stateFailedCheck(judged, failed)] : []),
+		...stateSplittingRows(judged),
+	];
+	const [gravest] = GRAVEST_FIRST.flatMap(mark => splits.filter(split => split.mark === mark));
+	const open = asked.find(check => check.status === 'unknown' && !isNoted(check));
+	const said =
+		gravest ?? (quorum ? stateWithQuorum(judged, quorum, open) : stateWithoutQuorum(judged, open));
+	return {question: 'split-brain', ...said};
+}
+
+function stateFailedCheck({findings}: AnswerInput, check: CheckResult): Said {
+	const finding = findings.find(({checks}) => hasCheck(checks, check.id)) ?? findingOfCheck(check);
+	const mark = check.gate ? 'fail' : markOf(finding);
+	const tolerance = finding.accepted?.by === 'design' ? 'accepted' : 'allowed';
+	return {
+		mark,
+		word: 'possible',
+		cause: FORMS.quoted({text: titleAsClause(check)}),
+		tolerance: mark === 'accepted' ? tolerance : undefined,
+		finding: findingOfCheck(check),
+	};
+}
+
+/** One statement for each mark that a splitting failure has. */
+function stateSplittingRows(judged: AnswerInput): readonly Said[] {
+	const rows = judged.consequences.filter(
+		row => splitsQuorum(row) || damagesData(row) || splitsGateway(row) === true,
+	);
+	return GRAVEST_FIRST.flatMap(mark => {
+		const [first, ...others] = listRowsWithMark(judged, rows, mark);
+		return first === undefined
+			? []
+			: {
+					mark,
+					word: 'possible' as const,
+					cause: FORMS.culprit(nameCulprit([first, ...others], judged.consequences)),
+					tolerance: findTolerance(judged, [first, ...others], mark),
+				};
+	});
+}
+
+const unknownFor = (reason: Reason): Said => ({
+	mark: 'unknown',
+	word: 'unknown',
+	cause: FORMS.reason(reason),
+});
+
+const stateOpenCheck = (open: CheckResult, ifNotRun: Reason): Said =>
+	open.awaits === 'run'
+		? unknownFor(ifNotRun)
+		: {mark: 'unknown', word: 'unknown', cause: quoteFinding(findingOfCheck(open))};
+
+function stateWithQuorum(
+	{consequences}: AnswerInput,
+	{splitBrain}: NonNullable<UnwordedAnswers['quorum']>,
+	open: CheckResult | undefined,
+): Said {
+	if (splitBrain !== 'ruled-out') {
+		return unknownFor('not-run');
+	}
+	if (open !== undefined) {
+		return stateOpenCheck(open, 'workload-not-run');
+	}
+	const isOutright = consequences.some(({silent}) => silent?.quorum === 'split');
+	return {mark: 'pass', word: 'none', cause: isOutright ? FORMS.anyPart({isOutright}) : undefined};
+}
+
+/**
+ * Without corosync, a tick needs a run that cut the network. A floating address has no votes, and two holders that stop hearing each other both
+ * take it, so for an address the tick covers only the failures of the table.
+ */
+function stateWithoutQuorum({consequences}: AnswerInput, open: CheckResult | undefined): Said {
+	if (open !== undefined) {
+		return stateOpenCheck(open, 'not-run');
+	}
+	if (!consequences.some(isCutOfRun)) {
+		return unknownFor('not-run');
+	}
+	if (consequences.some(row => splitsGateway(row) === undefined)) {
+		return unknownFor('older-version');
+	}
+	const hasAddresses = consequences.some(row => readEffect(row).addresses !== null);
+	return {
+		mark: 'pass',
+		word: 'none',
+		cause: hasAddresses ? FORMS.anyPart({isOutright: true}) : undefined,
+	};
+}
+
+const isCutOfRun = ({id, evidence}: Row): boolean =>
+	evidence !== 'static' && isOfKind(id, 'cable', 'uplink', 'switch', 'provider', 'tunnel');
