@@ -3,6 +3,7 @@ import test from 'ava';
 import {joinKeys, readKey, splitKeys, writeKey} from '../../src/app/compare/acceptance-keys.ts';
 import {compareWithBaseline} from '../../src/app/compare/baseline.ts';
 import type {Cost, Measure} from '../../src/judge/impact/changes/index.ts';
+import {listKeysToAccept} from '../../src/judge/scoring/pipeline.ts';
 import {github} from '../../src/report/formats/github.ts';
 import {junit} from '../../src/report/formats/junit.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
@@ -73,9 +74,9 @@ test('a line that still covers a check, but not the guests of its failure, is no
 const NO_CABLE: Edit = ['  n1..3-back', '  n2..3-back'];
 
 test('one edit gets one line, which joins the keys that it would get beside a harmless edit', t => {
-	const {acceptable = []} = gate(TARGET_BRANCH, changed(NO_CABLE));
+	const acceptable = listKeysToAccept(gate(TARGET_BRANCH, changed(NO_CABLE)));
 	const two = changed(NO_CABLE, ['cpuCores: 16', 'cpuCores: 32']);
-	const {acceptable: apart = []} = gate(TARGET_BRANCH, two);
+	const apart = listKeysToAccept(gate(TARGET_BRANCH, two));
 	t.true(apart.length > 1);
 	t.deepEqual(acceptable.map(splitKeys), [apart]);
 	for (const after of [changed(NO_CABLE), two]) {
@@ -88,7 +89,7 @@ test('one edit gets one line, which joins the keys that it would get beside a ha
 test('a key of a joined line lends its amount to no other', t => {
 	const after = changed(NO_CABLE);
 	const [line = ''] = gate(TARGET_BRANCH, after).acceptable ?? [];
-	const less = line.replace('redundant-ring-links => fails', 'redundant-ring-links => unknown');
+	const less = line.replace(/(redundant-ring-links => [^=]*); fails/, '$1; unknown');
 	t.regex(less, /; fails AND /);
 	t.like(gate(TARGET_BRANCH, accepting(after, [less])), {
 		exitCode: 1,
@@ -105,7 +106,7 @@ test('keys stay apart if their line would be too long, or if one holds the separ
 
 test('the placeholder accepts nothing, and the result says so', t => {
 	const after = changed(withoutHa('till'));
-	const lines = formatLinesToAccept(gate(TARGET_BRANCH, after).acceptable);
+	const lines = formatLinesToAccept(listKeysToAccept(gate(TARGET_BRANCH, after)));
 	t.like(gate(TARGET_BRANCH, after + lines.join('\n')), {
 		exitCode: 1,
 		unusedEntries: [{lacksReason: true}],
@@ -166,6 +167,7 @@ test('a key covers each cost that it was written for, and neither more of it nor
 		estimate: [5.555, 6_440_400_000],
 		figure: [0.00012345, 0.3],
 		size: [12_345.6],
+		shortage: [966_367_642, 483e9],
 		count: [1, 101],
 	};
 	for (const [measure, some] of Object.entries(amounts) as [Measure, readonly number[]][]) {

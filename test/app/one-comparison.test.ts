@@ -42,9 +42,9 @@ for (const [name, edits] of Object.entries(HARMFUL_EDITS)) {
 	});
 
 	test(`${name} passes with its one printed line, but not with an old one`, t => {
-		const {acceptable = []} = gate(TARGET_BRANCH, after);
+		const {acceptable = [], causes} = gate(TARGET_BRANCH, after);
 		t.like(gate(TARGET_BRANCH, accepting(after, acceptable)), {exitCode: 0, unusedEntries: []});
-		t.is(acceptable.length, 1);
+		t.is(causes?.length, 1);
 		const later = gate(accepting(TARGET_BRANCH, acceptable), accepting(after, acceptable));
 		t.not(later.exitCode, 0);
 		t.deepEqual(

@@ -6,6 +6,7 @@ import {REASON_PLACEHOLDER} from '../../report/pipeline-words.ts';
 import {
 	type Acceptance,
 	joinKeys,
+	listIds,
 	type KeyLists,
 	readKey,
 	splitKeys,
@@ -25,13 +26,14 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 		key: writeKey(members, lists),
 	}));
 	const earlier = readReasons(baseline);
-	const entries = [...readReasons(result)].map(([id, because]) => ({
+	const written = [...readReasons(result)].map(([id, because]) => ({
 		id,
 		because,
 		isInBaseline: because === earlier.get(id),
 		lacksReason: because.toUpperCase().replace(/\.$/, '') === REASON_PLACEHOLDER,
 		keys: splitKeys(id).map(key => readKey(key, lists)),
 	}));
+	const entries = withoutRepeatedIds(written);
 	const usable = entries.filter(({isInBaseline, lacksReason}) => !isInBaseline && !lacksReason);
 	// An entry that is exceeded has to be replaced, so it accepts nothing meanwhile.
 	const uncovered = listOpen(all, usable);
@@ -78,9 +80,27 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 		blockers: worse.blockers.flatMap(({id, status, reason}) =>
 			acceptableIds.has(id) ? (left.get(id) ?? []) : {id, status, reason},
 		),
-		...(causes.length > 0 && {causes, acceptable: causes.map(({key}) => key)}),
+		...(causes.length > 0 && {
+			causes,
+			acceptable: [...causes.map(({key}) => key), ...listIds([...open])],
+		}),
 		...(entries.length > 0 && {accepted, unusedEntries}),
 	};
+}
+
+/**
+ * Leaves out each entry that is only an id if a new key names that id too. `acceptable` lists both, and whoever pastes it whole must not lift the key's
+ * limits. A key whose ids cannot be read any more may name any id.
+ */
+function withoutRepeatedIds<
+	Entry extends {readonly isInBaseline: boolean; readonly keys: readonly Acceptance[]},
+>(entries: readonly Entry[]): readonly Entry[] {
+	const limits = entries.flatMap(({isInBaseline, keys}) =>
+		isInBaseline ? [] : keys.filter(({covers}) => covers),
+	);
+	const isRepeated = ({ids: [id = ''], covers}: Acceptance): boolean =>
+		!covers && limits.some(({ids, hasUnknownIds}) => hasUnknownIds === true || ids.includes(id));
+	return entries.filter(({isInBaseline, keys}) => isInBaseline || !keys.some(isRepeated));
 }
 
 const readReasons = ({requirements}: Result): ReadonlyMap<string, string> =>

@@ -3,11 +3,21 @@
  *
  *     failure:server:n1 + failure:server:n2 => db, web: down; files: loses data of 1 h
  *
+ * The subjects of a check follow `for`:
+ *
+ *     disks-fit => for n1: 20 GB too little; overfull: 1; fails
+ *
+ * Releases up to 0.12 wrote no such term, so a key without one covers every subject of its checks.
  * A long list is folded into its first item, a count and a checksum. It then stands for exactly that list.
  * Keys that are joined by ` AND ` share a line and a reason, and each covers only what it would alone.
  */
 import {groupBy} from '../../core/group-by.ts';
-import {type Cost, formatAmount, isWithinAmount} from '../../judge/impact/changes/index.ts';
+import {
+	CLEAR_GROWTH,
+	type Cost,
+	formatAmount,
+	isWithinAmount,
+} from '../../judge/impact/changes/index.ts';
 import {digestOf} from '../design/identity.ts';
 
 export type Costly = {readonly id: string; readonly costs: readonly Cost[]};
@@ -25,6 +35,8 @@ const [ARROW, BETWEEN_IDS, BETWEEN_TERMS, BETWEEN_SUBJECTS, BEFORE_AMOUNT] = [
 
 const BETWEEN_KEYS = ' AND ';
 
+const OF_CHECK = 'for ';
+
 /** A list is folded if it is longer than this. */
 const LIST_LENGTH_MAX = 60;
 
@@ -35,6 +47,8 @@ const KEY_LENGTH_MAX = 1000;
 
 const CHECKSUM_LENGTH = 6;
 
+const FOLDED_LIST = new RegExp(` \\(\\w{${CHECKSUM_LENGTH}}\\)$`);
+
 /** Writes the key that accepts these regressions, and adds its lists to `lists`. */
 export function writeKey(regressions: readonly Costly[], lists: KeyLists): string {
 	const writeList = (items: readonly string[], separator: string): string => {
@@ -42,25 +56,47 @@ export function writeKey(regressions: readonly Costly[], lists: KeyLists): strin
 		lists.set(text, items);
 		return text;
 	};
-	const largestFirst = regressions
-		.flatMap(({costs}) => costs)
-		.sort((a, b) => b.amount - a.amount || 0);
-	const largest = groupBy(largestFirst, ({subject, measure}) => `${measure} ${subject}`);
-	const terms = [...groupBy([...largest.values()], ([cost]) => termOf(cost)).values()]
-		.map(costs => ({first: costs[0][0], subjects: costs.map(([{subject}]) => subject).sort()}))
+	const costs = regressions.flatMap(regression => regression.costs);
+	// This only adds the lists of a key that an earlier release wrote.
+	writeTerms(
+		costs.map(cost => ({...cost, amount: cost.worstAmount ?? cost.amount})),
+		writeList,
+	);
+	const ids = regressions.map(({id}) => id);
+	return writeList(ids, BETWEEN_IDS) + ARROW + writeTerms(costs, writeList);
+}
+
+function writeTerms(
+	costs: readonly Cost[],
+	writeList: (items: readonly string[], separator: string) => string,
+): string {
+	const largestFirst = costs.toSorted((a, b) => b.amount - a.amount || 0);
+	const largest = groupBy(largestFirst, ({subject, measure, isOfCheck}) =>
+		[isOfCheck, measure, subject].join(),
+	);
+	return [...groupBy([...largest.values()], ([cost]) => termOf(cost)).values()]
+		.map(same => ({first: same[0][0], subjects: same.map(([{subject}]) => subject).sort()}))
 		.sort((a, b) => Number(a.first.subject === '') - Number(b.first.subject === ''))
 		.map(({first, subjects}) =>
 			first.subject === ''
 				? formatAmount(first)
-				: writeList(subjects, BETWEEN_SUBJECTS) + BEFORE_AMOUNT + formatAmount(first),
-		);
-	const ids = regressions.map(({id}) => id);
-	return writeList(ids, BETWEEN_IDS) + ARROW + terms.join(BETWEEN_TERMS);
+				: (first.isOfCheck ? OF_CHECK : '') +
+					writeList(subjects, BETWEEN_SUBJECTS) +
+					BEFORE_AMOUNT +
+					formatAmount(first),
+		)
+		.join(BETWEEN_TERMS);
 }
 
-/** Subjects with one amount share a term. No two guests restart in the same time, so outages within a factor of two share one too. */
-const termOf = ({subject, measure, amount}: Cost): string =>
-	[subject === '', measure, measure === 'outage' ? Math.floor(Math.log2(amount)) : amount].join();
+/**
+ * Subjects with one amount share a term. No two guests restart in the same time, so outages within a factor of two share one too. So do the subjects of a
+ * check, if neither costs clearly more.
+ */
+function termOf({subject, measure, amount, isOfCheck}: Cost): string {
+	const factor = measure === 'outage' ? 2 : isOfCheck && CLEAR_GROWTH;
+	const step = factor === undefined ? amount : Math.floor(Math.log2(amount) / Math.log2(factor));
+	return [subject === '', isOfCheck, measure, step].join();
+}
 
 function foldList(items: readonly string[], separator: string): string {
 	const [whole, first = ''] = [items.join(separator), items[0]];
@@ -72,11 +108,16 @@ function foldList(items: readonly string[], separator: string): string {
 	return `${first.slice(0, ITEM_LENGTH_MAX)}${more} (${checksum})`;
 }
 
+const fitsInDesign = (key: string): boolean => JSON.stringify(key).length <= KEY_LENGTH_MAX;
+
+/** Lists the ids of these regressions, as far as a design could hold them. */
+export const listIds = (regressions: readonly Costly[]): readonly string[] =>
+	[...new Set(regressions.map(({id}) => id))].filter(fitsInDesign);
+
 /** Returns `null` if a design could not hold the line, or if it would be read as other keys. */
 export function joinKeys(keys: readonly string[]): string | null {
 	const line = keys.join(BETWEEN_KEYS);
-	const fits = JSON.stringify(line).length <= KEY_LENGTH_MAX;
-	return fits && line.split(BETWEEN_KEYS).length === keys.length ? line : null;
+	return fitsInDesign(line) && line.split(BETWEEN_KEYS).length === keys.length ? line : null;
 }
 
 /** An expectation's command can hold the separator too, so a line is only split into whole keys. */
@@ -87,6 +128,8 @@ export function splitKeys(line: string): readonly string[] {
 
 export type Acceptance = {
 	readonly ids: readonly string[];
+	/** Whether its ids are folded, and are not those of any regression now. */
+	readonly hasUnknownIds?: boolean;
 	/** It is missing in a key that is only an id, which accepts any subject and any amount. */
 	readonly covers?: (cost: Cost) => boolean;
 };
@@ -99,14 +142,25 @@ export function readKey(key: string, lists: KeyLists): Acceptance {
 	}
 	const terms = tail.split(BETWEEN_TERMS).map(term => {
 		const [subjects, amount] = splitAtLast(term, BEFORE_AMOUNT);
-		return {subjects: readList(subjects, BETWEEN_SUBJECTS), amount};
+		const isOfCheck = subjects.startsWith(OF_CHECK);
+		return {
+			subjects: readList(subjects.slice(isOfCheck ? OF_CHECK.length : 0), BETWEEN_SUBJECTS),
+			amount,
+			isOfCheck,
+		};
 	});
 	return {
 		ids: readList(head, BETWEEN_IDS),
-		covers: cost =>
-			terms.some(
-				({subjects, amount}) => subjects.includes(cost.subject) && isWithinAmount(cost, amount),
-			),
+		hasUnknownIds: FOLDED_LIST.test(head) && !lists.has(head),
+		covers(cost) {
+			const ofItsKind = terms.filter(({isOfCheck}) => isOfCheck === (cost.isOfCheck === true));
+			return (
+				(cost.isOfCheck === true && ofItsKind.length === 0) ||
+				ofItsKind.some(
+					({subjects, amount}) => subjects.includes(cost.subject) && isWithinAmount(cost, amount),
+				)
+			);
+		},
 	};
 }
 

@@ -6,8 +6,8 @@ import {groupBy} from '../../core/group-by.ts';
 import {memoize} from '../../core/memoize.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {earlierGuests} from '../../judge/impact/changes/index.ts';
 import {
+	earlierNames,
 	type Expectation,
 	listExpectationCosts,
 	lookUpInBaseline,
@@ -197,16 +197,17 @@ function makeMissFinder(
 	{network, result}: Changed,
 	earlier: EarlierDesign,
 ): RunToRepeat['failuresIn'] {
+	const earlierName = earlierNames(earlier.result, result);
 	const missOf = (part: Expectation, isByAmount: boolean): Miss => {
 		const {guest, status, measured, hit} = part;
-		const oldGuest = earlierGuests(earlier.result, result).get(guest ?? '')?.name ?? guest;
-		const isAsBad = (other: Expectation): boolean =>
+		const oldGuest = earlierName(guest ?? '') ?? guest;
+		const isAsBad = (other: Expectation, side: Network): boolean =>
 			(other.status === 'fail' || other.status === status) &&
-			!(isByAmount && missesByMore(part, other));
-		const isIn: RunFailure['isIn'] = (other, side) =>
-			(
-				expectationsIn(side)(other).get(keyOf(part, side === network ? guest : oldGuest)) ?? []
-			).some(isAsBad);
+			!(isByAmount && missesByMore(part, other, side === network ? name => name : earlierName));
+		const isIn: RunFailure['isIn'] = (run, side) =>
+			(expectationsIn(side)(run).get(keyOf(part, side === network ? guest : oldGuest)) ?? []).some(
+				other => isAsBad(other, side),
+			);
 		const amount = isByAmount ? [measured === null, hit?.length] : [];
 		return {
 			key: [status, keyOf(part, guest), ...amount].join(),

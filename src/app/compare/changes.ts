@@ -29,7 +29,7 @@ import type {Network} from '../../model/network/network.types.ts';
 
 export type JudgedDesign = {
 	readonly result: Compared;
-	/** Protections and silent failures are compared only if both designs have it. */
+	/** Protections, silent failures and the subjects of checks are compared only if both designs have it. */
 	readonly network?: Network | undefined;
 	/** What repeating its runs in both designs has shown. */
 	readonly bySeeds?: BySeeds | undefined;
@@ -104,7 +104,12 @@ const onDesigns =
 const READINESS: readonly Verdict[] = ['ready', 'ready-with-risks', 'inconclusive', 'not-ready'];
 
 const RULES: {readonly [Kind in ChangeKind]: Rule<ChangeFacts[Kind]>} = {
-	check: onResults(findWorseChecks),
+	check({network: old, result: baseline}, {network, result, bySeeds}) {
+		const now = bySeeds?.steady ?? result;
+		const sides = old &&
+			network && {before: {network: old, result: baseline}, after: {network, result: now}};
+		return findWorseChecks(baseline, now, sides);
+	},
 	failure: onResults(findCostlierFailures),
 	silent: onDesigns(findCostlierSilentFailures),
 	finding: onResults(findWorseFindings),

@@ -25,7 +25,8 @@ export function listNotCompared(
 	const baseline = earlier?.result ?? options.baseline;
 	const gaps: readonly Gap[] = [
 		[
-			!earlier && 'silent failures, protections and harm outside the failure table',
+			!earlier &&
+				'silent failures, protections, the subjects of failed checks and harm outside the failure table',
 			'the baseline’s design is missing or no longer valid',
 		],
 		[

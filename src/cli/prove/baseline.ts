@@ -7,7 +7,7 @@ import {type Design, openDesign} from '../../app/design/design.ts';
 import {digestOf} from '../../app/design/identity.ts';
 import {buildDigest} from '../../core/files/own.ts';
 import {readInput} from '../../core/files/read.ts';
-import {pipelineOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
+import {listKeysToAccept, pipelineOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
 import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
 import {visibleText} from '../../report/markup.ts';
 import {
@@ -111,7 +111,8 @@ export function printRegressions(
 	result: Result,
 	{terminal, hasScreen}: {readonly terminal: Terminal; readonly hasScreen: boolean},
 ): void {
-	const {blockers, acceptable, removedTests = []} = pipelineOf(result);
+	const pipeline = pipelineOf(result);
+	const {blockers, removedTests = []} = pipeline;
 	const [before, now] = [statusWordsOf(baseline), statusWordsOf(result)];
 	const regressions = regressionsOf(result, blockers);
 	for (const {id, reason} of regressions) {
@@ -127,7 +128,9 @@ export function printRegressions(
 	}
 	removedTests.forEach(name => terminal.err(visibleText(`removed test: ${name}`)));
 	describeAcceptances(result).forEach(({text}) => terminal.err(visibleText(text)));
-	formatLinesToAccept(hasScreen ? [] : acceptable).forEach(line => terminal.err(visibleText(line)));
+	formatLinesToAccept(hasScreen ? [] : listKeysToAccept(pipeline)).forEach(line =>
+		terminal.err(visibleText(line)),
+	);
 	if (blockers.length === 0 && !passesByAcceptance(result)) {
 		terminal.err(describeUnchanged(result, before));
 	}

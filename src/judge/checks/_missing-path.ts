@@ -11,6 +11,8 @@ import {missingPaths} from './_needed-paths.ts';
 import {failed} from './_outcome.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {outcomeFlags} from './_flags.ts';
+import {failsFor} from './_costs.ts';
+import type {Cost} from '../impact/changes/index.ts';
 
 /**
  * The check that reports a missing path of each use. The order matters: if one unplugged NIC carries both corosync and storage,
@@ -85,3 +87,13 @@ function findEarlierCheck(
 		return paths.every(path => nicsOf(path).some(nic => reportedNics.includes(nic)));
 	})?.[1];
 }
+
+/** The subjects of a check's missing paths: each node that lacks one, and each guest that depends on it. */
+export const listMissingPathCosts = (network: Network, check: CheckId): readonly Cost[] =>
+	failsFor(
+		missingPathsOf(network, check).flatMap(({use, ends, guests}) =>
+			[...ends.map(({device}) => device), ...guests.map(({name}) => name)].map(
+				name => `${use} of ${name}`,
+			),
+		),
+	);

@@ -88,6 +88,15 @@ export type SymptomFacts = {
 
 export type SymptomTest = (symptom: Symptom, facts: SymptomFacts) => boolean;
 
+/**
+ * Lists every subject that has the flaw, and not only the one that the outcome's reason names. Otherwise a repair would seem to harm the next one. An
+ * amount that a run found has the limit as `was`, because a run may cross the limit by chance.
+ */
+export type ListCosts = (
+	network: Network,
+	outcome: Pick<CheckOutcome, 'values' | 'evidence'>,
+) => readonly Cost[];
+
 export type Check = {
 	readonly id: CheckId;
 	/** The check's title when it passes and when it fails. `afterFailure` names what is in doubt if only the state after a failure is unknown. */
@@ -110,8 +119,13 @@ export type Check = {
 	 * it, and then the first in the registry.
 	 */
 	readonly symptoms: {readonly rank: 1 | 2 | 3 | 4 | 5; readonly include: SymptomTest} | null;
-	/** The `values` by which the check as a whole fails, for a comparison. The larger, the worse. */
-	readonly figures:
+	/**
+	 * What a failure of the check costs each subject, so that a comparison sees a second one. It is `'failures'` if its subjects are rows of the impact
+	 * table or runs, which are compared one by one. It is `'whole'` if it has no parts: it judges one setting, or is only ever a note.
+	 */
+	readonly costs: ListCosts | 'failures' | 'whole';
+	/** The `values` by which the check as a whole fails. The larger, the worse. They are compared even if the earlier design is not known. */
+	readonly figures?:
 		| Readonly<Record<string, Measure>>
 		| ((values: CheckOutcome['values']) => readonly Cost[]);
 	/** Whether the check only reports the impact table, which already weighs measured against simulated runs. */

@@ -22,7 +22,10 @@ export const pipelineSchema = z.object({
 	acceptable: z
 		.array(z.string())
 		.optional()
-		.describe('The keys by which `acceptRegressions` can accept the blockers, one for each cause.'),
+		.describe(
+			'What `acceptRegressions` takes for the blockers: a key for each cause, and then the id of each regression. ' +
+				'Beside its key, an id accepts no more than the key.',
+		),
 	causes: z
 		.array(
 			z.object({

@@ -8,6 +8,7 @@ import type {SeedTally} from '../../judge/scoring/changes/by-chance.ts';
 import type {DesignChange, WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {LostProtection, Protection} from '../../judge/scoring/changes/of-protections.ts';
 import {SHUTDOWN_LIMIT_MS} from '../../model/workload/traffic/jobs.ts';
+import {type Cost, formatAmount} from '../../judge/impact/changes/index.ts';
 
 export function describeChange(change: DesignChange): string {
 	switch (change.kind) {
@@ -51,8 +52,22 @@ export function describeMerit(
 	}
 }
 
-const describeCheck = ({check, old, isLarger}: DesignChange<'check'>): string =>
-	isLarger && old ? `${check.reason} In the baseline: ${old.reason}` : check.reason;
+/** A check's reason names its worst subject, which need not be the one that got worse. */
+function describeCheck({check, old, isLarger, worseSubjects}: DesignChange<'check'>): string {
+	if (worseSubjects.length > 0) {
+		return `It got worse for ${listed(worseSubjects.map(describeSubject))}. ${check.reason}`;
+	}
+	return isLarger && old ? `${check.reason} In the baseline: ${old.reason}` : check.reason;
+}
+
+function describeSubject(cost: Cost): string {
+	const {subject, measure, was} = cost;
+	const earlier = was === undefined ? '' : `, was ${formatAmount({...cost, amount: was})}`;
+	// A status has no amount, and a ratio means nothing without its check.
+	return measure === 'status' || measure === 'size'
+		? subject
+		: `${subject} (${formatAmount(cost)}${earlier})`;
+}
 
 function describeLink({spare, before, after, missedMs, status}: DesignChange<'link'>): string {
 	const which = spare ? `On the spare link ${spare.link} (${spare.over}),` : 'Idle';

@@ -31,7 +31,7 @@ test('whatever a broken check throws is reported as it is', t => {
 		harm: null,
 		premises: [],
 		symptoms: null,
-		figures: {},
+		costs: 'whole',
 		judge: () => {
 			throw thrown;
 		},

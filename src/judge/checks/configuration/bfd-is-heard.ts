@@ -3,6 +3,7 @@ import {treeAt} from '../../../model/network/queries/masters.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noBfd: 'No tunnel of the design uses BFD.',
@@ -27,13 +28,13 @@ export const bfdIsHeard: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: network => failsFor(listIgnoredOverlays(network)),
 	judge({network}) {
 		const watched = network.overlays.filter(({bfd}) => bfd !== null);
 		if (watched.length === 0) {
 			return notApplicable(TEXT.noBfd);
 		}
-		const ignored = watched.filter(overlay => !reactsToBfd(network, overlay)).map(({id}) => id);
+		const ignored = listIgnoredOverlays(network);
 		const values = {withBfd: watched.length, unheard: ignored.join(', ')};
 		return ignored.length === 0
 			? passed('static', TEXT.heard(watched.map(({id}) => id)), values)
@@ -51,3 +52,8 @@ export const bfdIsHeard: Check = {
 function reactsToBfd(network: Network, {members}: Overlay): boolean {
 	return members.every(member => treeAt(network, member) === 'rstp');
 }
+
+const listIgnoredOverlays = (network: Network): readonly string[] =>
+	network.overlays
+		.filter(overlay => overlay.bfd !== null && !reactsToBfd(network, overlay))
+		.map(({id}) => id);

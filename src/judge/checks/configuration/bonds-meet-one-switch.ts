@@ -15,6 +15,8 @@ import {asNote} from '../_vendor-rules.ts';
 import {readOutcomeFlags} from '../_flags.ts';
 import {FORMS} from '../../impact/words/index.ts';
 import {unstableMembership} from '../_symptoms.ts';
+import {failsFor} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	none: 'No bond needs an aggregate on the switch.',
@@ -61,7 +63,7 @@ export const bondsMeetOneSwitch: Check = {
 	harm: null,
 	premises: [],
 	symptoms: {rank: 5, include: unstableMembership},
-	figures: {},
+	costs: listCosts,
 	caveats: network => [
 		{
 			failures: splittablePairs(network).flatMap(({peerCables}) =>
@@ -85,15 +87,11 @@ export const bondsMeetOneSwitch: Check = {
 };
 
 function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOutcome {
-	const scattered = bonds.filter(
-		({far}) => new Set(far.map(logicalSwitch)).size > 1 || !far.every(isManaged),
-	);
+	const scattered = bonds.filter(isScattered);
 	// A static LAG, which has no `lacpRate`, loses replies. That is worse than an LACP bond that uses half its NICs.
 	const worst = scattered.find(({over}) => over.lacpRate === null) ?? scattered[0];
 	const values = {aggregates: bonds.length, scattered: listed(scattered.map(({id}) => id))};
-	const unjoined = switchGroups(network).find(
-		({peerCables, aggregates}) => peerCables.length === 0 && aggregates.length > 0,
-	);
+	const unjoined = switchGroups(network).find(lacksPeerLink);
 	if (worst === undefined && unjoined !== undefined) {
 		return failed(
 			'static',
@@ -178,3 +176,20 @@ function listFarEndsOfLag(
 }
 
 const isManaged = (device: Device): boolean => device.kind !== 'switch' || device.managed;
+
+const isScattered = ({far}: Aggregate): boolean =>
+	new Set(far.map(logicalSwitch)).size > 1 || !far.every(isManaged);
+
+const lacksPeerLink = ({peerCables, aggregates}: SwitchGroup): boolean =>
+	peerCables.length === 0 && aggregates.length > 0;
+
+function listCosts(network: Network): readonly Cost[] {
+	const bonds = network.devices.flatMap(device => [
+		...aggregatesOf(network, device).filter(isScattered),
+		...spreadBondsOf(network, device),
+	]);
+	const switches = switchGroups(network)
+		.filter(lacksPeerLink)
+		.flatMap(({members}) => members);
+	return failsFor([...bonds.map(({id}) => id), ...switches]);
+}

@@ -28,7 +28,7 @@ export const consensusVsToken: Check = {
 	harm: null,
 	premises: [],
 	symptoms: {rank: 4, include: unstableMembership},
-	figures: {},
+	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster === null) {
 			return NO_CLUSTER;

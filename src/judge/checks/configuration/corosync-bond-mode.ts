@@ -9,6 +9,7 @@ import {cableFailuresAt} from '../_caveats.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {FORMS} from '../../impact/words/index.ts';
 import {isOutageOrReset} from '../_symptoms.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noBond: 'No corosync link runs over a bond.',
@@ -46,14 +47,12 @@ export const corosyncBondMode: Check = {
 			isOutageOrReset(symptom) &&
 			readOutcomeFlags(failed('corosync-bond-mode')).isEveryLink === true,
 	},
-	figures: {},
+	costs: network => failsFor(listDiscouragedBonds(network).map(({name}) => name)),
 	shownBy: ['cable-silent'],
 	caveats(network, outcome) {
-		const ends = workingLinks(network).flatMap(({addresses}) => addresses);
-		const failures = (readOutcomeFlags(outcome).isEveryLink === true ? ends : [])
-			.flatMap(end => bondsUnder(network, end))
-			.filter(({mode}) => DISCOURAGED.includes(mode))
-			.flatMap(({port}) => cableFailuresAt(network, port));
+		const failures = (
+			readOutcomeFlags(outcome).isEveryLink === true ? listDiscouragedBonds(network) : []
+		).flatMap(({port}) => cableFailuresAt(network, port));
 		return [{failures, cells: {management: FORMS.cellWarning('silent-loss')}, cutsOffNodes: true}];
 	},
 	judge({network}) {
@@ -88,3 +87,9 @@ const bondsUnder = (network: Network, end: PortRef): readonly Bond[] =>
 			? {name: `${end.device}.${name}`, port: {device: end.device, port: name}, mode: over.mode}
 			: [],
 	);
+
+const listDiscouragedBonds = (network: Network): readonly Bond[] =>
+	workingLinks(network)
+		.flatMap(({addresses}) => addresses)
+		.flatMap(end => bondsUnder(network, end))
+		.filter(({mode}) => DISCOURAGED.includes(mode));

@@ -29,7 +29,7 @@ export const corosyncLacpRate: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	followsFrom: ['switching-vs-watchdog', 'switching-vs-token'],
 	judge({network}) {
 		if (!isProxmox(network)) {

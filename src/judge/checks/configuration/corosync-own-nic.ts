@@ -50,7 +50,7 @@ export const corosyncOwnNic: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	followsFrom: ['ring-under-load', 'ring-and-storage'],
 	judge({network}) {
 		const links = workingLinks(network);

@@ -10,6 +10,8 @@ import type {TunnelFlaw} from '../../../model/overlays/_overlay.types.ts';
 import {overlayKindOf, findTunnelFlaw} from '../../../model/overlays/index.ts';
 import {failed, notApplicable} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
+import {failsFor} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	nothing: 'The design uses nothing that its stack is known to lack.',
@@ -54,17 +56,15 @@ export const featuresSupported: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: listCosts,
 	judge({network}) {
 		const {devices, cluster, workload} = network;
 		const bonds = devices.flatMap(device => listRefusedBonds(device, false));
 		const ovsBonds = devices.flatMap(device => listRefusedBonds(device, true));
 		const lacksGluster = cluster?.preset === 'proxmox-ve-9' && workload.gluster.length > 0;
-		const unheld = workload.addresses.filter(
-			({kind, address}) => kind === 'ucarp' && isIpv6(address),
-		);
+		const unheld = listUnheldAddresses(network);
 		const blocking = [
-			...(unheld.length > 0 ? [TEXT.ucarp(unheld.map(({name}) => name))] : []),
+			...(unheld.length > 0 ? [TEXT.ucarp(unheld)] : []),
 			...(bonds.length > 0 ? [TEXT.bonds(bonds)] : []),
 			...(ovsBonds.length > 0 ? [TEXT.ovsBonds(ovsBonds)] : []),
 			...(cluster !== null && mixesFamilies(cluster) ? [TEXT.families(cluster.transport)] : []),
@@ -105,8 +105,8 @@ const findRefusedTunnels = ({overlays}: Network): readonly TunnelFlaw[] =>
 	overlays.flatMap(overlay => findTunnelFlaw(overlays, overlay) ?? []);
 
 /** Finds the client-server tunnels that keep a stale MAC address, and so cut a guest off when it migrates from a client to the server. */
-const findStaleMacFlaws = (network: Network): readonly TunnelFlaw[] =>
-	network.overlays.flatMap(overlay => {
+const findStaleMacFlaws = (network: Network, overlays = network.overlays): readonly TunnelFlaw[] =>
+	overlays.flatMap(overlay => {
 		const server = overlay.members.find(({role}) => role === 'server');
 		const flaw = server && overlayKindOf(overlay).staleAddresses?.(overlay, server.device);
 		if (!server || !flaw) {
@@ -126,4 +126,24 @@ function bridgesGuests(network: Network, member: OverlayMember): boolean {
 		.flatMap(guest => accessOf(network, guest, member.device).attachments)
 		.map(({port, routedBridge = port}) => portOf(network, routedBridge))
 		.some(({name, over}) => (over?.kind === 'vlan' ? over.port : name) === bridge.name);
+}
+
+const listUnheldAddresses = ({workload}: Network): readonly string[] =>
+	workload.addresses
+		.filter(({kind, address}) => kind === 'ucarp' && isIpv6(address))
+		.map(({name}) => name);
+
+function listCosts(network: Network): readonly Cost[] {
+	const {devices, cluster, overlays, workload} = network;
+	return failsFor([
+		...listUnheldAddresses(network),
+		...devices.flatMap(device => [false, true].flatMap(isOvs => listRefusedBonds(device, isOvs))),
+		...overlays
+			.filter(
+				overlay => findTunnelFlaw(overlays, overlay) ?? findStaleMacFlaws(network, [overlay])[0],
+			)
+			.map(({id}) => id),
+		...(cluster?.preset === 'proxmox-ve-9' ? workload.gluster.map(({name}) => name) : []),
+		...(cluster !== null && mixesFamilies(cluster) ? ['corosync'] : []),
+	]);
 }

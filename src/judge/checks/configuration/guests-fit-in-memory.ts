@@ -11,6 +11,7 @@ import {fatesWithout} from '../../../model/workload/placement.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {outcomeFlags} from '../_flags.ts';
+import {costOf} from '../_costs.ts';
 
 const TEXT = {
 	unstated: 'The design does not give the memory of nodes and guests.',
@@ -44,6 +45,10 @@ export const guestsFitInMemory: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {overcommitted: 'count'},
+	costs: network =>
+		[...serverMemory(network).keys()]
+			.map(server => costOf(server, 'shortage', -freeMemoryBytes(network, server)))
+			.filter(({amount}) => amount > 0),
 	judge({network}) {
 		const {services} = network.workload;
 		const free = (server: DeviceId): number => freeMemoryBytes(network, server);

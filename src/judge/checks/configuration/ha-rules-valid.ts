@@ -2,6 +2,7 @@ import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-con
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {failsFor} from '../_costs.ts';
 
 type Words = {readonly reason: (guests: string) => string; readonly remedy: string};
 
@@ -53,6 +54,7 @@ export const haRulesValid: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {conflicts: 'count'},
+	costs: network => failsFor(ruleConflicts(network)?.flatMap(({guests}) => guests) ?? []),
 	judge({network}) {
 		const conflicts = ruleConflicts(network);
 		if (conflicts === null) {

@@ -22,7 +22,7 @@ export const importConfirmed: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network}) {
 		// With `worstCase`, the design is already judged by the worse answer, so a ready verdict does not rest on that question.
 		const open = network.unconfirmed.filter(({worstCase, confirmed}) => !worstCase && !confirmed);

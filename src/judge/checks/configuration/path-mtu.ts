@@ -9,6 +9,9 @@ import type {StoragePath} from '../../../model/network/queries/storage-paths.ts'
 import {carriedBytesMax, pieceBytesMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failsFor, pairName, pathName} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
+import {withEquivalentFailures} from '../_caveats.ts';
 
 const TEXT = {
 	nothing: 'The design has neither tunnels nor network storage.',
@@ -26,6 +29,8 @@ const TEXT = {
 /** A path, with the size of the largest packet that is sent on it and of the largest that arrives unfragmented. */
 type PacketPath = {
 	readonly title: string;
+	/** Its name in a comparison. */
+	readonly subject: string;
 	readonly sentBytes: number;
 	readonly passesBytes: number;
 	/** Whether the sender fragments oversized packets, so that none is lost. */
@@ -49,14 +54,10 @@ export const pathMtuCheck: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: listCosts,
 	finds: ['mtu'],
 	judge({network}) {
-		const ways = [
-			...listJumboPaths(network),
-			...listTunnelPaths(network),
-			...listStoragePaths(network),
-		];
+		const ways = listPacketPaths(network);
 		if (ways.length === 0) {
 			return notApplicable(TEXT.nothing);
 		}
@@ -69,7 +70,7 @@ export const pathMtuCheck: Check = {
 			};
 		});
 		const lost = [...ways.map(way => ({...way, equivalentCount: 1})), ...afterFailures].filter(
-			({sentBytes, passesBytes, splits}) => !splits && passesBytes < sentBytes,
+			losesPackets,
 		);
 		const [worst] = lost.sort(
 			(a, b) => a.passesBytes - a.sentBytes - (b.passesBytes - b.sentBytes),
@@ -109,6 +110,7 @@ const listJumboPaths = ({overlays}: Network): readonly PacketPath[] =>
 		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
 		.map(overlay => ({
 			title: `The interface of ${overlay.id}`,
+			subject: overlay.id,
 			sentBytes: overlay.innerMtuBytes,
 			passesBytes: carriedBytesMax(overlay),
 			splits: false,
@@ -126,6 +128,7 @@ function listTunnelPaths(network: Network): readonly PacketPath[] {
 				: [
 						{
 							title: `The tunnel of ${overlay.id} from ${a} to ${b}`,
+							subject: `${overlay.id} between ${pairName(a, b)}`,
 							sentBytes: Math.min(
 								overlay.innerMtuBytes + overlay.overheadBytes,
 								pieceBytesMax(overlay),
@@ -146,7 +149,29 @@ function listStoragePaths(network: Network): readonly PacketPath[] {
 function toPacketPath(network: Network, way: StoragePath): PacketPath {
 	return {
 		title: `Traffic of ${way.title} from ${way.from.device} to ${way.to.device}`,
+		subject: pathName(way),
 		...packetSizes(network, way),
 		carriesStorage: true,
 	};
+}
+
+const listPacketPaths = (network: Network): readonly PacketPath[] => [
+	...listJumboPaths(network),
+	...listTunnelPaths(network),
+	...listStoragePaths(network),
+];
+
+const losesPackets = ({sentBytes, passesBytes, splits}: PacketPath): boolean =>
+	!splits && passesBytes < sentBytes;
+
+function listCosts(network: Network): readonly Cost[] {
+	const lossyDetours = distinctStorageDetours(network).filter(detour =>
+		losesPackets(toPacketPath(network, detour)),
+	);
+	return failsFor([
+		...listPacketPaths(network)
+			.filter(losesPackets)
+			.map(({subject}) => subject),
+		...lossyDetours.flatMap(({failure}) => withEquivalentFailures(network, failure.id)),
+	]);
 }

@@ -50,7 +50,7 @@ export const quorumConfiguration: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster === null) {
 			return NO_CLUSTER;

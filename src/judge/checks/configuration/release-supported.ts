@@ -27,7 +27,7 @@ export const releaseSupported: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network}) {
 		if (!isProxmox(network)) {
 			return NOT_PROXMOX;

@@ -23,6 +23,7 @@ import {overlayBeneath} from '../_reach-causes.ts';
 import {readCheckFigures, figures} from '../_figures.ts';
 import {allNodesMeet} from '../_premises.ts';
 import {isOutageOf} from '../_symptoms.ts';
+import {failsFor, pathName} from '../_costs.ts';
 
 const TEXT = {
 	nothingPassed: 'No packet passed between any two nodes.',
@@ -87,7 +88,12 @@ export const ringMtu: Check = {
 		include: (symptom, facts) =>
 			isOutageOf(symptom, readCheckFigures(facts.failed('ring-mtu')).discoveryMs ?? 0, facts),
 	},
-	figures: {},
+	costs: network =>
+		failsFor(
+			ringMtus(network)
+				.filter(({sentBytes: bytes, pathBytes}) => pathBytes < bytes)
+				.map(mtu => `link ${mtu.ring.linkNumber} between ${pathName(mtu)}`),
+		),
 	judge(input) {
 		const {network, runs} = input;
 		if (network.cluster === null) {

@@ -6,6 +6,8 @@ import {readableAt} from '../../../model/network/queries/readable.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failsFor, pathName} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	nothing: 'The design has neither a corosync cluster nor shared storage.',
@@ -34,7 +36,7 @@ export const ringOnPublicNetwork: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: listCosts,
 	judge({network}) {
 		const rings = ringPaths(network);
 		const storage = storagePaths(network);
@@ -85,4 +87,9 @@ function providersOn(network: Network, paths: readonly Path[]): readonly string[
 	const crossed = new Set(paths.flatMap(({devices}) => devices));
 	const routers = network.devices.filter(device => device.kind === 'router');
 	return [...new Set(routers.filter(({id}) => crossed.has(id)).map(({provider}) => provider))];
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const exposed = storagePaths(network).filter(({path}) => readableAt(network, path).length > 0);
+	return failsFor([...exposed.map(pathName), ...(isCorosyncExposed(network) ? ['corosync'] : [])]);
 }

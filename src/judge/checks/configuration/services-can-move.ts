@@ -17,6 +17,8 @@ import {findStore} from '../../../model/workload/storage/index.ts';
 import {failed, notApplicable, passed, withOutcomeTitle, unknown} from '../_outcome.ts';
 import {adviseAddingVote} from '../_words.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
+import {failsFor} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 export const servicesCanMove: Check = {
 	id: 'services-can-move',
@@ -33,6 +35,7 @@ export const servicesCanMove: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {problems: 'count'},
+	costs: listCosts,
 	followsFrom: ['services-run-once'],
 	finds: ['votes', 'pinned', 'disk-access'],
 	judge({network}) {
@@ -116,7 +119,7 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 				}
 			: null,
 	(network, haGuests) => {
-		const pinned = movedGuests(network).filter(guest => reachableHosts(guest).length < 2);
+		const pinned = movedGuests(network).filter(isPinned);
 		return haGuests.length > 0 && pinned.length > 0
 			? {
 					reason: `Because of a local disk or a \`group\` of one, ${namesOf(network, pinned)} can run on one node only.`,
@@ -124,11 +127,7 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 			: null;
 	},
 	network => {
-		const lost = movedGuests(network).filter(
-			guest =>
-				guest.replication === null &&
-				hostsWithoutDisk(network, guest).length > relocationsOf(guest),
-		);
+		const lost = movedGuests(network).filter(guest => mayMissDisk(network, guest));
 		const [first] = lost;
 		return first === undefined
 			? null
@@ -143,9 +142,7 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 				};
 	},
 	network => {
-		const lost = movedGuests(network).filter(
-			guest => guest.replication !== null && hostsWithoutReplica(guest).length > 0,
-		);
+		const lost = movedGuests(network).filter(mayMissReplica);
 		const [first] = lost;
 		return first === undefined
 			? null
@@ -247,4 +244,20 @@ function listGuestsByCpuFit(network: Network, fit: ReturnType<typeof cpuFit>) {
 		const figures = `${guest.name} has ${guest.cpuCores} virtual CPUs, and ${node} has ${cores}`;
 		return {guest, nodes, node, figures};
 	});
+}
+
+const isPinned = (guest: Guest): boolean => reachableHosts(guest).length < 2;
+
+const mayMissDisk = (network: Network, guest: Guest): boolean =>
+	guest.replication === null && hostsWithoutDisk(network, guest).length > relocationsOf(guest);
+
+const mayMissReplica = (guest: Guest): boolean =>
+	guest.replication !== null && hostsWithoutReplica(guest).length > 0;
+
+function listCosts(network: Network): readonly Cost[] {
+	const stuck = movedGuests(network).filter(
+		guest => isPinned(guest) || mayMissDisk(network, guest) || mayMissReplica(guest),
+	);
+	const oversized = listGuestsByCpuFit(network, 'too-wide').map(({guest}) => guest);
+	return failsFor([...stuck, ...oversized].map(({name}) => name));
 }

@@ -3,6 +3,7 @@ import {sharedSegments} from '../../../model/network/queries/shared-segments.ts'
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	oneInterface: 'No node has IPv4 addresses on several interfaces.',
@@ -29,7 +30,10 @@ export const subnetsKeptApart: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: network =>
+		failsFor(
+			sharedSegments(network).flatMap(({server, ports}) => ports.map(port => `${server}.${port}`)),
+		),
 	judge({network}) {
 		const shared = sharedSegments(network);
 		const [first] = shared;

@@ -29,7 +29,7 @@ export const tokenVsStalls: Check = {
 	harm: null,
 	premises: [],
 	symptoms: {rank: 1, include: unstableMembership},
-	figures: {},
+	costs: 'whole',
 	finds: ['unstable'],
 	judge({network: {cluster}}) {
 		if (cluster === null) {

@@ -5,6 +5,7 @@ import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, joined} from '../../../core/text.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noTunnels: 'The design has no tunnels.',
@@ -32,6 +33,12 @@ export const tunnelsAreEncrypted: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {exposed: 'count'},
+	costs: network =>
+		failsFor(
+			network.overlays
+				.filter(overlay => !overlay.encrypts && publicNetworksUnder(network, overlay).length > 0)
+				.map(({id}) => id),
+		),
 	followsFrom: ['ring-on-public-network'],
 	judge({network}) {
 		const unencrypted = network.overlays.filter(({encrypts}) => !encrypts);

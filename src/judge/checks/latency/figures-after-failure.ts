@@ -25,6 +25,8 @@ import {
 } from './_round-trips.ts';
 import {FORMS} from '../../impact/words/index.ts';
 import {allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown} from '../_premises.ts';
+import {costOf} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	noDetours: 'No failure leaves another path that is slower or loses packets.',
@@ -71,6 +73,7 @@ export const figuresAfterFailure: Check = {
 	premises: [allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown],
 	symptoms: null,
 	figures: {rttMs: 'time', lossRatio: 'figure'},
+	costs: listCosts,
 	caveats: (network, {status}) => (status === 'fail' ? listCaveats(network) : []),
 	judge({network}) {
 		if (!isImpaired(network)) {
@@ -211,4 +214,23 @@ function lossProblems(backups: readonly BackupPath[]): readonly Problem[] {
 					isLoss: true,
 				},
 			];
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const kinds = [
+		['corosync', detourBudgets(network), ringProblems],
+		['storage', storageDetourBudgets(network), storageProblems],
+	] as const;
+	return kinds.flatMap(([traffic, detours, problemsOf]) =>
+		listWorseDetours(network, detours)
+			.flatMap(detour => problemsOf(network, [detour]))
+			.flatMap(({backup, isLoss}) =>
+				withEquivalentFailures(network, backup.failure.id).map(id => {
+					const subject = `${traffic} without ${id}`;
+					return isLoss === true
+						? costOf(subject, 'size', backup.lossRatio)
+						: costOf(subject, 'estimate', backup.rttMsMax);
+				}),
+			),
+	);
 }

@@ -44,7 +44,7 @@ export const latencyEffects: Check = {
 	harm: null,
 	premises: [allNodesMeet, distancesAreKnown],
 	symptoms: {rank: 5, include: unstableMembership},
-	figures: {},
+	costs: 'whole',
 	judge(input) {
 		const {network, runs} = input;
 		if (network.cluster === null) {

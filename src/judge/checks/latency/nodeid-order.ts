@@ -26,7 +26,7 @@ export const nodeidOrder: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network}) {
 		const {cluster} = network;
 		const sites = (cluster?.members ?? []).map(({device}) => deviceOf(network, device).site);

@@ -13,6 +13,8 @@ import {type PathLoss, pathLoss} from '../../../model/network/delays/path-loss.t
 import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {allNodesMeet} from '../_premises.ts';
 import {unstableMembership} from '../_symptoms.ts';
+import {costOf, pairName} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	loss: ({ratio, pair, samples}: Loss, limit: string) =>
@@ -48,6 +50,7 @@ export const packetLoss: Check = {
 	premises: [allNodesMeet],
 	symptoms: {rank: 4, include: unstableMembership},
 	figures: {lossRatio: 'figure'},
+	costs: listCosts,
 	finds: ['unstable'],
 	judge(input) {
 		if (input.network.cluster === null) {
@@ -62,8 +65,7 @@ export const packetLoss: Check = {
 function judgeLoss({network, runs}: CheckInput, worst: Loss): CheckOutcome {
 	const {source, evidence} = worst;
 	const requirement = lowestLimit(network, 'loss');
-	const isGood =
-		requirement === undefined ? worst.ratio < LOSS_RATIO_MAX : isMet(requirement, worst.ratio);
+	const isGood = isTolerated(network, worst.ratio);
 	const limit = requirement
 		? formatRequirementLimit(requirement)
 		: `below ${percent(LOSS_RATIO_MAX)}`;
@@ -136,4 +138,15 @@ function forecastPairLosses(network: Network): readonly DesignedLoss[] {
 			return [{...pathLoss(network, there, back), ...place, samples: null, evidence: 'static'}];
 		}),
 	);
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	return forecastPairLosses(network)
+		.filter(({ratio}) => !isTolerated(network, ratio))
+		.map(({nodes, path, ratio}) => costOf(`${pairName(...nodes)} on ${path}`, 'size', ratio));
+}
+
+function isTolerated(network: Network, ratio: number): boolean {
+	const requirement = lowestLimit(network, 'loss');
+	return requirement === undefined ? ratio < LOSS_RATIO_MAX : isMet(requirement, ratio);
 }

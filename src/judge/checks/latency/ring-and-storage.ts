@@ -27,6 +27,9 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {loadMatters} from './_loaded.ts';
 import {outcomeFlags} from '../_flags.ts';
+import {failsFor, WHOLE_CLUSTER} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
+import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 
 const TEXT = {
 	noStorage: 'No storage traffic crosses the network.',
@@ -75,7 +78,7 @@ export const ringAndStorage: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: listCosts,
 	followsFrom: ['ring-under-load'],
 	explains: ['ring-under-load'],
 	judge(input) {
@@ -227,4 +230,13 @@ function findSaturatedRtt(runs: readonly ScenarioRun[]): SaturatedRtt | null {
 
 function describeSaturatedRtt(saturated: SaturatedRtt | null): string {
 	return saturated === null ? '' : TEXT.whileFull(saturated);
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const ringCables = new Set(linksInUse(network).flatMap(ring => cablesOfRing(network, ring)));
+	return failsFor(
+		storagePaths(network)
+			.filter(({path}) => cablesOf(path).some(cable => ringCables.has(cable)))
+			.map(({store = WHOLE_CLUSTER}) => store),
+	);
 }

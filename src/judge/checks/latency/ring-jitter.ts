@@ -13,6 +13,7 @@ import {fallbackLinks} from './_fallback.ts';
 import {type IdlePair, idlePairs} from './_latency.ts';
 import {linkBudgets} from './_round-trips.ts';
 import {allNodesMeet} from '../_premises.ts';
+import {listSlowPaths} from '../_costs.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no jitter.',
@@ -40,6 +41,12 @@ export const ringJitter: Check = {
 	premises: [allNodesMeet],
 	symptoms: null,
 	figures: {jitterMs: 'time'},
+	costs: network =>
+		listSlowPaths(
+			[...linksInUse(network), ...fallbackLinks(network)].flatMap(linkBudgets(network)),
+			requirementsFor(network, 'jitter'),
+			({jitterMs}) => jitterMs,
+		),
 	judge(input) {
 		const {network} = input;
 		const required = requirementsFor(network, 'jitter');

@@ -20,8 +20,9 @@ import {highEndMs, isFullyPinged, largest} from './_ranges.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
-import {ringBudgets} from './_round-trips.ts';
+import {judgedRttMs, ringBudgets} from './_round-trips.ts';
 import {allNodesMeet, idleIsKnown} from '../_premises.ts';
+import {listSlowPaths} from '../_costs.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no round trips between nodes.',
@@ -77,6 +78,8 @@ export const ringLatency: Check = {
 	premises: [allNodesMeet, idleIsKnown],
 	symptoms: null,
 	figures: {p50Ms: 'time', rttMsMax: 'time'},
+	costs: network =>
+		listSlowPaths(ringBudgets(network), idleLimitsOf(network.requirements), judgedRttMs),
 	judge(input) {
 		const {network} = input;
 		const requirements = idleLimitsOf(network.requirements);

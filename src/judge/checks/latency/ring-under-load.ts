@@ -26,6 +26,8 @@ import {
 } from './_loaded.ts';
 import {FORMS} from '../../impact/words/index.ts';
 import {allNodesMeet, distancesAreKnown, linkIsFast} from '../_premises.ts';
+import {failsFor} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -48,6 +50,7 @@ export const ringUnderLoad: Check = {
 	premises: [allNodesMeet, distancesAreKnown, linkIsFast],
 	symptoms: null,
 	figures: {rttMsMax: 'time', fallbackRttMsMax: 'time'},
+	costs: listCosts,
 	caveats: listLoadCaveats,
 	judge(input) {
 		const {network} = input;
@@ -160,4 +163,16 @@ function listLoadCaveats(
 		)
 		.flatMap(group => group.map(({id}) => id));
 	return [{failures, cells: {management: LOAD_WARNING, ...(resetsNodes === true && RESET_CELLS)}}];
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const limits = requirementsFor(network, 'rtt');
+	return linksInUse(network).flatMap(ring =>
+		judgedLoadsOf(network).flatMap(load => {
+			const trip = worstRoundTrip(network, {ring, loads: [load], failure: null});
+			return limits.some(limit => missesUnderLoad(trip, limit))
+				? failsFor([`${load.kind} traffic`])
+				: [];
+		}),
+	);
 }

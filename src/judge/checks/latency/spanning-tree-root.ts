@@ -35,7 +35,7 @@ export const spanningTreeRoot: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network}) {
 		if (otherTrees(network).length === 0) {
 			return notApplicable(TEXT.oneTree);

@@ -21,7 +21,9 @@ import {asNote} from '../_vendor-rules.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
-import {linkBudgets, type PairBudget} from './_round-trips.ts';
+import {judgedRttMs, linkBudgets, type PairBudget} from './_round-trips.ts';
+import {failsFor, pairName, listSlowPaths} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const nameOf = ({linkNumber, over}: Ring): string => `link ${linkNumber} (${over})`;
 
@@ -57,7 +59,7 @@ export const spareLinks: Check = {
 	harm: 'hidden-dependency',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: listCosts,
 	judge(input) {
 		const {network} = input;
 		if (network.cluster === null) {
@@ -185,4 +187,20 @@ function judgePossibleMiss(network: Network, ring: Ring, limit: Requirement): Ch
 				`${TEXT.range(ring, budget, limit)} ${describeWidestPart(budget)}`,
 				describeHowToMeasure(network, budget),
 			);
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const spare = network.cluster?.rings.filter(ring => linkUse(network, ring) !== 'active') ?? [];
+	// A slow link is only a note, unless the owner's limit binds it.
+	const limitsOf = (ring: Ring) =>
+		requirementsFor(network, 'rtt').filter(
+			limit =>
+				hasRttGate(network) || (fallbackLinks(network).includes(ring) && isOwnersLimit(limit)),
+		);
+	return spare.flatMap(ring =>
+		[
+			...failsFor(unjoinedPairs(network)(ring).map(pair => pairName(...pair))),
+			...listSlowPaths(linkBudgets(network)(ring), limitsOf(ring), judgedRttMs),
+		].map(cost => ({...cost, subject: `link ${ring.linkNumber} between ${cost.subject}`})),
+	);
 }

@@ -9,7 +9,8 @@ import {isQuorateAlone, singleFailures, domainsHoldingEveryNode} from '../../imp
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {listed} from '../../../core/text.ts';
-import {figures} from '../_figures.ts';
+import {readCheckFigures, splitFailureIds, figures} from '../_figures.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noDevice: 'The design has no QDevice.',
@@ -39,7 +40,7 @@ export const arbiterIndependence: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: (_, outcome) => failsFor(splitFailureIds(readCheckFigures(outcome).harmfulFailures)),
 	finds: ['votes', 'qdevice-path'],
 	judge({network}) {
 		const {cluster} = network;

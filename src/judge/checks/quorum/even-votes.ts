@@ -38,7 +38,7 @@ export const evenVotes: Check = {
 	harm: null,
 	premises: [allVotesCount],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	finds: ['split-brain', 'votes'],
 	judge({network}) {
 		const {cluster} = network;

@@ -12,6 +12,7 @@ import {findLossOnRoute} from '../_broken-routes.ts';
 import {findLostFrames} from '../_lost-frames.ts';
 import {behindIpv6Firewall, findNatCause} from '../_nat-cause.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failsFor} from '../_costs.ts';
 
 type QDevice = NonNullable<Cluster['qdevice']>;
 
@@ -38,7 +39,7 @@ export const qdeviceReachable: Check = {
 	harm: null,
 	premises: [],
 	symptoms: {rank: 1, include: ({cause}) => cause === 'qdevice-path'},
-	figures: {},
+	costs: network => failsFor(memberIds(network).filter(node => !arbiterReach(network).has(node))),
 	judge({network}) {
 		const qdevice = network.cluster?.qdevice ?? null;
 		if (qdevice === null) {

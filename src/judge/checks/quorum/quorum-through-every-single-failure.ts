@@ -34,7 +34,7 @@ export const quorumThroughEverySingleFailure: Check = {
 	harm: null,
 	premises: [clusterHasFormed],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	readsTable: true,
 	judge({network, runs}) {
 		if (network.cluster === null) {

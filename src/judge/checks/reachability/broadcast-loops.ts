@@ -10,6 +10,7 @@ import {OPEN_LOOP, nameTests} from '../_words.ts';
 import {listed} from '../../../core/text.ts';
 import {unstableMembership} from '../_symptoms.ts';
 import {readCheckFigures} from '../_figures.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noBridges: 'The design has no bridges or switches.',
@@ -53,7 +54,7 @@ export const broadcastLoopsKeptOpen: Check = {
 				readCheckFigures(facts.failed(symptom.id)).cause === 'loop') ||
 			unstableMembership(symptom, facts),
 	},
-	figures: {},
+	costs: network => failsFor(broadcastLoops(network)),
 	judge({network, runs}) {
 		const bridges = network.devices.filter(
 			({kind, ports}) => kind === 'switch' || ports.some(({over}) => over?.kind === 'bridge'),

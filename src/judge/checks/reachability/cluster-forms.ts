@@ -16,6 +16,8 @@ import {findReachCause, type ReachCause} from '../_reach-causes.ts';
 import {unusedTunnelAdvice} from '../_unused-tunnel.ts';
 import {roundedMs} from '../_words.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
+import {failsFor, pairName} from '../_costs.ts';
+import {unjoinedByAll} from '../../../model/network/queries/unjoined-pairs.ts';
 
 const TEXT = {
 	reachable: (members: number) => `All ${members} nodes reach each other on a common link.`,
@@ -47,7 +49,8 @@ export const clusterForms: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: network =>
+		failsFor(unjoinedByAll(network, network.cluster?.rings ?? []).map(pair => pairName(...pair))),
 	judge({network, runs}) {
 		const {cluster} = network;
 		if (cluster === null) {

@@ -9,6 +9,7 @@ import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 import {allNodesMeet, multicastLasts} from '../_premises.ts';
 import {unstableMembership} from '../_symptoms.ts';
+import {costOf} from '../_costs.ts';
 
 const TEXT = {
 	notNeeded: 'Neither the design nor its transport needs multicast.',
@@ -37,6 +38,12 @@ export const multicastLoss: Check = {
 	premises: [allNodesMeet, multicastLasts],
 	symptoms: {rank: 4, include: unstableMembership},
 	figures: {lossRatio: 'figure'},
+	costs: network =>
+		forecastMulticastLosses(network)
+			.losses.filter(({ratio}) =>
+				requirementsFor(network, 'multicast-loss').some(line => !isMet(line, ratio)),
+			)
+			.map(({pair, ratio}) => costOf(`packets ${pair}`, 'size', ratio)),
 	followsFrom: ['cluster-forms'],
 	judge(input) {
 		const {network} = input;

@@ -9,6 +9,8 @@ import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome
 import {listFaultFreeProbes, type ProbeReading} from '../_probes.ts';
 import {findReachCause} from '../_reach-causes.ts';
 import {unstableMembership} from '../_symptoms.ts';
+import {failsFor, pairName} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	notNeeded: (transport: string) => `The transport ${transport} needs no multicast.`,
@@ -46,7 +48,7 @@ export const multicastWhereNeeded: Check = {
 	harm: null,
 	premises: [],
 	symptoms: {rank: 4, include: unstableMembership},
-	figures: {},
+	costs: listCosts,
 	followsFrom: ['cluster-forms'],
 	judge({network, runs}) {
 		if (network.cluster === null) {
@@ -65,15 +67,8 @@ export const multicastWhereNeeded: Check = {
 };
 
 function judgeDesign(network: Network): CheckOutcome {
-	const {members = [], rings = []} = network.cluster ?? {};
-	const unheard = rings.flatMap(ring =>
-		members.flatMap(({device: from}) => {
-			const hearers = multicastHearers(network, {ring, from});
-			return members
-				.filter(({device: to}) => to !== from && !hearers.has(to))
-				.map(({device: to}) => ({from, to, linkNumber: ring.linkNumber}));
-		}),
-	);
+	const rings = network.cluster?.rings ?? [];
+	const unheard = forecastUnheardPairs(network);
 	const reason = TEXT.reaches(rings.map(({over}) => over));
 	return unheard.length === 0
 		? passed('static', reason, {deafPairs: 0})
@@ -164,4 +159,24 @@ function explain(
 	};
 
 	return {reason: TEXT.deaf(unheard.length, cause.sentence), remedy: cause.remedy};
+}
+
+function forecastUnheardPairs(network: Network): readonly UnheardPair[] {
+	const {members = [], rings = []} = network.cluster ?? {};
+	return rings.flatMap(ring =>
+		members.flatMap(({device: from}) => {
+			const hearers = multicastHearers(network, {ring, from});
+			return members
+				.filter(({device: to}) => to !== from && !hearers.has(to))
+				.map(({device: to}) => ({from, to, linkNumber: ring.linkNumber}));
+		}),
+	);
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	return failsFor([
+		...forecastUnheardPairs(network).map(({from, to}) => pairName(from, to)),
+		...listThrottlingSwitches(network),
+		...(network.cluster?.rings ?? []).flatMap(ring => forgetfulBridges(network, ring)),
+	]);
 }

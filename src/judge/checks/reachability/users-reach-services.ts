@@ -6,10 +6,12 @@ import {lastingTieAt, describeAddressTie} from '../../../model/network/queries/g
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Check} from '../check.types.ts';
-import {missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
+import {listMissingPathCosts, missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
+import {failsFor} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 export const usersReachServices: Check = {
 	id: 'users-reach-services',
@@ -27,6 +29,7 @@ export const usersReachServices: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {unreached: 'count'},
+	costs: listCosts,
 	finds: ['subnet'],
 	followsFrom: ['cluster-forms', 'storage-reachable'],
 	judge({network, runs}) {
@@ -122,4 +125,12 @@ function probeResultsIn(runs: readonly ScenarioRun[]): ProbeResults {
 		}
 	}
 	return {passed: through, evidence: evidenceOf(probedRuns)};
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const cutOff = judgePlacements(network, probeResultsIn([])).filter(({why}) => why !== null);
+	return [
+		...failsFor(cutOff.map(({name, place}) => `${name} on ${place}`)),
+		...listMissingPathCosts(network, 'users-reach-services'),
+	];
 }

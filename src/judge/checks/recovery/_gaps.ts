@@ -17,6 +17,8 @@ import {overlayBeneath} from '../_reach-causes.ts';
 import type {FailoverMechanism} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers} from './_uncovered.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {costOf} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 type Gap = {
 	readonly failures: readonly string[];
@@ -97,3 +99,6 @@ function listCoveredFailures(
 		}),
 	);
 }
+
+export const listGapCosts = (gaps: readonly Gap[]): readonly Cost[] =>
+	gaps.flatMap(({failures, ms}) => failures.map(id => costOf(id, 'estimate', ms)));

@@ -11,6 +11,7 @@ import type {Check} from '../check.types.ts';
 import {silencingFailures} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {costOf} from '../_costs.ts';
 
 const TEXT = {
 	noRelay: 'No address is advertised by multicast through a tinc mesh.',
@@ -47,7 +48,10 @@ export const addressVsTunnel: Check = {
 		include: ({cause, failures}, {network}) =>
 			cause === 'address' && failures.every(id => failuresOfRelays(network).includes(id)),
 	},
-	figures: {},
+	costs: network =>
+		exposuresOf(network)
+			.filter(isTooLong)
+			.map(({address, silentMs}) => costOf(address.name, 'estimate', silentMs)),
 	caveats: network =>
 		exposuresOf(network)
 			.filter(isTooLong)

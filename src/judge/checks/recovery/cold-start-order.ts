@@ -27,7 +27,7 @@ export const coldStartOrder: Check = {
 	harm: 'every-guest',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	finds: ['circular'],
 	judge({network, runs}) {
 		const machines = guestMachines(network).map(({machine}) => machine);

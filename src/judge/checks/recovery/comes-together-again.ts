@@ -43,7 +43,7 @@ export const comesTogetherAgain: Check = {
 	harm: null,
 	premises: [clusterHasFormed],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	followsFrom: ['cluster-forms'],
 	judge({network, runs}) {
 		if (network.cluster === null) {

@@ -28,7 +28,7 @@ export const fencingRace: Check = {
 	harm: 'every-guest',
 	premises: [clusterHasFormed, noFenceLoop],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network: {cluster}}) {
 		const [a, b] = cluster?.fencing?.devices ?? [];
 		const isRace = isFencedByPeer(fenceAgentOf(cluster)) && cluster?.quorum.twoNode === true;

@@ -4,6 +4,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {judgeFenceTimeout} from './_fence-timeout.ts';
 import {listed} from '../../../core/text.ts';
 import {clusterHasFormed} from '../_premises.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noDevice: 'No fence device has to be reached in this design.',
@@ -35,6 +36,7 @@ export const fencingReachesLostNodes: Check = {
 	premises: [clusterHasFormed],
 	symptoms: null,
 	figures: {unreached: 'count'},
+	costs: network => failsFor(findFencingGaps(network)?.unfenceable ?? []),
 	finds: ['unfenced'],
 	judge({network}) {
 		const found = findFencingGaps(network);

@@ -22,6 +22,7 @@ import {
 import {pausingFailures} from '../_caveats.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {timeOfCluster} from '../_costs.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
@@ -62,7 +63,8 @@ export const hungStorageVsWatchdog: Check = {
 		rank: 1,
 		include: ({cause}, {network}) => cause === 'slow' && pauseBeyondLeases(network) !== undefined,
 	},
-	figures: {},
+	costs: (network, outcome) =>
+		timeOfCluster(pauseBeyondLeases(network) ? 'pauseMs' : 'letsGoMs')(network, outcome),
 	judge({network}) {
 		const leased = leasedDisk(network.workload);
 		if (leased === null || leased.guests.length === 0) {

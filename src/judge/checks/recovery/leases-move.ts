@@ -38,6 +38,7 @@ export const leasesMove: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {longestMs: 'outage'},
+	costs: 'failures',
 	judge({network, runs}) {
 		const leased = leasedDisk(network.workload);
 		if (leased === null || leased.guests.length === 0) {

@@ -8,6 +8,8 @@ import type {Check} from '../check.types.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
 import {gapCaveat} from './_gaps.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {costOf} from '../_costs.ts';
+import type {Cluster} from '../../../model/network/cluster.types.ts';
 
 /** The interval at which kronosnet checks its links (threads_common.h). It may notice a failure this much later. */
 const TICK_MS = 200;
@@ -26,7 +28,12 @@ export const linksVsToken: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: ({cluster}) =>
+		cluster === null
+			? []
+			: listNoticeTimes(cluster)
+					.filter(({noticedMs}) => noticedMs >= cluster.totem.effectiveTokenMs)
+					.map(({linkNumber, noticedMs}) => costOf(`link ${linkNumber}`, 'estimate', noticedMs)),
 	followsFrom: ['token-vs-stalls'],
 	caveats(network, {status, values}) {
 		const {noticedMs = 0} = readCheckFigures({values});
@@ -49,12 +56,7 @@ export const linksVsToken: Check = {
 			return notApplicable('There is no second link that would take over.');
 		}
 		const {effectiveTokenMs} = cluster.totem;
-		const [slowest] = cluster.rings
-			.map(({linkNumber, heartbeat}) => ({
-				linkNumber,
-				noticedMs: knetTimers(heartbeat, effectiveTokenMs).pingTimeoutMs + TICK_MS,
-			}))
-			.sort((a, b) => b.noticedMs - a.noticedMs);
+		const [slowest] = listNoticeTimes(cluster).toSorted((a, b) => b.noticedMs - a.noticedMs);
 		const noticedMs = slowest?.noticedMs ?? 0;
 		const values = {...figures({noticedMs}), tokenMs: effectiveTokenMs};
 		const token = formatDurationMs(effectiveTokenMs);
@@ -78,3 +80,9 @@ export const linksVsToken: Check = {
 				);
 	},
 };
+
+const listNoticeTimes = ({rings, totem}: Cluster) =>
+	rings.map(({linkNumber, heartbeat}) => ({
+		linkNumber,
+		noticedMs: knetTimers(heartbeat, totem.effectiveTokenMs).pingTimeoutMs + TICK_MS,
+	}));

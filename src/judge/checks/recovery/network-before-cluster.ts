@@ -3,6 +3,7 @@ import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {aloneReadyAfterMs, readyAfterMs} from './_failover-mechanisms.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import {timeOfCluster} from '../_costs.ts';
 
 const TEXT = {
 	atOnce:
@@ -33,7 +34,7 @@ export const networkBeforeCluster: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: timeOfCluster('readyMs'),
 	judge({network}) {
 		const {cluster} = network;
 		if (cluster === null) {

@@ -10,8 +10,10 @@ import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {outcomeFlags} from '../_flags.ts';
-import {figures} from '../_figures.ts';
+import {readCheckFigures, figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
+import {costOf} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no time without quorum.',
@@ -33,6 +35,9 @@ const TEXT = {
 		`Shorten the keepalive of ${overlay}, or take corosync off that tunnel.`,
 };
 
+/** Each run's outage stands among the values, under its id after this prefix. */
+const OF_RUN = 'outageMs ';
+
 export const outageAfterFault: Check = {
 	id: 'outage-after-fault',
 	titles: {
@@ -48,6 +53,7 @@ export const outageAfterFault: Check = {
 	premises: [clusterHasFormed],
 	symptoms: null,
 	figures: {longestMs: 'time'},
+	costs: listCosts,
 	judge({network, runs}) {
 		const requirement = lowestLimit(network, 'outage');
 		if (network.cluster === null || requirement === undefined) {
@@ -75,7 +81,7 @@ function judgeOutages(
 		...figures({longestMs: roundedMs(longest.ms)}),
 		limitMs: requirement.value,
 		...Object.fromEntries(
-			outages.map(({observation, ms}) => [`outageMs ${observation.run.id}`, roundedMs(ms)]),
+			outages.map(({observation, ms}) => [OF_RUN + observation.run.id, roundedMs(ms)]),
 		),
 	};
 
@@ -122,4 +128,18 @@ function remedyFor({overlays, cluster}: Network, outageMs: number): string {
 	}
 	const {effectiveTokenMs = 0, consensusMs = 0} = cluster?.totem ?? {};
 	return effectiveTokenMs + consensusMs >= outageMs / 2 ? TEXT.shortenTimers : TEXT.secondLink;
+}
+
+function listCosts(
+	network: Network,
+	{values, evidence}: Pick<CheckOutcome, 'values' | 'evidence'>,
+): readonly Cost[] {
+	const {limitMs = 0} = readCheckFigures({values});
+	const allowedMs =
+		network.cluster?.haFencing === true ? Math.min(limitMs, SAFE_WITHOUT_QUORUM_MS) : limitMs;
+	return Object.entries(values).flatMap(([name, amount]) =>
+		name.startsWith(OF_RUN) && Number(amount) >= allowedMs
+			? {...costOf(name.slice(OF_RUN.length), 'time', Number(amount)), evidence, was: allowedMs}
+			: [],
+	);
 }

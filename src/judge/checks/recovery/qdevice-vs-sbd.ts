@@ -28,7 +28,7 @@ export const qdeviceVsSbd: Check = {
 	harm: 'every-guest',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster?.fencing?.agent !== 'fence_watchdog' || cluster.qdevice === null) {
 			return notApplicable(TEXT.notBoth);

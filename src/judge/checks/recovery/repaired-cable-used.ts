@@ -29,7 +29,7 @@ export const repairedCableUsed: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network: {routing}}) {
 		if (routing?.protocol !== 'openfabric') {
 			return notApplicable(TEXT.noFabric);

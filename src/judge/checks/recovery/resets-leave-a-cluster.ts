@@ -47,7 +47,7 @@ export const resetsLeaveACluster: Check = {
 	harm: 'every-guest',
 	premises: [clusterHasFormed],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	followsFrom: ['cluster-forms'],
 	finds: ['split-brain', 'votes', 'partition', 'qdevice-path', 'unstable', 'unfenced'],
 	judge({network, runs}) {

@@ -40,7 +40,7 @@ export const sbdSettings: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	finds: ['unfenced'],
 	judge({network}) {
 		const {cluster, workload} = network;

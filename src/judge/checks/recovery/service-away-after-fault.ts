@@ -51,6 +51,7 @@ export const serviceAwayAfterFault: Check = {
 	premises: [clusterHasFormed],
 	symptoms: null,
 	figures: {longestMs: 'outage'},
+	costs: 'failures',
 	judge({network, runs}) {
 		const requirement = lowestLimit(network, 'service-away');
 		if (requirement === undefined || movedGuests(network).length === 0) {

@@ -60,7 +60,7 @@ export const servicesComeBack: Check = {
 	harm: null,
 	premises: [clusterHasFormed],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	readsTable: true,
 	followsFrom: ['storage-reachable'],
 	judge({network, runs}) {

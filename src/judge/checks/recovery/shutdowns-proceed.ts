@@ -29,7 +29,7 @@ export const shutdownsProceed: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network, runs}) {
 		const tried = runsWithGuests(runs).filter(run => emptiesNode(network, run));
 		const blocked = tried.flatMap(({events}) =>

@@ -2,13 +2,14 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
-import {failoverGaps, gapCaveat} from './_gaps.ts';
+import {listGapCosts, failoverGaps, gapCaveat} from './_gaps.ts';
 import {reformMsOf} from './_reform.ts';
 import {listFailoverMechanisms, COVERED_TITLE} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 import {slowFailover} from '../_symptoms.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
 const TEXT = {
 	noFailover: 'The corosync path has no spanning tree and no LACP.',
@@ -37,12 +38,11 @@ export const switchingVsToken: Check = {
 	premises: [],
 	symptoms: {rank: 3, include: slowFailover},
 	figures: {silentMs: 'estimate'},
+	costs: network => listGapCosts(listGaps(network)),
 	shownBy: ['cable-silent'],
 	followsFrom: ['switching-vs-watchdog'],
 	caveats: (network, {status}) =>
-		status === 'fail' && network.cluster !== null
-			? failoverGaps(network, reformMsOf(network.cluster)).map(gap => gapCaveat(gap))
-			: [],
+		status === 'fail' ? listGaps(network).map(gap => gapCaveat(gap)) : [],
 	judge({network}) {
 		const {cluster} = network;
 		if (cluster === null) {
@@ -84,3 +84,6 @@ function describeEffect({transport, totem}: Cluster, silentMs: number): string {
 	const unnoticedMs = transport === 'knet' ? totem.effectiveTokenMs / 2 : totem.effectiveTokenMs;
 	return silentMs < unnoticedMs ? TEXT.unnoticed : TEXT.tokenLost;
 }
+
+const listGaps = (network: Network) =>
+	network.cluster === null ? [] : failoverGaps(network, reformMsOf(network.cluster));

@@ -1,11 +1,11 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import {safeOutageMs} from '../../../model/cluster/ha/times.ts';
-import type {Overlay} from '../../../model/network/network.types.ts';
+import type {Overlay, Network} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
-import {failoverGaps, gapCaveat, tunnelGaps} from './_gaps.ts';
+import {listGapCosts, failoverGaps, gapCaveat, tunnelGaps} from './_gaps.ts';
 import {listFailoverMechanisms, COVERED_TITLE} from './_failover-mechanisms.ts';
 import {
 	switchesText,
@@ -47,19 +47,10 @@ export const switchingVsWatchdog: Check = {
 	premises: [],
 	symptoms: {rank: 2, include: resetsHealthyNodes},
 	figures: {mendsMs: 'estimate'},
+	costs: network => listGapCosts(listGaps(network)),
 	shownBy: ['cable-silent'],
-	caveats(network, {status}) {
-		if (status !== 'fail' || network.cluster === null) {
-			return [];
-		}
-		const safeMs = safeOutageMs(network.cluster.totem.effectiveTokenMs);
-		const tunnels = isCoveredByAnotherLink(network)
-			? []
-			: tunnelGaps(network, overlay => tunnelRecovery(overlay).silentMs).filter(
-					({ms}) => ms > safeMs,
-				);
-		return [...tunnels, ...failoverGaps(network, safeMs)].map(gap => gapCaveat(gap, true));
-	},
+	caveats: (network, {status}) =>
+		status === 'fail' ? listGaps(network).map(gap => gapCaveat(gap, true)) : [],
 	judge({network}) {
 		if (network.cluster?.haFencing !== true) {
 			return notApplicable(TEXT.noWatchdog);
@@ -108,4 +99,17 @@ function tunnelRecovery({id, kind, recovery}: Overlay): Recovery {
 		silentMs: recovery.peerLossNoticedMsMax,
 		remedy: TEXT.tunnelRemedy(id),
 	};
+}
+
+function listGaps(network: Network) {
+	if (network.cluster === null) {
+		return [];
+	}
+	const safeMs = safeOutageMs(network.cluster.totem.effectiveTokenMs);
+	const tunnels = isCoveredByAnotherLink(network)
+		? []
+		: tunnelGaps(network, overlay => tunnelRecovery(overlay).silentMs).filter(
+				({ms}) => ms > safeMs,
+			);
+	return [...tunnels, ...failoverGaps(network, safeMs)];
 }

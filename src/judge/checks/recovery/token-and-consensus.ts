@@ -20,7 +20,7 @@ export const tokenAndConsensus: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	followsFrom: ['token-vs-watchdog'],
 	judge({network}) {
 		const {cluster} = network;

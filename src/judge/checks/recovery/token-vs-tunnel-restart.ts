@@ -5,7 +5,7 @@ import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
-import {gapCaveat, tunnelGaps} from './_gaps.ts';
+import {listGapCosts, gapCaveat, tunnelGaps} from './_gaps.ts';
 import {reformMsOf} from './_reform.ts';
 import {figures} from '../_figures.ts';
 import {FORMS} from '../../impact/words/index.ts';
@@ -46,6 +46,12 @@ export const tokenVsTunnelRestart: Check = {
 	premises: [],
 	symptoms: {rank: 3, include: slowFailover},
 	figures: {tunnelMs: 'estimate'},
+	costs: network =>
+		listGapCosts(
+			tunnelGaps(network, recoveryMs).filter(
+				({ms}) => network.cluster !== null && ms > reformMsOf(network.cluster),
+			),
+		),
 	followsFrom: ['switching-vs-watchdog'],
 	caveats(network) {
 		const limitMs = network.cluster === null ? Infinity : reformMsOf(network.cluster);

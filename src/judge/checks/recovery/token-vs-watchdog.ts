@@ -38,6 +38,7 @@ export const tokenVsWatchdog: Check = {
 	premises: [],
 	symptoms: {rank: 2, include: isOutageOrReset},
 	figures: {tokenAndConsensusMs: 'estimate'},
+	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster?.haFencing !== true) {
 			return notApplicable(TEXT.noWatchdog);

@@ -9,6 +9,8 @@ import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
+import {failsFor} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	onePath: 'No shared disk has several paths.',
@@ -43,27 +45,17 @@ export const diskPathsIndependent: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {sharedParts: 'count'},
+	costs: listCosts,
 	finds: ['storage-path'],
 	judge({network}) {
-		const disks = network.workload.sharedDisks.filter(({multipath}) => multipath !== null);
+		const disks = listMultipathDisks(network);
 		if (disks.length === 0) {
 			return notApplicable(TEXT.onePath);
 		}
-		const failures = failuresOf(network).filter(failure => !isSmallPart(failure));
-		const found = forecastSurvivingStates(network, failures);
-		if (found === null) {
+		const losses = findSharedParts(network);
+		if (losses === null) {
 			return CANNOT_START;
 		}
-		const losses = disks.flatMap(disk =>
-			failures.flatMap((failure, index) => {
-				const after = found.after[index];
-				const users =
-					after === undefined || takesAllControllers(disk, failure)
-						? []
-						: listCutOffServers(disk, found.healthy, after);
-				return users.length === 0 ? [] : [{disk, users, title: failure.title}];
-			}),
-		);
 		const [first] = losses;
 		const values = {disks: disks.length, sharedParts: losses.length};
 		for (const {name, multipath} of disks) {
@@ -122,4 +114,36 @@ function listCutOffServers(
 ): readonly string[] {
 	const before = [...(healthy.users.get(store) ?? [])];
 	return before.filter(id => after.powered.has(id) && after.users.get(store)?.has(id) !== true);
+}
+
+const listMultipathDisks = ({workload}: Network): readonly SharedDisk[] =>
+	workload.sharedDisks.filter(({multipath}) => multipath !== null);
+
+/** Lists the failures that cut every path of a disk for some server. Returns `null` if the cluster cannot start. */
+function findSharedParts(network: Network) {
+	const failures = failuresOf(network).filter(failure => !isSmallPart(failure));
+	const found = forecastSurvivingStates(network, failures);
+	return (
+		found &&
+		listMultipathDisks(network).flatMap(disk =>
+			failures.flatMap((failure, index) => {
+				const after = found.after[index];
+				const users =
+					after === undefined || takesAllControllers(disk, failure)
+						? []
+						: listCutOffServers(disk, found.healthy, after);
+				return users.length === 0 ? [] : [{disk, users, id: failure.id, title: failure.title}];
+			}),
+		)
+	);
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	return failsFor([
+		...(findSharedParts(network) ?? []).map(({disk, id}) => `${disk.store} without ${id}`),
+		...listMultipathDisks(network).flatMap(disk => [
+			...(disk.multipath?.idlePorts.map(portKey) ?? []),
+			...usersInOneSegment(network, disk),
+		]),
+	]);
 }

@@ -8,6 +8,7 @@ import {cableFailuresAt} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {FORMS} from '../../impact/words/index.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noPair: 'No guest relies on a pair of firewalls.',
@@ -44,7 +45,12 @@ export const firewallsTakeOver: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: network =>
+		failsFor(
+			firewallPairs(network)
+				.filter(pair => findFlaw(network, pair) !== null)
+				.map(({inside}) => inside.name),
+		),
 	caveats: (network, {status}) =>
 		firewallPairs(network)
 			.filter(pair => status === 'fail' && !pair.sharesOneLine && findFlaw(network, pair) !== null)

@@ -15,6 +15,7 @@ import {sharedParts} from '../_shared-parts.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	oneLink: 'Corosync has only one link, so one fault on it can cut nodes off.',
@@ -60,7 +61,7 @@ export const redundantRingLinks: Check = {
 	harm: null,
 	premises: [clusterHasFormed],
 	symptoms: null,
-	figures: {},
+	costs: network => failsFor(sharedParts(network).map(({id}) => id)),
 	finds: ['partition', 'qdevice-path'],
 	judge({network}) {
 		const {cluster} = network;

@@ -35,7 +35,7 @@ export const requiredFailuresSurvived: Check = {
 	harm: null,
 	premises: [clusterHasFormed],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	readsTable: true,
 	judge({network, runs}) {
 		if (hasNothingToJudge(network)) {

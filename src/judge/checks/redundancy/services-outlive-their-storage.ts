@@ -7,6 +7,7 @@ import {lossesOf} from '../../impact/judging.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {joined, folded, oneOrMany} from '../../../core/text.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noServices: 'No guest uses a shared disk.',
@@ -35,7 +36,7 @@ export const servicesOutliveTheirStorage: Check = {
 	harm: 'every-guest',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: network => failsFor(listDiskUses({network, runs: []}).flatMap(({lost}) => lost)),
 	finds: ['storage-host'],
 	judge({network, runs}) {
 		const users = listDiskUses({network, runs});

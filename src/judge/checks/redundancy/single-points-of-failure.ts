@@ -30,7 +30,7 @@ export const singlePointsOfFailure: Check = {
 	harm: null,
 	premises: [clusterHasFormed],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	readsTable: true,
 	judge({network, runs}) {
 		if (network.cluster === null) {

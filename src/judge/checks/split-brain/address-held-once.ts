@@ -12,6 +12,7 @@ import {
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noAddresses: 'The design has no moving addresses.',
@@ -43,6 +44,12 @@ export const addressHeldOnce: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {heldTwice: 'count'},
+	costs: network =>
+		failsFor(
+			network.workload.addresses
+				.filter(address => findAnsweringServers(network, address).length > 1)
+				.map(({name}) => name),
+		),
 	judge({network, runs}) {
 		const {addresses} = network.workload;
 		if (addresses.length === 0) {

@@ -32,7 +32,7 @@ export const leaseHeldOnce: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	judge({network, runs}) {
 		const leased = leasedDisk(network.workload);
 		if (leased === null || leased.guests.length === 0) {

@@ -45,7 +45,7 @@ export const servicesRunOnce: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	followsFrom: ['sbd-settings', 'split-brain-never'],
 	finds: ['runs-twice'],
 	judge({network, runs}) {

@@ -44,7 +44,7 @@ export const splitBrainNever: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	finds: ['split-brain'],
 	judge(input) {
 		const {cluster} = input.network;

@@ -5,6 +5,7 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {describeWorstRun} from '../_words.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noCopies: 'The design has no replicated storage.',
@@ -31,7 +32,12 @@ export const storageSplitBrainNever: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: network =>
+		failsFor(
+			sharedStores(network)
+				.filter(({mayDiverge}) => mayDiverge)
+				.map(({name}) => name),
+		),
 	finds: ['diverged'],
 	judge({network, runs}) {
 		const stores = sharedStores(network).flatMap(({name, mayDiverge, splitBrain}) =>

@@ -27,7 +27,7 @@ export const backupOutsideCluster: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network}) {
 		const target = network.traffic.backup?.ends[0]?.device;
 		if (target === undefined) {

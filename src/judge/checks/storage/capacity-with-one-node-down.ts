@@ -16,6 +16,8 @@ import {
 	usableWithoutOneOsd,
 } from '../../../model/workload/storage/_ceph-capacity.ts';
 import {figures} from '../_figures.ts';
+import {costOf} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
 
 const TEXT = {
 	onlyFits: 'Ceph has room for the guests’ disks',
@@ -76,6 +78,7 @@ export const capacityWithOneNodeDown: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {neededGiB: 'size'},
+	costs: listCosts,
 	judge({network}) {
 		const {ceph} = network.workload;
 		if (ceph === null || ceph.osdHosts.length === 0) {
@@ -203,4 +206,25 @@ function disksOf({devices}: Network, {osdHosts}: Ceph): ReadonlyMap<DeviceId, nu
 		return typeof bytes !== 'number' ? [] : [[device, bytes] as const];
 	});
 	return sizes.length < osdHosts.length ? null : new Map(sizes);
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const {ceph} = network.workload;
+	const disks = ceph && disksOf(network, ceph);
+	// The amount is the share of the space that the copies need.
+	return disks === null
+		? []
+		: rebuildGroups(network).flatMap(group => {
+				const capacity = capacityOf(network, group, disks);
+				const isTight =
+					judgeCapacity(capacity).status === 'fail' ||
+					[fillRisks(network, group, disks)].flat().length > 0;
+				return isTight
+					? costOf(
+							group.site ?? 'ceph',
+							'size',
+							capacity.neededBytes / Math.max(1, capacity.diskBytes),
+						)
+					: [];
+			});
 }

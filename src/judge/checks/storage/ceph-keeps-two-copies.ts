@@ -36,7 +36,7 @@ export const cephKeepsTwoCopies: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network}) {
 		const {ceph} = network.workload;
 		if (ceph === null) {

@@ -44,7 +44,7 @@ export const cephOsdsEven: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	followsFrom: ['stretch-sites-equal', 'capacity-with-one-node-down'],
 	judge({network}) {
 		const hosts = network.workload.ceph?.osdHosts ?? [];

@@ -32,7 +32,7 @@ export const cephWritesWithOneHostDown: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	followsFrom: ['ceph-keeps-two-copies', 'stretch-sites-redundant'],
 	finds: ['monitors', 'copies'],
 	judge({network, runs}) {

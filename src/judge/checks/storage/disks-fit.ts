@@ -2,6 +2,7 @@ import {diskUsage, type DiskUsage, formatGiB} from '../../../model/workload/capa
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {costOf} from '../_costs.ts';
 
 const TEXT = {
 	unstated: 'No node that holds whole guest disks states its disk space.',
@@ -33,6 +34,10 @@ export const disksFit: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {overfull: 'count'},
+	costs: network =>
+		diskUsage(network)
+			.map(usage => costOf(usage.server, 'shortage', -freeBytes(usage)))
+			.filter(({amount}) => amount > 0),
 	judge({network}) {
 		const usage = diskUsage(network);
 		const stated = usage.filter(({totalBytes}) => totalBytes !== null);

@@ -4,6 +4,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {asNote} from '../_vendor-rules.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	noDrbd: 'The design has no replicated DRBD resource.',
@@ -31,7 +32,12 @@ export const failoverKeepsWrites: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: ({workload}) =>
+		failsFor(
+			workload.drbd
+				.filter(({copies, isAsynchronous}) => copies > 1 && isAsynchronous)
+				.map(({store}) => store),
+		),
 	judge({network}) {
 		const resources = network.workload.drbd.filter(({copies}) => copies > 1);
 		if (resources.length === 0) {

@@ -7,7 +7,7 @@ import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
-import {missingPathOutcome} from '../_missing-path.ts';
+import {listMissingPathCosts, missingPathOutcome} from '../_missing-path.ts';
 import {listJobCosts, jobValues} from './_job-figures.ts';
 
 const TEXT = {
@@ -62,6 +62,7 @@ export const jobsFinishInTime: Check = {
 	premises: [],
 	symptoms: null,
 	figures: listJobCosts,
+	costs: network => listMissingPathCosts(network, 'jobs-finish-in-time'),
 	judge({network}) {
 		const jobs = listLongestJobs(network);
 		const values = jobs.flatMap(job => Object.entries(valuesOf(job)));

@@ -28,7 +28,7 @@ export const monitorsOdd: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	finds: ['monitors'],
 	judge({network}) {
 		const {ceph} = network.workload;

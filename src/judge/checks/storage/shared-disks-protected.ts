@@ -2,6 +2,8 @@ import {counted, listed} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {isFenceOnlyDisk} from '../../../model/network/queries/fencing.ts';
+import {failsFor} from '../_costs.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
 const TEXT = {
 	notShared: 'No disk is used by more than one node.',
@@ -29,11 +31,14 @@ export const sharedDisksProtected: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {unprotected: 'count'},
+	costs: network =>
+		failsFor(
+			listSharedDisks(network)
+				.filter(({protection}) => protection === 'none')
+				.map(({store}) => store),
+		),
 	judge({network}) {
-		const {sharedDisks} = network.workload;
-		const shared = sharedDisks.filter(
-			({store, initiators}) => initiators.length > 1 && !isFenceOnlyDisk(network, store),
-		);
+		const shared = listSharedDisks(network);
 		if (shared.length === 0) {
 			return notApplicable(TEXT.notShared);
 		}
@@ -56,3 +61,8 @@ export const sharedDisksProtected: Check = {
 				);
 	},
 };
+
+const listSharedDisks = (network: Network) =>
+	network.workload.sharedDisks.filter(
+		({store, initiators}) => initiators.length > 1 && !isFenceOnlyDisk(network, store),
+	);

@@ -12,6 +12,7 @@ import {roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {highEndMs, describeHowToMeasure, largest, leavesOpen} from '../latency/_ranges.ts';
 import {storageBudgets, judgedRttMs, type PairBudget} from '../latency/_round-trips.ts';
 import {storageIsKnown} from '../_premises.ts';
+import {listSlowPaths} from '../_costs.ts';
 
 const TEXT = {
 	noStorage: 'No write waits for the network.',
@@ -43,6 +44,7 @@ export const storageLatency: Check = {
 	premises: [storageIsKnown],
 	symptoms: null,
 	figures: {rttMs: 'time'},
+	costs: network => listSlowPaths(storageBudgets(network), storageLimits(network), judgedRttMs),
 	judge({network}) {
 		const outcomes = storageLimits(network).flatMap(limit => {
 			const slowest = slowestPair(network, limit);

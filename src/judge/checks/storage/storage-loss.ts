@@ -7,6 +7,7 @@ import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {percent} from '../_words.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
+import {costOf, pathName} from '../_costs.ts';
 
 const TEXT = {
 	noStorage: 'No storage traffic crosses the network.',
@@ -36,6 +37,10 @@ export const storageLoss: Check = {
 	premises: [],
 	symptoms: null,
 	figures: {lossRatio: 'figure'},
+	costs: network =>
+		storagePaths(network)
+			.map(way => costOf(pathName(way), 'size', pathLoss(network, way.path).ratio))
+			.filter(({amount}) => amount >= LOSS_RATIO_MAX),
 	judge({network}) {
 		const worst = worstPath(network);
 		if (worst === null) {

@@ -8,6 +8,9 @@ import type {StoragePath} from '../../../model/network/queries/storage-paths.ts'
 import type {Check} from '../check.types.ts';
 import {noteAtHome} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {costOf, pathName} from '../_costs.ts';
+import type {Cost} from '../../impact/changes/index.ts';
+import {withEquivalentFailures} from '../_caveats.ts';
 
 const TEXT = {
 	noRate: 'No replicated storage crosses a cable of a known rate.',
@@ -56,7 +59,7 @@ export const storageRate: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: listCosts,
 	judge({network}) {
 		const slowest = slowestPath(network);
 		if (slowest === null) {
@@ -106,4 +109,18 @@ function slowestOf(network: Network, ways: readonly StoragePath[]): Slowest | nu
 		return rateBps === null ? [] : [{title, from: from.device, to: to.device, rateBps, tunnel}];
 	});
 	return paths.sort((a, b) => a.rateBps - b.rateBps)[0] ?? null;
+}
+
+function listCosts(network: Network): readonly Cost[] {
+	const detours = distinctStorageDetours(network).flatMap(detour =>
+		withEquivalentFailures(network, detour.failure.id).map(subject => ({way: detour, subject})),
+	);
+	const ways = [...storagePaths(network).map(way => ({way, subject: pathName(way)})), ...detours];
+	// The amount is the time that a terabyte takes.
+	return ways.flatMap(({way, subject}) => {
+		const rateBps = pathFigures(network, way.path).rateBps ?? Infinity;
+		return rateBps < (way.store === 'ceph' ? CEPH_RATE_BPS_MIN : RATE_BPS_MIN)
+			? costOf(subject, 'estimate', (1000 * TERABYTE_BITS) / rateBps)
+			: [];
+	});
 }

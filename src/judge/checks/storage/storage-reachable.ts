@@ -1,6 +1,6 @@
 import {storageGaps} from '../../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
-import {missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
+import {listMissingPathCosts, missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import type {MissingPath} from '../_missing-path.types.ts';
 import {notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
@@ -34,6 +34,7 @@ export const storageReachable: Check = {
 			cause === 'storage-path' && failures.some(id => failureKind({id}) === 'server'),
 	},
 	figures: {strandedGuests: 'count'},
+	costs: network => listMissingPathCosts(network, 'storage-reachable'),
 	followsFrom: ['cluster-forms'],
 	judge({network}) {
 		const outcome = missingPathOutcome(network, 'storage-reachable');

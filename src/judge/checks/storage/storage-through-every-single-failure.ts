@@ -28,7 +28,7 @@ export const storageThroughEverySingleFailure: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	readsTable: true,
 	judge(input) {
 		if (sharedStoresOf(input.network).length === 0) {

@@ -29,7 +29,7 @@ export const storageVotersApart: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'failures',
 	readsTable: true,
 	judge(input) {
 		const {network} = input;

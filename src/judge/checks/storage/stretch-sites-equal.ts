@@ -40,7 +40,7 @@ export const stretchSitesEqual: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	figures: {},
+	costs: 'whole',
 	judge({network}) {
 		const sites = cephStretchSites(network);
 		if (sites.length === 0) {

@@ -3,6 +3,7 @@ import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
+import {failsFor} from '../_costs.ts';
 
 const TEXT = {
 	notStretched: 'The design has no Ceph in stretch mode.',
@@ -36,7 +37,14 @@ export const stretchSitesRedundant: Check = {
 			['monitors', 'copies', 'storage-path'].includes(cause ?? '') &&
 			failures.some(id => ['server', 'daemon'].includes(failureKind({id}))),
 	},
-	figures: {},
+	costs: network =>
+		failsFor(
+			(copyLayout(network)?.places ?? []).flatMap(place =>
+				(['monitors', 'hosts'] as const)
+					.filter(part => place[part].length < PER_SITE)
+					.map(part => `${part} at ${place.title}`),
+			),
+		),
 	judge({network}) {
 		const layout = copyLayout(network);
 		if (layout?.isStretched !== true) {

@@ -1,5 +1,6 @@
 /** The unit of every comparison: what something costs one subject, as an amount. One table says when an amount is clearly more, and how it is written. */
-import {formatDurationMs, parseDurationMs} from '../../../core/units.ts';
+import {formatBytes} from '../../../core/quantity-text.ts';
+import {formatDurationMs, parseDurationMs, parseSizeBytes} from '../../../core/units.ts';
 import type {Evidence} from '../../../engines/interface/engine.types.ts';
 import {CONSEQUENCES} from '../row.schema.ts';
 
@@ -13,6 +14,10 @@ export type Cost = {
 	readonly evidence?: Evidence | undefined;
 	/** In a change: the earlier amount, unless there was none. */
 	readonly was?: number | undefined;
+	/** Whether it is what a check costs one of its subjects. */
+	readonly isOfCheck?: true;
+	/** The amount of the worst subject of its expectation. Acceptances up to 0.12 gave that amount for all of them. */
+	readonly worstAmount?: number;
 };
 
 export type Measure = keyof typeof MEASURES;
@@ -34,7 +39,7 @@ const NOISE: Readonly<Record<Evidence, number>> = {static: 1.01, simulated: 1.25
 const LONGER_MS = 20_000;
 
 /** Two pings of one path, or a job before and after one more guest, can differ by less than this factor. It is a guess. */
-const CLEAR_GROWTH = 1.25;
+export const CLEAR_GROWTH = 1.25;
 
 const exactly = (amount: number): number => amount;
 
@@ -65,6 +70,8 @@ const numbers = (boundOf: Scale['boundOf']): Scale => ({
 const withNoise: Scale['boundOf'] = (amount, noise) => amount * noise;
 const withGrowth: Scale['boundOf'] = amount => amount * CLEAR_GROWTH;
 
+const TOO_LITTLE = ' too little';
+
 const MEASURES = {
 	/** How a failure, a check or an expectation is judged. */
 	status: ranks(['passes', 'accepted', 'unknown', 'fails']),
@@ -76,6 +83,13 @@ const MEASURES = {
 	estimate: durations('', 'endless', withGrowth),
 	figure: numbers(withNoise),
 	size: numbers(withGrowth),
+	shortage: {
+		boundOf: withGrowth,
+		varies: true,
+		format: bytes => formatBytes(bytes) + TOO_LITTLE,
+		parse: text =>
+			text.endsWith(TOO_LITTLE) ? (parseSizeBytes(text.slice(0, -TOO_LITTLE.length)) ?? NaN) : NaN,
+	},
 	count: {boundOf: exactly, varies: false, format: String, parse: Number},
 } as const satisfies Record<string, Scale>;
 

@@ -1,6 +1,7 @@
 /** Comparing the impact tables of two designs. */
 export type {IdentifiedChange, WithNetwork} from './compared.types.ts';
 export {
+	CLEAR_GROWTH,
 	type Cost,
 	findRises,
 	formatAmount,

@@ -9,29 +9,42 @@ import {
 import {isNoted} from '../findings/read.ts';
 import type {Compared} from '../judge.ts';
 import type {CheckResult} from '../result.types.ts';
+import {compareSubjects, type Sides} from './of-subjects.ts';
 
 export type WorseCheck = {
 	readonly check: CheckResult;
 	/** The earlier result, unless the earlier judgement lacks the check. */
 	readonly old: CheckResult | undefined;
-	/** Whether the check failed before too, and the figure by which it fails has grown. */
+	/** Whether the check failed before too, and now fails by more or for further subjects. */
 	readonly isLarger: boolean;
+	/** If it failed before too: the costs of the subjects that are worse off. */
+	readonly worseSubjects: readonly Cost[];
 };
 
-/** Lists the checks with a worse status or a clearly larger figure. A check that the earlier judgement lacks counts if it does not pass. */
+/**
+ * Lists the checks with a worse status, a clearly larger figure, or a subject that is worse off. A check that the earlier judgement lacks counts if it
+ * does not pass. Subjects are compared only if both designs are known.
+ */
 export function findWorseChecks(
 	before: Compared,
 	after: Compared,
+	sides?: Sides,
 ): readonly IdentifiedChange<WorseCheck>[] {
 	return after.checks.flatMap(check => {
 		const old = before.checks.find(({id}) => id === check.id);
 		const status = check.status === 'fail' ? 'fail' : 'unknown';
 		const isNowMandatory = status === 'fail' && check.gate && old?.gate === false;
-		const isWorse = isNowMandatory || rankOf(check) > (old ? rankOf(old) : 0);
-		const costs = isWorse
+		const oldRank = old ? rankOf(old) : 0;
+		const isWorse = isNowMandatory || rankOf(check) > oldRank;
+		const ofWhole = isWorse
 			? [statusCost(status), ...listFigures(check)]
 			: findLargerFigures(old, check);
-		return costs.length > 0 ? {id: check.id, status, check, old, isLarger: !isWorse, costs} : [];
+		const {rises, toAccept} = compareSubjects(old, check, sides);
+		const worseSubjects = rankOf(check) === oldRank ? rises : [];
+		const costs = [...ofWhole, ...toAccept];
+		return ofWhole.length + worseSubjects.length > 0
+			? {id: check.id, status, check, old, isLarger: !isWorse, worseSubjects, costs}
+			: [];
 	});
 }
 

@@ -34,7 +34,9 @@ export function findWorseExpectations(
 		const old = findEarlier(expectation);
 		const wasUnmet = old?.status === 'fail' || old?.status === expectation.status;
 		const isKnown =
-			isWorse === undefined ? wasUnmet && (isRepeat || !missesByMore(expectation, old)) : !isWorse;
+			isWorse === undefined
+				? wasUnmet && (isRepeat || !missesByMore(expectation, old, earlierNames(baseline, result)))
+				: !isWorse;
 		return (
 			isKnown &&
 			(expectation.status === 'fail' ||
@@ -71,21 +73,53 @@ export function listExpectationCosts(
 		return status === 'pass' ? [] : [statusCost(status, subject)];
 	}
 	const measure = MEASURES[key] ?? 'outage';
+	const worstAmount = measured ?? Infinity;
 	return (hit ?? [subject]).map(name => ({
 		subject: name,
 		measure,
-		amount: measured ?? Infinity,
+		amount: worstAmount,
+		worstAmount,
 		evidence,
 	}));
 }
 
-/** Whether an expectation fails in both, and by a clearly larger figure or for more guests or nodes than in the other. */
-export function missesByMore(expectation: Expectation, other: Expectation | undefined): boolean {
+/** Returns the name that a guest or a node had in the other design, or `undefined` if it is new. */
+type EarlierName = (name: string) => string | undefined;
+
+export const earlierNames =
+	(baseline: Result, result: Result): EarlierName =>
+	name =>
+		earlierGuests(baseline, result).get(name)?.name ??
+		(baseline.consequences.some(({id}) => id === `server:${name}`) ? name : undefined);
+
+/**
+ * Whether an expectation fails in both, and worse than in the other: by a clearly larger figure, for more guests or nodes, or for one that was better off.
+ * What one guest gains excuses nothing that another loses.
+ */
+export function missesByMore(
+	expectation: Expectation,
+	other: Expectation | undefined,
+	earlierName: EarlierName,
+): boolean {
+	if (other?.status !== 'fail') {
+		return false;
+	}
 	const costsOf = (some: Expectation): readonly Cost[] => [
 		...listExpectationCosts({...some, hit: undefined}, ''),
 		...(some.hit ? [{subject: '', measure: 'count', amount: some.hit.length} as const] : []),
 	];
-	return other?.status === 'fail' && findRises(costsOf(other), costsOf(expectation)).length > 0;
+	const ofSubjects = expectation.hit && other.hit ? listExpectationCosts(expectation, '') : [];
+	const known = ofSubjects.flatMap(cost => {
+		const subject = earlierName(cost.subject);
+		return subject === undefined ? [] : {...cost, subject};
+	});
+	return (
+		known.some(({subject}) => other.hit?.includes(subject) === false) ||
+		findRises(
+			[...costsOf(other), ...listExpectationCosts(other, '')],
+			[...costsOf(expectation), ...known],
+		).length > 0
+	);
 }
 
 /** Returns a function that finds an expectation in the baseline, where its guest may have had another name. */
