@@ -101,7 +101,9 @@ export function draftDesign(
 	) as DesignSpec;
 	const comments = byWeight([...unanswered.map(withOption), ...notes.questions]);
 	return {
-		text: shortenDesign(writeDesign(written, {...notes, questions: comments}, headOf(command))),
+		text: shortenDesign(
+			writeDesign(written, {...notes, questions: comments}, headOf(command, spec)),
+		),
 		command,
 		ports: `Ports of each node: ${isRented ? rentedPortsText(answers) : portUsesText(answers)}.`,
 		additions: host === null ? [] : [qdeviceText(answers, host)],
@@ -144,12 +146,18 @@ function nodeOf(server: ServerSpec, answers: Answers): ServerSpec {
 	};
 }
 
-const headOf = (command: string): readonly string[] => [
+const headOf = (command: string, spec: DesignSpec): readonly string[] => [
 	`Made by \`${command}\`. Change what is different; \`ringproof check\` says at once what it means.`,
 	'Reports repeat what `assumptions` and `unconfirmed` list. An entry ends once the design says otherwise; delete it if it is right.',
 	'NICs are called eth0, eth1 and so on. Real names differ; the first step of the exported runbook maps them.',
+	...(hasBond(spec) ? ['Where a server has two cards, give each bond a port on both.'] : []),
 	'',
 ];
+
+const hasBond = ({servers}: DesignSpec): boolean =>
+	Object.values(servers).some(({interfaces}) =>
+		Object.values(interfaces).some(({kind}) => kind === 'bond'),
+	);
 
 const QDEVICES = {
 	arbiter: 'That is a small extra server, named `arbiter`, whose vote breaks the tie.',

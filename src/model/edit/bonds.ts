@@ -3,6 +3,7 @@ import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types
 import {lacpModeOf} from '../network/bond-modes.ts';
 import {readCopiedLines} from '../network/copied/lines.ts';
 import {freeInterface, removeCable, writeLine} from './cables.ts';
+import {chooseSpareBeside} from './cards.ts';
 import {interfaceReferences, replaceAll} from './references.ts';
 import {
 	copyOf,
@@ -74,7 +75,8 @@ function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): s
 				Object.keys(interfaces[name] ?? {}).length === 0 &&
 				Object.values(interfaces).every(({of, ports = [of]}) => !ports.includes(name)),
 		);
-	const spare = all.flatMap(interfaces => Object.keys(interfaces)).find(isSpare);
+	const spares = all.flatMap(interfaces => Object.keys(interfaces)).filter(isSpare);
+	const spare = chooseSpareBeside(spec, {server: servers[0] ?? '', nic}, spares);
 	// An interface's name has at most 15 characters, so a long one leaves no room for a number.
 	return spare ?? freeInterface(spec, servers, nic.length < 14 ? nic : 'eth0');
 }

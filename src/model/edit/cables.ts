@@ -2,6 +2,7 @@
 import {overlaps} from '../network/subnet.ts';
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../design/design.types.ts';
 import {freshSubnet, nextAddress, routedAddress} from './addresses.ts';
+import {nextInterfaceName} from './cards.ts';
 import {cableReferences, dropReferences, replaceAll, replaceInFailures} from './references.ts';
 import {joinsSites, routeBetween} from './routes.ts';
 import {
@@ -15,7 +16,6 @@ import {
 	lineNames,
 	linesAt,
 	writtenCablesAndUplinks,
-	nextName,
 	nicOf,
 	refuseEdit,
 	applySetting,
@@ -149,7 +149,7 @@ export function spareNics(spec: DesignSpec, server: string): readonly string[] {
 
 /** Returns an interface name that none of these servers uses. */
 export const freeInterface = (spec: DesignSpec, servers: readonly string[], like: string): string =>
-	nextName(
+	nextInterfaceName(
 		like,
 		servers.flatMap(name => Object.keys(entryOf(spec.servers, name).interfaces)),
 	);

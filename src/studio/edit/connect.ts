@@ -4,6 +4,7 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import {freshSubnet, nextAddress} from '../../model/edit/addresses.ts';
 import {withControllersAsServers} from '../../model/edit/arrays.ts';
 import {addCableLike, freeInterface, spareNics} from '../../model/edit/cables.ts';
+import {chooseSpareBeside} from '../../model/edit/cards.ts';
 import {copyOf, entryOf, refuseEdit} from '../../model/edit/spec.ts';
 import {type CableChoice, cableChoices, type NewCableEnds} from './networks.ts';
 
@@ -68,7 +69,8 @@ function bond(
 		addLegs(spec, [{server, nic: firstNic, to}]);
 		return `Bonded ${firstNic} of ${server} with a second NIC, which is plugged into ${to}.`;
 	}
-	const nic = freeNic(spec, server);
+	const spare = chooseSpareBeside(spec, {server, nic: firstNic}, spareNics(spec, server));
+	const nic = spare ?? freeNic(spec, server);
 	serverSpec.interfaces[nic] = copyOf({mtu: serverSpec.interfaces[firstNic]?.mtu});
 	present.ports?.push(nic);
 	addCableLike(spec, [`${server}.${nic}`, to], lead?.cable);

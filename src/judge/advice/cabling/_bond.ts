@@ -3,7 +3,8 @@ import type {CableSpec, DesignSpec, InterfaceSpec} from '../../../model/design/d
 import {nextAddress} from '../../../model/edit/addresses.ts';
 import {makeBond} from '../../../model/edit/bonds.ts';
 import {addCableLike, freeInterface, spareNics} from '../../../model/edit/cables.ts';
-import {copyOf, entryOf, nextName} from '../../../model/edit/spec.ts';
+import {chooseSpareBeside, nextInterfaceName} from '../../../model/edit/cards.ts';
+import {copyOf, entryOf} from '../../../model/edit/spec.ts';
 import {readCopiedLines} from '../../../model/network/copied/lines.ts';
 import {type Lead, leadsAt} from './_cabling.ts';
 import {replug} from './_other-switch.ts';
@@ -27,7 +28,7 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 	const names = new Map<string, string>();
 	const nameFor = (nic: string, like: string): string => {
 		const name =
-			names.get(`${nic} ${like}`) ?? (taken.has(like) ? nextName(like, [...taken]) : like);
+			names.get(`${nic} ${like}`) ?? (taken.has(like) ? nextInterfaceName(like, [...taken]) : like);
 		names.set(`${nic} ${like}`, name);
 		taken.add(name);
 		return name;
@@ -50,8 +51,8 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 			});
 			continue;
 		}
-		const [spare] = to.includes('.') ? [] : spareNics(draft, server);
-		const second = spare ?? nameFor(nic, nic);
+		const spares = to.includes('.') ? [] : spareNics(draft, server);
+		const second = chooseSpareBeside(draft, leg, spares) ?? nameFor(nic, nic);
 		const {mtu} = entryOf(serverSpec.interfaces, nic);
 		serverSpec.interfaces[second] = mtu === undefined ? {} : {mtu};
 		const bond = bondOf(draft, server, nic);
