@@ -2,6 +2,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
+import {init} from '../../src/app/init/init.ts';
 import {nameRanges} from '../../src/core/name-ranges.ts';
 import {weakPoints} from '../../src/report/weak-points.ts';
 import {overviewOf, topologyDrawing} from '../../src/report/drawing/topology.ts';
@@ -13,6 +14,8 @@ import {companyDesign} from '../_support/company-design.ts';
 import {shippedText} from '../_support/networks.ts';
 import {SAN_DESIGN} from '../_support/priced-designs.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
+import {twoBonds} from '../judge/impact/_support/two-bonds.ts';
+import {twoCards} from '../judge/impact/_support/two-cards.ts';
 
 const company = (nodes: number) => loadNetwork(companyDesign(nodes, 2), 'company.yaml');
 
@@ -189,7 +192,8 @@ test('each part has the icon of what it is', t => {
 		const network = loadNetwork(text, 'a.yaml');
 		const picture = pictureOf(network, {detail: 'every-part', width: 1000});
 		const drawn = topologyDrawing(network, picture, new Set()).markup.match(/data-icon=/g);
-		t.is(drawn?.length, picture.boxes.length + picture.risks.length);
+		const withUsers = picture.boxes.filter(({users}) => users !== null);
+		t.is(drawn?.length, picture.boxes.length + withUsers.length + picture.risks.length);
 		return Object.fromEntries([...picture.boxes, ...picture.risks].map(({id, icon}) => [id, icon]));
 	};
 	t.like(iconsOf(shippedText('gallery/company-san')), {
@@ -265,4 +269,20 @@ test('the same traffic has the same colour in every design, and no two networks 
 	for (const legend of legends) {
 		t.is(new Set(legend.map(({colour}) => colour)).size, legend.length);
 	}
+});
+
+test('the users are drawn where they come in, and a guess is marked', t => {
+	const drawn = (text: string) => {
+		const network = loadNetwork(text, 'users.yaml');
+		const picture = overviewOf(network, new Set());
+		const drawing = topologyDrawing(network, picture, new Set()).markup;
+		return {
+			at: picture.boxes.flatMap(({id, users}) => (users === null ? [] : id)),
+			words: drawing.match(/(?<=class="users-name"[^>]*>)[^<]+/g),
+		};
+	};
+	const atSecond = twoBonds().replace('users: [switch1, switch2]', 'users: [switch2]');
+	t.deepEqual(drawn(atSecond), {at: ['switch2'], words: ['users']});
+	t.deepEqual(drawn(twoCards()), {at: ['a', 'b'], words: ['users?', 'users?']});
+	t.deepEqual(drawn(init({where: 'rented', hoster: 'hetzner'}).text).words, ['users']);
 });

@@ -52,7 +52,6 @@ export function ownWiring(answers: Answers, notes: Notes): DraftWiring {
 		isTunnelOnly(answers) ? PUBLIC_ADDRESSES : ADDRESSES,
 		...(hasHomeHardware(answers) && !isSingle ? [MANAGED] : []),
 	);
-	const users = places.flatMap(({switches}) => switches);
 	const wiring: DraftWiring = {
 		sites: Object.fromEntries(
 			Object.values(servers).flatMap(({site}) => (site === undefined ? [] : [[site, {}]])),
@@ -67,8 +66,7 @@ export function ownWiring(answers: Answers, notes: Notes): DraftWiring {
 		links: linksOf(places, answers),
 		forStorage: storageInterfaces(answers),
 		forArbitersStorage: backupsStorageInterface(answers),
-		// A firewall implies where the users are.
-		access: draftFirewalls(answers).length > 0 ? {} : {network: 'vmbr0', users},
+		access: accessAt(places, answers, notes),
 	};
 	const steps = [
 		withMesh,
@@ -83,6 +81,18 @@ export function ownWiring(answers: Answers, notes: Notes): DraftWiring {
 	const cabled = steps.reduce((before, step) => step(before, answers, notes), wiring);
 	const [underlay = 'vmbr0', beside = underlay] = cabled.links;
 	return withTunnel(cabled, answers, {underlay, beside});
+}
+
+/** The users come in at every switch, unless a firewall implies where they are. */
+function accessAt(places: readonly Place[], answers: Answers, notes: Notes): DraftWiring['access'] {
+	if (draftFirewalls(answers).length > 0) {
+		return {};
+	}
+	const users = places.flatMap(({switches}) => switches);
+	if (users.length === 1) {
+		notes.questions.push(USERS_AT_ONE_SWITCH);
+	}
+	return {network: 'vmbr0', users};
 }
 
 /**
@@ -174,6 +184,12 @@ const MANAGED: Question = {
 	weight: 2,
 	text: 'Are the switches managed? That is assumed, because the design uses VLANs and a LAG between them.',
 	path: ['switches'],
+};
+
+const USERS_AT_ONE_SWITCH: Question = {
+	weight: 3,
+	text: 'Do all users come in at one switch? That is assumed under `users`, so its failure cuts them off.',
+	path: ['services'],
 };
 
 const PUBLIC_ADDRESSES: Question = {

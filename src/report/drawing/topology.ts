@@ -17,6 +17,7 @@ import {
 	type Shape,
 	textShape,
 	textArea,
+	usersText,
 } from '../picture/shapes.ts';
 import {SMALL_CHARACTER_WIDTH} from '../picture/units.ts';
 import {px, SHEET_WIDTH, shortenLabel, svg} from './svg.ts';
@@ -73,6 +74,7 @@ function deviceBox(
 	const stack = (devices.length === 1 ? [0] : [6, 3, 0]).flatMap(offset =>
 		outlineShapes({...box, x: x + offset, y: y + offset}, kind === 'router' ? 20 : 4),
 	);
+	const titles = [...devices.map(({title}) => title), usersText(box) ?? []].flat();
 	const words = [
 		...nameShapes(box, names),
 		...details.map((detail, index) =>
@@ -83,7 +85,7 @@ function deviceBox(
 			),
 		),
 	];
-	return markup`<g class="device ${kind}${isWeak ? ' weak' : ''}" data-device="${devices.map(device => device.id).join(' ')}"><title>${devices.map(({title}) => title).join(', ')}${isWeak ? ' (single point of failure)' : ''}</title>${shapes([...stack, ...words])}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
+	return markup`<g class="device ${kind}${isWeak ? ' weak' : ''}" data-device="${devices.map(device => device.id).join(' ')}"><title>${titles.join(', ')}${isWeak ? ' (single point of failure)' : ''}</title>${shapes([...stack, ...words])}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
 }
 
 function riskBox(risk: PictureLayout['risks'][number], isWeak: boolean): Markup {

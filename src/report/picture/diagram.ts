@@ -11,6 +11,7 @@ import {buildPictureLinks} from './links.ts';
 import type {DeviceBox, Diagram, BoxGroup, Link, PictureOptions, Risk} from './picture.types.ts';
 import {isForwardingServer, isMember} from './sides.ts';
 import {arrayGroups, isStorage, storageWords} from './storage.ts';
+import {usersByDevice} from './users.ts';
 
 /** The number of servers that fit side by side on a sheet of A4. */
 const UNFOLDED_MAX = 6;
@@ -59,6 +60,7 @@ export function diagramOf(network: Network, options: PictureOptions & Arrangemen
 			icon: iconOf(network, set[0]),
 			isStorage: isStorage(network, set[0]),
 			risks: risksAt(set[0]),
+			users: usersByDevice(network).get(set[0].id) ?? null,
 		}));
 	const shown = {links: isFolded ? foldedLinks(links, boxes) : links, legend: legend.entries};
 	return {
@@ -122,7 +124,7 @@ function boxOf(
 	network: Network,
 	devices: Devices,
 	groups: readonly BoxGroup[],
-): Omit<DeviceBox, 'icon' | 'isStorage' | 'risks'> {
+): Omit<DeviceBox, 'icon' | 'isStorage' | 'risks' | 'users'> {
 	const [first] = devices;
 	const role = roleWords(network, first);
 	if (devices.length === 1) {

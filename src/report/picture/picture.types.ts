@@ -30,6 +30,8 @@ export type DeviceBox = {
 	readonly isStorage: boolean;
 	/** The power feeds and other shared risks that it depends on. */
 	readonly risks: readonly Risk[];
+	/** Whether the guests' users come in here, by the design's word or by a guess. */
+	readonly users: 'stated' | 'assumed' | null;
 };
 
 /** A power feed or another shared risk. Its dependants are marked with its letter, since lines to them would look like cables. */

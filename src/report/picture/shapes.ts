@@ -14,7 +14,7 @@ import type {
 	Rectangle,
 	Risk,
 } from './picture.types.ts';
-import {ICON, LETTER_SIZE, lettersWidth, NAME_CHARACTER_WIDTH} from './units.ts';
+import {ICON, LETTER_SIZE, lettersWidth, NAME_CHARACTER_WIDTH, usersWidth} from './units.ts';
 
 export type Shape = {
 	readonly tag: 'rect' | 'text' | 'polyline' | 'circle' | 'ellipse' | 'line' | 'path' | 'g';
@@ -61,10 +61,36 @@ export function outlineShapes(
 }
 
 /** What is left of a box for its text. */
-export function textArea(box: Rectangle & Pick<DeviceBox, 'isStorage' | 'risks'>): Rectangle {
+export function textArea(
+	box: Rectangle & Pick<DeviceBox, 'isStorage' | 'risks' | 'users'>,
+): Rectangle {
 	const [left, top] = [lettersWidth(box), box.isStorage ? LID_HEIGHT : 0];
-	return {x: box.x + left, y: box.y + top, width: box.width - left, height: box.height - top};
+	const width = box.width - left - usersWidth(box);
+	return {x: box.x + left, y: box.y + top, width, height: box.height - top};
 }
+
+/** Draws the users in a compartment of the box at which they come in. A guess has a question mark. */
+export function usersShapes(box: Rectangle & Pick<DeviceBox, 'users'>): readonly Shape[] {
+	if (box.users === null) {
+		return [];
+	}
+	const left = box.x + box.width - usersWidth(box);
+	const [x, y] = [left + usersWidth(box) / 2 - 1, box.y + box.height / 2];
+	return [
+		{
+			tag: 'path',
+			attributes: {class: 'users-edge', d: `M${px(left)} ${px(box.y + 6)}v${px(box.height - 12)}`},
+		},
+		iconShape('users', {x: x - ICON.size / 2, y: y - ICON.size}),
+		textShape('users-name', {x, y: y + 12}, box.users === 'stated' ? 'users' : 'users?'),
+	];
+}
+
+/** What `usersShapes` shows, for a tooltip or a screen reader. */
+export const usersText = ({users}: Pick<DeviceBox, 'users'>): string | undefined =>
+	users === null
+		? undefined
+		: `users ${users === 'stated' ? 'come' : 'are assumed to come'} in here`;
 
 /** The side of the square on which the icons are drawn. */
 const ICON_GRID = 24;
@@ -82,7 +108,7 @@ export function iconShape(icon: Icon, {x, y}: Point, size: number = ICON.size): 
 	};
 }
 
-/** The first line of a box in the report: its icon and its name, centred. A cut name still differs from the other `names`. */
+/** The first line of a box in the report: its icon and its name, centred, and its users beside them. A cut name still differs from the other `names`. */
 export function nameShapes(box: Rectangle & DeviceBox, names: readonly string[]): readonly Shape[] {
 	const {x, y, width} = textArea(box);
 	const name = shortNames(names, Math.floor((width - ICON.room) / NAME_CHARACTER_WIDTH))(box.name);
@@ -90,6 +116,7 @@ export function nameShapes(box: Rectangle & DeviceBox, names: readonly string[])
 	return [
 		iconShape(box.icon, {x: left, y: y + 5}),
 		textShape('device-name', {x: left + ICON.room, y: y + 18}, name),
+		...usersShapes(box),
 	];
 }
 

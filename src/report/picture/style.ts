@@ -40,6 +40,8 @@ export const PICTURE_STYLE = `${colours(0)}
 /* Icons: Lucide (ISC licence, © Lucide Icons and Contributors), partly from Feather (MIT licence, © Cole Bemis). */
 .part-icon { fill: none; stroke: var(--ink); stroke-width: 1.9; stroke-linecap: round; stroke-linejoin: round; pointer-events: none; }
 .topology .device .device-name { text-anchor: start; }
+.users-edge { stroke: var(--edge); pointer-events: none; }
+svg .users-name { font: 11px Arial, "Liberation Sans", sans-serif; fill: var(--ink); text-anchor: middle; pointer-events: none; }
 .letter { fill: var(--ink); stroke: var(--paper); pointer-events: none; }
 svg .letter-name { font: 700 11px Arial, "Liberation Sans", sans-serif; fill: var(--paper); text-anchor: middle; pointer-events: none; }
 svg .risk-name { font: 11.5px Arial, "Liberation Sans", sans-serif; }

@@ -105,19 +105,23 @@ export const LETTER_SIZE = 16;
 export const lettersWidth = ({risks}: Pick<DeviceBox, 'risks'>): number =>
 	Math.ceil(risks.length / 2) * LETTER_SIZE;
 
+/** The users stand at a box's right edge. */
+export const usersWidth = ({users}: Pick<DeviceBox, 'users'>): number => (users === null ? 0 : 46);
+
 function widthOf(box: DeviceBox, {boxWidth}: PictureOptions): number {
 	const {name, details, devices} = box;
 	const nameWidth = ICON.room + Math.ceil(name.length * NAME_CHARACTER_WIDTH);
 	const widths = [nameWidth, ...details.map(text => text.length * SMALL_CHARACTER_WIDTH)];
 	const fitting = Math.max(SMALL_BOX_WIDTH, Math.min(240, nameWidth + 24));
+	const marksWidth = lettersWidth(box) + usersWidth(box);
 	if (boxWidth === undefined) {
-		return Math.min(280, Math.ceil(Math.max(84, ...widths)) + 16) + lettersWidth(box);
+		return Math.min(280, Math.ceil(Math.max(84, ...widths)) + 16) + marksWidth;
 	}
 	// Nodes are all of one width. Other servers need no more than their name does, and switches no less.
 	const width = isMember(devices[0])
 		? boxWidth
 		: Math[devices[0].kind === 'server' ? 'min' : 'max'](boxWidth, fitting);
-	return width + lettersWidth(box);
+	return width + marksWidth;
 }
 
 export const lineWidth = (line: readonly Pick<Unit, 'width' | 'gap'>[]): number =>

@@ -113,3 +113,16 @@ test('every purpose that has to survive a site answers whether its loss may stop
 	t.false(isOpen({purpose: 'two-sites-ha'}));
 	t.false(isOpen({}));
 });
+
+test('a draft says that its users are at one switch, for as long as they are', t => {
+	const asks = (texts: readonly unknown[]) => JSON.stringify(texts).includes('all users come in');
+	const spec = specOf({});
+	const withSecondSwitch = {...spec, switches: {...spec.switches, switch2: {}}};
+	t.true(asks(openIn(spec)));
+	t.true(asks(openIn(withSecondSwitch)));
+	for (const answers of [{network: 'redundant'}, {firewall: 'one'}, {where: 'rooms'}] as const) {
+		const other = specOf(answers);
+		t.false(asks(questionsOf(other)));
+		t.false(asks(openIn({...other, assumptions: spec.assumptions})));
+	}
+});

@@ -95,6 +95,13 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 		({network}) => network.devices.some(device => device.kind === 'server' && device.isFirewall),
 	],
 	[
+		/^Do all users come in at one switch\?/,
+		({network: {workload}, spec: {switches = {}}}) =>
+			!workload.services.some(
+				({users}) => users?.at.length === 1 && Object.hasOwn(switches, users.at.join()),
+			),
+	],
+	[
 		/^Do several devices share a UPS or a power feed\? None/,
 		({network}) => network.power.length > 0,
 	],

@@ -3,7 +3,13 @@ import type {Device} from '../../../model/network/network.types.ts';
 import {px, shortenLabel} from '../../../report/drawing/svg.ts';
 import type {Icon} from '../../../report/picture/picture.types.ts';
 import {shortNames} from '../../../report/picture/names.ts';
-import {iconShape, outlineShapes, textArea} from '../../../report/picture/shapes.ts';
+import {
+	iconShape,
+	outlineShapes,
+	textArea,
+	usersShapes,
+	usersText,
+} from '../../../report/picture/shapes.ts';
 import {ICON, NAME_CHARACTER_WIDTH} from '../../../report/picture/units.ts';
 import {NAME_MARGIN} from '../../play/layout.ts';
 import {designCard, deviceCard, type NodeCard} from '../../story/card.ts';
@@ -50,9 +56,14 @@ export function DeviceButton({device, drawn: {network, plan, scale}}: Props) {
 			transform={`translate(${px(at.x)} ${px(at.y)})`}
 			class={`device ${device.kind} ${card.tone} ${isSelected(device) ? 'chosen' : ''}`}
 		>
-			<g aria-label={card.name} {...buttonProps(() => press({kind: device.kind, id: device.id}))}>
+			<g
+				aria-label={card.name}
+				aria-description={usersText(at)}
+				{...buttonProps(() => press({kind: device.kind, id: device.id}))}
+			>
 				<Shapes of={outlineShapes(box, 8)} />
 				<Label area={area} icon={at.icon} name={name} card={card} scale={scale} />
+				<Shapes of={usersShapes(box)} />
 			</g>
 			{card.resetInMs !== null && <Countdown leftMs={card.resetInMs} width={at.width} />}
 		</g>
