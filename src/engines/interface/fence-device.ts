@@ -31,10 +31,12 @@ export function fencersNow(
 	if (fenceDeviceOf(network.cluster, target)?.sharesPower === true && hasNoFeed(target, active)) {
 		return [];
 	}
-	const cables = active.flatMap(effect =>
-		effect.kind === 'cut' && effect.direction === 'both' ? [effect.cable] : [],
+	const cuts = active.flatMap(effect =>
+		effect.kind === 'cut' && effect.direction === 'both' ? effect : [],
 	);
-	return fencersOf(network, target, removal({devices: off, cables}));
+	const cables = cuts.map(({cable}) => cable);
+	const silentCables = new Set(cuts.flatMap(({cable, mode}) => (mode === 'silent' ? cable : [])));
+	return fencersOf(network, target, {...removal({devices: off, cables}), silentCables});
 }
 
 /** Whether a server with two power supplies has lost both feeds. */

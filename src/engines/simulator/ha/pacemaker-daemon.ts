@@ -84,8 +84,20 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 	host.endGuests = () => {
 		losePowerOf(world, ha, localNode);
 	};
+	forgetStatus(ha, localNode);
 	daemonStarted(world, host, {name: 'pacemaker', daemon});
 	timers.arm('round', PACEMAKER_ROUND_MS, round);
+}
+
+/**
+ * Pacemaker keeps the states of nodes only in memory (lib/cib/cib_file.c, cib_file_prepare_xml). So a node that starts alone does not know
+ * that it has fenced its peer before, and does so again. Any running node's copy is newer.
+ */
+function forgetStatus({replicas}: HaContext['ha'], node: DeviceId): void {
+	const files = viewFiles(replicas, node, [node]);
+	files.version = 0;
+	files.nodes.clear();
+	files.leaving.clear();
 }
 
 /** Returns a check for each round: whether a node that was once healthy has to reset itself, by the `suicide` policy or by sbd's watchdog. */
