@@ -162,6 +162,12 @@ const silentSchema = z.object({
 		.describe('Further guests keep running, but wait so long that their disks can time out.')
 		.optional(),
 	stopsStorage: z.boolean(),
+	damage: z
+		.enum(['diverged', 'runs-twice', 'other'])
+		.describe(
+			'It puts data at risk: copies diverge, guests run twice, or something else is held twice.',
+		)
+		.optional(),
 	worseFor: z
 		.array(z.enum(['quorum', 'nodes', 'guests', 'pause', 'storage']))
 		.describe('What loses more than if the links went down.'),

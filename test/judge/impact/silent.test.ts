@@ -125,3 +125,26 @@ test('a cut in one direction is named where its run shows more than a lost link 
 	});
 	t.is(silentCostOf(withoutAdvice(design), 'cable:hv4-management'), undefined);
 });
+
+test('a hung switch that lets two bricks be written apart puts data at risk', t => {
+	const damageWith = (bricks: string) =>
+		withoutAdvice(`schemaVersion: 2
+name: bricks
+servers:
+  pve1..3:
+    interfaces:
+      eth0: {}
+      eth1: {}
+      bond0: {kind: bond, ports: [eth0, eth1], mode: active-backup, address: 10.1.0.$n/24}
+switches: {big1..2: {}}
+cables:
+  pve1..3-a: {ends: [pve$n.eth0, big1]}
+  pve1..3-b: {ends: [pve$n.eth1, big2]}
+  link: {ends: [big1, big2]}
+stack:
+  preset: none
+  gluster: {over: bond0, volumes: {images: {bricks: [${bricks}]}}}
+`).consequences.find(({id}) => id === 'switch:big1')?.silent?.damage;
+	t.is(damageWith('pve1, pve2'), 'diverged');
+	t.is(damageWith('pve1, pve2, pve3'), undefined);
+});

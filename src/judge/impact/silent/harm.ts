@@ -3,22 +3,23 @@ import {maxOf} from '../../../core/lists.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import {pausedShares} from '../consequence.ts';
+import {damagesData, pausedShares} from '../consequence.ts';
 import type {Row} from '../consequence.types.ts';
 import type {Forecast} from '../cost.ts';
 import {readEffect} from '../effect.ts';
-import type {GuestGroup} from '../effect.types.ts';
+import type {FailureEffect, GuestGroup} from '../effect.types.ts';
 import type {SilentCost} from './silent.types.ts';
 
 export type SilentHarm = Pick<
 	SilentCost,
-	'quorum' | 'nodesCutOff' | 'guests' | 'pause' | 'stopsStorage' | 'evidence'
+	'quorum' | 'nodesCutOff' | 'guests' | 'pause' | 'stopsStorage' | 'damage' | 'evidence'
 >;
 
 const sizeOf = (group: GuestGroup | null): number => group?.count ?? 0;
 
 export function readHarm(row: Row, nodesCutOff: number): SilentHarm {
-	const {guests, storage} = readEffect(row);
+	const effect = readEffect(row);
+	const {guests, storage} = effect;
 	return {
 		quorum: readQuorum(row),
 		nodesCutOff,
@@ -31,8 +32,16 @@ export function readHarm(row: Row, nodesCutOff: number): SilentHarm {
 		// A row is survived if the store is lost only on nodes whose guests do not use it.
 		stopsStorage:
 			(storage?.state === 'down' || storage?.state === 'damaged') && row.status !== 'survived',
+		...(damagesData(row) && {damage: readDamage(effect)}),
 		evidence: row.evidence,
 	};
+}
+
+function readDamage({storage, guestsRunningTwice}: FailureEffect): SilentHarm['damage'] {
+	if (storage?.state === 'damaged') {
+		return 'diverged';
+	}
+	return guestsRunningTwice === null ? 'other' : 'runs-twice';
 }
 
 /** A guest that also stops, restarts or is unreachable counts only there. */
@@ -52,8 +61,11 @@ function readQuorum(row: Row): SilentHarm['quorum'] {
 	return state === 'awaits-fence' ? 'lost' : state;
 }
 
-export const countCutOff = (network: Network, {surviving: {quorate}}: Forecast): number =>
-	memberIds(network).filter(node => quorate?.has(node) === false).length;
+/** Two sides with quorum that reset each other lose it too. */
+export function countCutOff(network: Network, {surviving: {quorate}, losses}: Forecast): number {
+	const resetsAll = losses.some(({detail}) => detail.kind === 'fenced-together');
+	return memberIds(network).filter(node => resetsAll || quorate?.has(node) === false).length;
+}
 
 const QUORUM_RANKS = {holds: 0, unstable: 1, lost: 2, split: 3} as const;
 
@@ -90,6 +102,10 @@ const pausesMore = (harm: SilentHarm, usual: SilentHarm): boolean =>
 	countPaused(harm) > countPaused(usual) &&
 	countHarmedGuests(harm) + countPaused(harm) > countHarmedGuests(usual) + countPaused(usual);
 
+const harmsStorageMore = (harm: SilentHarm, usual: SilentHarm): boolean =>
+	(harm.stopsStorage && !usual.stopsStorage) ||
+	(harm.damage !== undefined && usual.damage === undefined);
+
 export function listWorseTopics(harm: SilentHarm, usual: SilentHarm): SilentCost['worseFor'] {
 	const usualCounts = countLosses(usual);
 	return [
@@ -99,7 +115,7 @@ export function listWorseTopics(harm: SilentHarm, usual: SilentHarm): SilentCost
 			? (['guests'] as const)
 			: []),
 		...(pausesMore(harm, usual) ? (['pause'] as const) : []),
-		...(harm.stopsStorage && !usual.stopsStorage ? (['storage'] as const) : []),
+		...(harmsStorageMore(harm, usual) ? (['storage'] as const) : []),
 	];
 }
 
@@ -108,6 +124,7 @@ export function compareHarm(a: SilentHarm, b: SilentHarm): number {
 	const weigh = (harm: SilentHarm): readonly number[] => {
 		const [stopped = 0, lasting = 0, all = 0] = countLosses(harm);
 		return [
+			Number(harm.damage !== undefined),
 			QUORUM_RANKS[harm.quorum],
 			lasting,
 			stopped,

@@ -33,13 +33,14 @@ function keyOf({
 	pause,
 	worseFor,
 	stopsStorage,
+	damage,
 	dependsOnChance,
 }: SilentCost): string {
 	const losses = Object.values(guests).map(count => count > 0);
 	const manner = worseFor.every(topic => topic === 'pause')
 		? [way === 'hung-switch']
 		: [way, dependsOnChance];
-	return [...manner, quorum, pause !== undefined, stopsStorage, ...losses].join();
+	return [...manner, quorum, pause !== undefined, stopsStorage, damage, ...losses].join();
 }
 
 /** Such as `switch1 hangs`, or `a node’s Ceph cable works one way`. */
@@ -78,7 +79,9 @@ export function silentWorkloadCell(group: SilentGroup, column: EffectColumn): Sh
 	const lengthOf = ({pause}: SilentCost): number => pause?.lastsMs ?? 0;
 	const longest = costs.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
 	const pause = {lastsMs: lengthOf(longest), restarts: false, evidence: longest.evidence};
+	const {damage} = group[0].silent;
 	const effects = [
+		damage && FORMS.dataAtRisk({cause: damage === 'other' ? undefined : damage}),
 		stopped && FORMS.stop({count: stopped, dependsOnChance}),
 		unreachable && FORMS.unreachable({count: unreachable, dependsOnChance}),
 		restarted &&
