@@ -5,6 +5,7 @@ import type {RunningCommand} from '../interface/containers.ts';
 import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import {followGuestsByHand, type GuestsByHand} from '../outcome/guests-by-hand.ts';
+import {hasResetLoop} from '../outcome/harm/incidents.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
 import {
@@ -41,7 +42,7 @@ export type ScenarioLab = Agenda & {
 	readonly members: readonly DeviceId[];
 	/** The changed configuration files, or `null` if every node has the design's corosync.conf. */
 	files: ClusterFiles | null;
-	/** Whether the cluster has settled only once the nodes that were reset have booted. A verdict counts them as lost until the repair. */
+	/** Whether the cluster has settled only once the nodes that were reset have booted. */
 	awaitsResetNodes: boolean;
 	/** Whether the cluster has repeatedly failed to form without any fault, so that no tunnel's timer is worth waiting for. */
 	neverForms: boolean;
@@ -104,8 +105,9 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const boots = watchBoots(network);
 	const timersEndMs = (): number =>
 		Math.max(timers(engine.history()), lab.awaitsResetNodes ? boots(engine.history()) : 0);
+	const isLooping = (): boolean => boots(engine.history()) > 0 && hasResetLoop(engine.history());
 	const migrations = watchMigrations(engine, agenda, workload);
-	const quiet = {engine, agenda, guestsAtRest, migrations, timersEndMs, ...watches};
+	const quiet = {engine, agenda, guestsAtRest, migrations, timersEndMs, isLooping, ...watches};
 	const waited = (condition: string, outcome: 'met' | 'limit'): 'met' | 'limit' => {
 		engine.record({kind: 'waited', condition, outcome});
 		return outcome;

@@ -18,6 +18,8 @@ type Quiet = {
 	readonly migrations: MigrationWaits;
 	/** When the last timer that a fault has started runs out, or did. */
 	readonly timersEndMs: () => number;
+	/** Whether nodes are reset over and over, so that a longer wait shows nothing new. */
+	readonly isLooping: () => boolean;
 	/** Whether corosync sends its messages by multicast. */
 	readonly usesMulticast: boolean;
 	/** Waits for Ceph's blocked writes, and tells whether any went on. */
@@ -73,12 +75,13 @@ async function untilUnstuck(
 	const {history, nowMs} = quiet.engine;
 	const outlasts = outlastsTimers(wait) && limitMs > 0;
 	const untilMs = Math.min(nowMs() + STUCK_MS_MAX, wait.untilMs ?? Infinity);
+	const isOver = (): boolean => nowMs() >= untilMs || quiet.isLooping();
 	for (;;) {
 		const [begin, beginMs] = [history().length, nowMs()];
 		const timersMs = outlasts ? Math.max(0, quiet.timersEndMs() - beginMs) : 0;
 		const outcome = await untilQuiet(quiet, wait, cutLimitMs(quiet, wait, timersMs + limitMs));
 		const events = history().slice(begin);
-		if (outcome === 'met' || !outlasts || nowMs() >= untilMs) {
+		if (outcome === 'met' || !outlasts || isOver()) {
 			return outcome;
 		}
 		// A timer has started meanwhile, as when a node that was reset has booted.
@@ -124,7 +127,7 @@ async function untilQuiet(
 		if (guests?.isOver === true) {
 			return 'met';
 		}
-		if (nowMs >= deadlineMs || isFlapping(engine, flapsFromMs)) {
+		if (nowMs >= deadlineMs || willNotSettle(quiet, flapsFromMs)) {
 			return 'limit';
 		}
 		// The time is rounded up, because a wait below the clock's resolution would never advance it.
@@ -163,6 +166,9 @@ function guestsWait({engine, guestsAtRest, migrations}: Quiet, wait: QuietWait, 
 
 const flappingAfterMs = ({endsIfFlapping, quietMs}: QuietWait): number =>
 	endsIfFlapping === true ? quietMs + GUESTS_MS : Infinity;
+
+const willNotSettle = ({engine, isLooping}: Quiet, flapsFromMs: number): boolean =>
+	Number.isFinite(flapsFromMs) && (isLooping() || isFlapping(engine, flapsFromMs));
 
 /** The number of memberships above which a node is flapping. One failure with its resets and reboots causes only a handful. */
 const MEMBERSHIPS_MAX = 12;

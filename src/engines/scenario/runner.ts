@@ -149,7 +149,8 @@ async function perform(
 	signal: AbortSignal | undefined,
 ): Promise<Ending> {
 	const {lab} = session;
-	lab.awaitsResetNodes = isJudged(plan);
+	// A boot takes real minutes in a live lab, so its proof leaves what follows to the simulator.
+	lab.awaitsResetNodes = isJudged(plan) || lab.engine.kind === 'simulator';
 	lab.lackedVoteMs = plannedExpectationsOf(plan).some(hasLinksDeadline) ? 0 : undefined;
 	await lab.probe({kind: 'quorum'});
 	lab.retellWorkload();

@@ -10,6 +10,7 @@ import {
 	fencersOf,
 	ignoresQuorum,
 	isNeverConfirmed,
+	mayFenceInLoop,
 } from '../../model/network/queries/fencing.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Removal} from '../../model/network/queries/removal.ts';
@@ -83,7 +84,10 @@ function isResetBySbd(
 	return (isAlone || !quorate.has(id)) && !readsDisk();
 }
 
-/** Whether this node loses the fencing race between two quorate nodes. The earlier request wins, and with equal delays both are fenced. */
+/**
+ * Whether this node loses the fencing race between two quorate nodes. The earlier request wins, and with equal delays both are fenced.
+ * So is the winner, if the loser boots with quorum.
+ */
 function losesFencingRace(network: Network, id: DeviceId, {removal}: FailureAftermath): boolean {
 	const {cluster} = network;
 	const delayOf = (member: DeviceId): number => fenceDeviceOf(cluster, member)?.delayMs ?? 0;
@@ -91,7 +95,10 @@ function losesFencingRace(network: Network, id: DeviceId, {removal}: FailureAfte
 		cluster?.members.length === 2 &&
 		cluster.fencing?.agent !== 'fence_watchdog' &&
 		fencersOf(network, id, removal).some(
-			other => !fencersOf(network, other, removal).includes(id) || delayOf(other) >= delayOf(id),
+			other =>
+				!fencersOf(network, other, removal).includes(id) ||
+				delayOf(other) >= delayOf(id) ||
+				mayFenceInLoop(cluster),
 		)
 	);
 }

@@ -1,4 +1,5 @@
 /** Finds the harm that no repair undoes: resets, and damage to stored data. */
+import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent, StoreState} from '../../interface/history.types.ts';
 
@@ -11,6 +12,18 @@ export const isReset = (event: HistoryEvent): event is Fence & {readonly state: 
 /** Returns the nodes that were reset, in the order of their first reset. */
 export function listResetNodes(events: readonly HistoryEvent[]): readonly DeviceId[] {
 	return [...new Set(events.filter(isReset).map(({node}) => node))];
+}
+
+/** A second reset may still be the last, as when a node has booted while the others were down. */
+const LOOP_RESETS = 3;
+
+/** Whether a node was reset so often under the same faults that this will not end by itself. */
+export function hasResetLoop(events: readonly HistoryEvent[]): boolean {
+	const lastFault = events.findLastIndex(
+		event => event.kind === 'fault' && event.action === 'start',
+	);
+	const resets = groupBy(events.slice(lastFault + 1).filter(isReset), ({node}) => node);
+	return [...resets.values()].some(({length}) => length >= LOOP_RESETS);
 }
 
 /**

@@ -9,7 +9,7 @@
  *   a mesh's pings                                            are awaited until it has noticed who is gone, in mesh-rest.ts
  *   Ceph's grace for an OSD                                   is awaited while writes block, in ceph-writes.ts
  *   Ceph's ten minutes until it marks an OSD out              is not awaited: a rebuild of hours follows
- *   the boot of a node that was reset                         is awaited in tests, in boots.ts
+ *   the boot of a node that was reset                         is awaited in tests and in the simulator, in boots.ts
  *   iSCSI's replacement timeout                               is not awaited: a blocked disk only turns into a failed one
  *   MAC ageing and ARP                                        delay nothing, because members and virtual IPs announce themselves
  */

@@ -25,7 +25,7 @@ export const quorumOptions: RepairKind = {
 	id: 'quorum-options',
 	propose(design, {cause}) {
 		const quorum = corosyncOf(design).quorum ?? {};
-		const isLoop = cause === 'quorum-configuration' && mayFenceInLoop(design.network.cluster);
+		const isLoop = mayFenceInLoop(design.network.cluster);
 		const suspects = SUSPECTS[isLoop ? 'wait-for-all' : cause] ?? MINORITY_OPTIONS;
 		const keys = suspects.filter(key => Object.hasOwn(quorum, key));
 		const weighted = Object.entries(design.spec.servers)
@@ -34,9 +34,11 @@ export const quorumOptions: RepairKind = {
 		const isLms =
 			design.network.cluster?.qdevice?.algorithm === 'lms' &&
 			design.network.cluster.members.length % 2 === 0;
+		// A line that turns a default off is quoted whole, or the step would read as if it turned the option off.
+		const lines = keys.map(key => (key === 'wait_for_all' && isLoop ? `${key}: 0` : key));
 		const options = defineRepair({
 			id: `quorum-options:${keys.join('+')}`,
-			title: `Remove ${formatNamesBriefly(keys.map(key => `\`${key}\``))} from the quorum section of corosync.conf.`,
+			title: `Remove ${formatNamesBriefly(lines.map(line => `\`${line}\``))} from the quorum section of corosync.conf.`,
 			namedOptions: keys,
 			change: draft =>
 				removeKeys(

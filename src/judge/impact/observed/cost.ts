@@ -31,7 +31,7 @@ import {fromReplica, isCutOffAlone} from '../guest-losses.ts';
 import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
 import {endsWithFault, lastingSplits} from '../../../engines/outcome/harm/splits.ts';
-import {listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
+import {hasResetLoop, listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {timeMs} from '../../../model/network/times.ts';
 
@@ -68,6 +68,7 @@ function lossesOfMovedGuests(
 ): readonly Loss[] {
 	const {run} = observation;
 	const restarted = new Set(restartedGuests(network));
+	const isLooping = hasResetLoop(run.events);
 	return downtimeOf(network, run).guests.flatMap((downtime): readonly Loss[] => {
 		const {name, guest, isManaged, isLeased = false, away, failovers, twice} = downtime;
 		const twiceMs = outageWithin(twice, within).longestMs;
@@ -79,6 +80,9 @@ function lossesOfMovedGuests(
 		}
 		if (!(isManaged || (isLeased && restarted.has(guest))) || longestMs === 0) {
 			return [];
+		}
+		if (isLooping && clip(away, within).length > 1) {
+			return [{...common, consequence: 'down', detail: {kind: 'stopped-by-reset'}, lastsMs: null}];
 		}
 		if (isOpen) {
 			const cause = waitsForFence(network, observation, guest.server) && {
@@ -240,6 +244,22 @@ function splitLosses(
 		: [{...split, consequence: 'frozen', exemption: 'never-promised'}];
 }
 
+/** What it costs if each node that boots fences the other. */
+function findFenceLoop({cluster}: Network, {events}: ScenarioRun) {
+	const nodes = listResetNodes(events).toSorted();
+	if (!awaitsFence(cluster) || nodes.length < 2 || !hasResetLoop(events)) {
+		return null;
+	}
+	const detail = {kind: 'fenced-together', nodes} as const;
+	return {
+		exemption: 'none',
+		consequence: 'frozen',
+		cause: 'split-brain',
+		detail,
+		lastsMs: null,
+	} as const;
+}
+
 function observedQuorumLosses(
 	network: Network,
 	observation: ObservedFault,
@@ -256,6 +276,10 @@ function observedQuorumLosses(
 		subject: 'cluster',
 		exemption: exemptIf(!losesMember(network, dead)),
 	} as const;
+	const loop = findFenceLoop(network, observation.run);
+	if (loop !== null) {
+		return [{...common, ...loop}];
+	}
 	const [longestSplit] = lastingSplits(network, observation.run, within).toSorted(
 		(a, b) => lengthOf(b) - lengthOf(a),
 	);

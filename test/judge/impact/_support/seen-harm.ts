@@ -99,7 +99,7 @@ function ofCluster({result, row, seen}: Case) {
 const cellOf = ({cells}: Row, aspect: string) => cells.find(cell => cell.aspect === aspect);
 
 /** Finds for how long each condition held without a break, from the fault to the end of the steps. */
-function replay(network: Network, run: ScenarioRun) {
+export function replay(network: Network, run: ScenarioRun) {
 	const events = run.events.toSorted((a, b) => a.atMs - b.atMs || a.seq - b.seq);
 	const first = events.findIndex(({kind}) => kind === 'fault');
 	const last = events.findIndex(
