@@ -98,7 +98,7 @@ async function printedText(t: ExecutionContext, input: ReportInput): Promise<str
 	return page.locator('main').innerText();
 }
 
-/** Every finding and assumption, and the name of each other warning and of each test that did harm. */
+/** Every finding and assumption, the harm of each other test, and the name of each other warning. */
 function listWarnings(input: ReportInput): readonly string[] {
 	const {findings, checks} = input.result;
 	const warned = checks.filter(
@@ -110,9 +110,7 @@ function listWarnings(input: ReportInput): readonly string[] {
 	return [
 		...findings.map(({text}) => text),
 		...warned.map(checkTitle),
-		...listHarmsBeyondTable(input.result).map(({kind, tone, title, text}) =>
-			kind === 'beyond' && tone === 'risk' ? title : text,
-		),
+		...listHarmsBeyondTable(input.result).flatMap(({title, text}) => [title, text]),
 		...listReportAssumptions(input),
 	];
 }
@@ -150,6 +148,23 @@ test.serial(
 		t.true((counts.toSorted((a, b) => a - b)[2] ?? Infinity) <= 1150, counts.join());
 	},
 );
+
+test.serial('paper says what a fault beyond the required ones did', async t => {
+	const input = sampleInput();
+	const harm = {
+		scenario: 'cut',
+		title: 'Two nodes lose contact',
+		text: 'the watchdog resets all 3 nodes',
+		consequence: 'down',
+		resets: ['pve1', 'pve2', 'pve3'],
+		evidence: 'simulated',
+	} as const;
+	const printed = await printedText(t, {...input, result: {...input.result, otherHarm: [harm]}});
+	t.regex(
+		printed,
+		/Beyond the required failures\s.*lose contact: the watchdog resets all 3 nodes/s,
+	);
+});
 
 test.serial('paper keeps a warning without a finding, a doubtful run and harm to data', async t => {
 	const input = sampleInput();

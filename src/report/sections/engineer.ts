@@ -28,7 +28,7 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 		{...section('Expectations', ...testSections(result)), id: 'expectations'},
 		latencySection(input, {isPage: page !== undefined}),
 		costsSection(result),
-		...harmSections(result, true),
+		...harmSections(result),
 		page?.timeline ?? null,
 		scenariosSection(result, page?.scenarioItems),
 		...(page?.evidence ?? []),

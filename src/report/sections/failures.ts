@@ -1,5 +1,5 @@
 /** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
-import {capital, joined} from '../../core/text.ts';
+import {capital} from '../../core/text.ts';
 import {safeOutageText} from '../../judge/checks/recovery/token-vs-watchdog.ts';
 import {type Cell, damagesData, isNoticed, recoversByItself} from '../../judge/impact/index.ts';
 import {ASPECT_WORDS, cellText} from '../../judge/impact/words/index.ts';
@@ -98,11 +98,8 @@ function colourOf(cell: Cell, tone: Tone): Tone | null {
 	return recoversByItself(cell) ? null : 'risk';
 }
 
-/**
- * What depends on timing, and what faults beyond the required ones do to any such cluster. With `mayFold`, the latter are only named until they are
- * unfolded, unless one damages data.
- */
-export function harmSections(result: Result, mayFold = false): readonly SectionBlock[] {
+/** What depends on timing, and what faults beyond the required ones do. Paper has each harm, and leaves out only how such a fault arises. */
+export function harmSections(result: Result): readonly SectionBlock[] {
 	const all = harmsByScenario(result);
 	const ran = new Set(result.scenarios.map(({id}) => id));
 	return (['blocking', 'timing', 'beyond'] as const).map(kind => {
@@ -113,12 +110,13 @@ export function harmSections(result: Result, mayFold = false): readonly SectionB
 				label: title,
 				link: ran.has(scenario) ? anchor('scenario', scenario) : undefined,
 				text: `${words} (${evidence})`,
-				details: [aside(background === ofKind[index - 1]?.background ? null : background)],
+				details: [
+					{
+						...aside(background === ofKind[index - 1]?.background ? null : background),
+						isScreenOnly: kind === 'beyond' && tone === 'risk',
+					},
+				],
 			}));
-		const whole = {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
-		const names = [...new Set(items.map(({label}) => `“${label}”`))];
-		return mayFold && kind === 'beyond' && items.every(({tone}) => tone === 'risk')
-			? {...whole, tone: 'risk', role: 'counted', aside: `harm in ${joined(names)}`}
-			: whole;
+		return {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
 	});
 }
