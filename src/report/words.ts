@@ -187,8 +187,6 @@ export const BUYER_STATUS_WORDS = {
 	rare: 'Not in the verdict',
 } as const;
 
-export const SILENT_HEADING = 'Rarer, and not in the verdict: a part fails with its links still up';
-
 export const VERDICT_TONES = {
 	ready: 'pass',
 	'ready-with-risks': 'risk',

@@ -31,7 +31,10 @@ test('price and downtime say what they leave out', t => {
 		JSON.stringify(priceSection(run)),
 		/at least 900 EUR.*leaves out \d+ parts without a price/,
 	);
-	t.regex(JSON.stringify(costsSection(run.result)), / to .* or more\..*Not counted.*storage array/);
+	t.regex(
+		JSON.stringify(costsSection(run.result, [])),
+		/ to .* or more\..*Not counted.*storage array/,
+	);
 });
 
 test('the sheet has the answers and marks of the terminal, and no key or command', t => {
@@ -80,7 +83,7 @@ test('Markdown has the order of the sheet, and leaves the downtime and the guess
 	const [sheet = '', rest = ''] = (await markdown.render(check(SAN))).split('## For the engineer');
 	t.regex(
 		sheet,
-		/latency.*quorum.*guests.*## What each failure does.*No further purchase is needed.*## What it costs/s,
+		/latency.*quorum.*guests.*## What each failure does.*need no purchase.*## What it costs/s,
 	);
 	for (const words of [/Downtime per year/, /A takeover/]) {
 		t.notRegex(sheet, words);

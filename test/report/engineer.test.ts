@@ -3,7 +3,6 @@ import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {init} from '../../src/app/init/init.ts';
 import {prove} from '../../src/app/prove/prove.ts';
-import {cellText} from '../../src/judge/impact/words/cells.ts';
 import {shownBlocks} from '../../src/report/document/blocks.ts';
 import type {Blocks} from '../../src/report/document/document.types.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
@@ -11,7 +10,7 @@ import {checksSection} from '../../src/report/sections/checks.ts';
 import {provenanceSection} from '../../src/report/sections/provenance.ts';
 import {describeClusterPurchase} from '../../src/report/sheet/purchase.ts';
 import {scenariosSection} from '../../src/report/sections/scenarios.ts';
-import {failureTable} from '../../src/report/summary/failure-table.ts';
+import {findLine, listWholeTable} from './_support/whole-table.ts';
 import {linkRows} from '../../src/report/summary/latency-facts.ts';
 import {findWorstTestedRun, markedScenarios} from '../../src/report/summary/scenarios.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
@@ -51,8 +50,7 @@ test('every scenario and every check is listed or counted (long)', async t => {
 
 test('a scenario has the mark of the failure that it was aimed at (long)', async t => {
 	const {result} = await proof();
-	const inTable = (failure: string) =>
-		failureTable(result).lines.find(({rows}) => rows.some(({id}) => id === failure))?.tone;
+	const inTable = (failure: string) => findLine(result, failure)?.tone;
 	const ofRun = (run: string) => markedScenarios(result).find(({id}) => id === run)?.tone;
 	t.not(inTable('server:node1'), inTable('site:site1'));
 	t.is(ofRun('node-crash:node1'), inTable('server:node1'));
@@ -67,7 +65,7 @@ test('the timeline shows the failure that stops all guests, even if it is accept
 			: finding,
 	);
 	const accepted = {...result, findings};
-	t.not(failureTable(accepted).lines[0]?.rows[0]?.id, 'provider:public');
+	t.not(listWholeTable(accepted)[0]?.rows[0]?.id, 'provider:public');
 	t.is(findWorstTestedRun(accepted), 'provider-down:public');
 });
 
@@ -112,12 +110,12 @@ test('each corosync link has a row, and so has the slowest detour', t => {
 });
 
 test('storage may pause when corosync dies only if it runs on the nodes', t => {
-	const storageCells = (name: string) =>
-		failureTable(withoutAdvice(shippedText(name)))
-			.lines.filter(({rows}) => rows.some(({id}) => id.endsWith('/corosync')))
-			.flatMap(({cells}) => cells.filter(({aspect}) => aspect === 'storage').map(cellText));
-	t.deepEqual(storageCells('gallery/company-san'), ['stays up']);
-	t.deepEqual(storageCells('gallery/full-mesh-ceph'), ['may pause', 'may pause']);
+	const mayPause = (name: string) =>
+		listWholeTable(withoutAdvice(shippedText(name)))
+			.filter(({rows}) => rows.some(({id}) => id.endsWith('/corosync')))
+			.some(({cells}) => cells.join().includes('pause'));
+	t.false(mayPause('gallery/company-san'));
+	t.true(mayPause('gallery/full-mesh-ceph'));
 });
 
 const HOME = `schemaVersion: 2

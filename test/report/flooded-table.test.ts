@@ -1,8 +1,7 @@
 import test from 'ava';
 import {failureKindsOf} from '../../src/report/comparison/failure-kinds.ts';
 import {failuresSection} from '../../src/report/sections/failures.ts';
-import {failureTable} from '../../src/report/summary/failure-table.ts';
-import {shortTable} from '../../src/report/summary/short-table.ts';
+import {listWholeTable} from './_support/whole-table.ts';
 import {networkOf} from '../_support/networks.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
 
@@ -26,17 +25,12 @@ services:
 requirements: {purpose: home}
 `;
 
-/** Whether the short table and the full one have a tick. */
-function findTicks(design: string): readonly boolean[] {
-	const result = withoutAdvice(design);
-	return [shortTable(result), failureTable(result)].map(({lines}) =>
-		lines.map(({tone}) => tone).includes('pass'),
-	);
-}
+const hasTick = (design: string): boolean =>
+	listWholeTable(withoutAdvice(design)).some(({tone}) => tone === 'pass');
 
 test('no failure is shown as survived while a loop floods the network', t => {
-	t.deepEqual(findTicks(ringWith('')), [false, false]);
-	t.deepEqual(findTicks(ringWith('spanningTree: rstp, ')), [true, true]);
+	t.false(hasTick(ringWith('')));
+	t.true(hasTick(ringWith('spanningTree: rstp, ')));
 });
 
 test('a table that leaves out failures for a loop says so, and no other table does', t => {
@@ -55,7 +49,7 @@ test('a comparison ticks no failure of the design that a loop floods', t => {
 		exploration: null,
 	});
 	const kinds = failureKindsOf([sideOf(ringWith('')), sideOf(ringWith('spanningTree: rstp, '))]);
-	const hasTick = (side: 0 | 1): boolean =>
+	const isTicked = (side: 0 | 1): boolean =>
 		kinds.some(({outcomes}) => outcomes[side]?.tone === 'pass');
-	t.deepEqual([hasTick(0), hasTick(1)], [false, true]);
+	t.deepEqual([isTicked(0), isTicked(1)], [false, true]);
 });

@@ -17,7 +17,8 @@ test('a question that several findings wait for is asked once', t => {
 
 test('a finding whose repair is among the steps refers to them', async t => {
 	const run = check(AWKWARD_DESIGNS['free memory on the node without a replica'] ?? '');
-	const [, findings = ''] = /## Findings(.*)## Latency/s.exec(await report(run, 'markdown')) ?? [];
+	const [, findings = ''] =
+		/## What each failure costs(.*)## Latency/s.exec(await report(run, 'markdown')) ?? [];
 	t.regex(findings, /See step 1 \(needed\)/);
 	t.false(findings.includes(run.result.nextSteps[0]?.text ?? ''));
 });

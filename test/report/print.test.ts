@@ -13,6 +13,7 @@ import {listReportAssumptions} from '../../src/report/summary/coverage.ts';
 import {listHarmsBeyondTable} from '../../src/report/summary/harm.ts';
 import {checkTitle} from '../../src/report/words.ts';
 import {letters, findUnreportedFindings} from './_support/unreported-findings.ts';
+import {listTellings} from './_support/whole-table.ts';
 import {openPage, startBrowser, violations} from '../_support/browser.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {HOSTILE_TEXT} from '../_support/hostile.ts';
@@ -108,7 +109,7 @@ function listWarnings(input: ReportInput): readonly string[] {
 			!findings.some(({text}) => text.includes(reason)),
 	);
 	return [
-		...findings.map(({text}) => text),
+		...findings.flatMap(finding => listTellings(finding, input.result).slice(0, 1)),
 		...warned.map(checkTitle),
 		...listHarmsBeyondTable(input.result).flatMap(({title, text}) => [title, text]),
 		...listReportAssumptions(input),

@@ -7,7 +7,8 @@ import {deviceId} from '../../src/core/ids.ts';
 import {html} from '../../src/report/formats/html.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
-import {failureTable} from '../../src/report/summary/failure-table.ts';
+import {findLine, listWholeTable} from './_support/whole-table.ts';
+import {shortTone} from '../../src/report/summary/findings.ts';
 import {hardwareOf} from '../../src/report/summary/hardware.ts';
 import {orderOf} from '../../src/report/summary/order.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
@@ -54,43 +55,32 @@ test('every format has the three questions first, the same count of scenarios, a
 });
 
 test('a row for several servers shows the worst time, wherever that server stands', async t => {
-	const {consequences} = (await company).result;
-	const servers = consequences
-		.filter(({id}) => id.startsWith('server:'))
-		.map((row, index) => ({
+	const {result} = await company;
+	const slowedBy = (node: string) =>
+		result.consequences.map(row => ({
 			...row,
-			cells: row.cells.map(cell => ({...cell, lastsMs: (cell.lastsMs ?? 0) + index})),
+			cells: row.cells.map(({shares, ...cell}) => ({
+				...cell,
+				shares: shares?.map(share =>
+					row.id === `server:${node}` && share.restarts ? {...share, lastsMs: 500_000} : share,
+				),
+			})),
 		}));
-	const times = servers.map(({cells}) => cells[0]?.lastsMs ?? 0);
-	t.true(new Set(times).size > 1);
-	for (const rows of [servers, servers.toReversed()]) {
-		t.is(
-			failureTable({findings: [], checks: [], consequences: rows}).lines[0]?.cells[0]?.lastsMs,
-			Math.max(...times),
-		);
+	for (const node of ['node1', 'node5']) {
+		const line = findLine({...result, consequences: slowedBy(node)}, 'server:node3');
+		t.regex(line?.cells.at(-1) ?? '', /restart within 9 min/);
 	}
-});
-
-test('the example of a row for many cables is the one whose pause the row shows', async t => {
-	const slowest = 'node4-ceph2';
-	const consequences = (await company).result.consequences.map(row => {
-		const lastsMs = row.id === `cable:${slowest}` ? 3000 : null;
-		const cells = row.cells.map(cell => ({...cell, lastsMs}));
-		return row.id.includes('-ceph') ? {...row, evidence: 'measured' as const, cells} : row;
-	});
-	const titles = failureTable({findings: [], checks: [], consequences}).lines.map(
-		line => line.title,
-	);
-	t.true(titles.includes(`any of 10 cables (such as ${slowest})`), titles.join('; '));
 });
 
 test('a tick never stands beside what stays down or frozen', t => {
 	const {result} = check(shippedText('gallery/three-mini-pcs'));
-	const rows = terminalSummary(result, SCREEN)
-		.split('\n')
-		.filter(line => /\S {2,}(down|frozen|unreachable) /.test(line));
-	t.is(rows.length, 3);
-	t.true(rows.every(line => line.trimStart().startsWith('○ ')));
+	const lost = listWholeTable(result).filter(({cells}) =>
+		/down|lost|unreachable/.test(cells.join()),
+	);
+	t.deepEqual(
+		lost.map(({tone}) => shortTone(tone)),
+		['accepted', 'accepted', 'accepted'],
+	);
 });
 
 test('a measured row names the columns that were only simulated', async t => {
@@ -104,19 +94,19 @@ test('a measured row names the columns that were only simulated', async t => {
 		})),
 	}));
 	for (const text of await texts({...proof, result: {...proof.result, consequences}})) {
-		t.regex(text, /in the lab¹.* ¹ [^.]*guests [^.]*simulated/i);
+		t.regex(text, /in the lab;[^.]* guests[^.]* simulated/);
 	}
 });
 
 test('no width cuts a row’s name or loses its evidence', t => {
 	const {result} = check(shippedText('openvpn-two-node'));
-	const {lines} = failureTable(result);
+	const lines = listWholeTable(result);
 	for (const width of [40, 60, 80]) {
 		const text = terminalSummary(result, {...SCREEN, width, verbose: true});
-		const shown = new Set(text.split(/[\s:“”]+/));
+		const shown = new Set(text.split(/[\s:;“”]+/));
 		t.deepEqual(
 			lines
-				.flatMap(({title}) => title.split(/[ “”]+/))
+				.flatMap(({cells: [title = '']}) => title.split(/[ ;“”]+/))
 				.filter(word => word !== '' && !shown.has(word)),
 			[],
 		);

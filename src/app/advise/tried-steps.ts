@@ -1,4 +1,5 @@
 /** Words the steps of a repair plan, with one entry for each change, and says where the needed ones end. */
+import {listLargeOutages} from '../../judge/impact/words/index.ts';
 import {formerIdsOf} from '../../judge/advice/_change.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
 import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
@@ -119,6 +120,7 @@ export function describeAfterNeeded(
 			blocker: blocker === undefined ? null : mainText(blocker, unrepaired ? judgement : after),
 			...(blocker !== undefined && !isFatal(blocker) && {isUncertain: true}),
 			risks: left.filter(({state}) => state === 'to-decide').length,
+			outagesLeft: listLargeOutages(after),
 			...(missesTwoMs(after) && {missesTwoMs: true}),
 			...(isLatencyUnknown(after) && {isLatencyUnknown: true}),
 			evidence: proof === undefined ? 'static' : 'simulated',

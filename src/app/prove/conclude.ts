@@ -6,7 +6,6 @@ import {isReset} from '../../engines/outcome/harm/incidents.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {describeUntestedLines} from '../../report/summary/coverage.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
-import {forecastCards} from '../../judge/impact/judging.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {RESULT_SCHEMA_VERSION} from '../../judge/scoring/result.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -17,6 +16,7 @@ import {identityOf} from '../design/identity.ts';
 import {crashNotes} from './crash-notes.ts';
 import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
+import {describeScope} from '../../judge/scoring/scope.ts';
 import {capScore} from '../../judge/scoring/score.ts';
 
 /** What a proof or a forecast has produced, before it is judged. */
@@ -49,7 +49,10 @@ export async function concludeProof(found: Found, simulate: Simulate): Promise<R
 
 function inputOf(found: Found, judgement: ReturnType<typeof withRemedies>): ReportInput {
 	const {text: designText, network} = found.design;
-	const result = {...buildResult(found, judgement), cards: forecastCards(network)};
+	const result = {
+		...buildResult(found, judgement),
+		...describeScope(network, judgement.consequences),
+	};
 	return {result, network, runs: found.runs, designText, exploration: null};
 }
 

@@ -1,12 +1,12 @@
 /** Judges a saved run again. The verdict stays the same unless the checks have changed. */
 import type {ReportInput} from '../../report/report.types.ts';
-import {forecastCards} from '../../judge/impact/judging.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {withPipeline} from '../../judge/scoring/pipeline.ts';
 import {withRemedies} from '../advise/remedies.ts';
 import {openDesign} from '../design/design.ts';
 import {differences} from '../prove/differences.ts';
+import {describeScope} from '../../judge/scoring/scope.ts';
 import {capScore} from '../../judge/scoring/score.ts';
 
 export type Rechecked = ReportInput & {
@@ -30,9 +30,15 @@ export function recheck(kept: ReportInput): Rechecked {
 		hasRebuiltFindings: _rebuilt,
 		...saved
 	} = kept.result;
-	const cards = forecastCards(design.network);
-	const steps = provenSteps(kept.result, judgement);
-	const result = withPipeline({...saved, ...judgement, cards, ...steps}, {});
+	const result = withPipeline(
+		{
+			...saved,
+			...judgement,
+			...describeScope(design.network, judgement.consequences),
+			...provenSteps(kept.result, judgement),
+		},
+		{},
+	);
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};
 }
 

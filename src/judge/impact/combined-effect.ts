@@ -1,7 +1,7 @@
 /** What several failures do at worst, for a line or a sentence that stands for all of them. */
 import {maxOf, sum} from '../../core/lists.ts';
-import {dataLostOf} from './consequence.ts';
-import type {DataLost, Row} from './consequence.types.ts';
+import {damagesData, dataLostOf} from './consequence.ts';
+import type {CostShare, DataLost, Row} from './consequence.types.ts';
 import {readEffect} from './effect.ts';
 import type {FailureEffect, GuestGroup, GuestInterruption, ServiceEffect} from './effect.types.ts';
 
@@ -12,6 +12,8 @@ export type GuestCount = {
 	readonly isSame: boolean;
 	/** Whether each of the failures hits some. */
 	readonly isInEach: boolean;
+	/** The guests that any of them hits. It is empty unless every failure names all of its own. */
+	readonly members: readonly CostShare[];
 };
 
 export type CombinedGroup = GuestCount & GuestInterruption & DataLost;
@@ -34,44 +36,52 @@ export type CombinedEffect = {
 /** `total` is the number of guests in the design. */
 export function combineEffects(rows: readonly Row[], total: number): CombinedEffect {
 	const effects = rows.map(row => readEffect(row));
-	const count = (countHit: (effect: FailureEffect) => number | null): GuestCount | null =>
-		combineCounts(effects.map(countHit));
 	return {
 		effects,
-		stopped: count(countStopped),
-		unreachable: count(({guests}) => guests.unreachable?.count ?? null),
-		lostToOwnUsers: count(({usersOutage: outage}) =>
-			outage?.isOwnSwitch === true && outage.kind === 'unreachable' && outage.count !== 'all'
-				? outage.count
-				: null,
-		),
+		stopped: combineCounts(effects.map(withoutTwiceRunning)),
+		unreachable: combineCounts(effects.map(({guests}) => guests.unreachable)),
+		lostToOwnUsers: combineCounts(effects.map(({lostToOwnUsers}) => lostToOwnUsers)),
 		restarted: combineGroups(effects.map(({guests}) => guests.restarted)),
 		paused: combineGroups(effects.map(({guests}) => guests.paused)),
 		othersPause: findLongest(effects.flatMap(effect => listOthersPauses(effect, total))),
 	};
 }
 
-/** `counts` has one entry for each failure, which is `null` if it hits none. */
-function combineCounts(counts: readonly (number | null)[]): GuestCount | null {
-	const known = counts.filter(count => count !== null);
-	const most = maxOf(known, 0);
-	return known.length === 0
+/** `groups` has one entry for each failure, which is `null` if it hits none. */
+function combineCounts(groups: readonly (GuestGroup | null)[]): GuestCount | null {
+	const found = groups.filter(group => group !== null);
+	const most = maxOf(
+		found.map(({count}) => count),
+		0,
+	);
+	const isNamed = found.every(
+		({count, members}) => count === sum(members.map(({names}) => names.length)),
+	);
+	return found.length === 0
 		? null
-		: {most, isSame: known.every(count => count === most), isInEach: !counts.includes(null)};
+		: {
+				most,
+				isSame: found.every(({count}) => count === most),
+				isInEach: found.length === groups.length,
+				members: isNamed ? found.flatMap(({members}) => members) : [],
+			};
 }
 
 const countIn = (groups: readonly (GuestGroup | null)[]): number =>
 	sum(groups.map(group => group?.count ?? 0));
 
-function countStopped({guests: {stopped}, guestsRunningTwice}: FailureEffect): number | null {
+function withoutTwiceRunning({guests, guestsRunningTwice}: FailureEffect): GuestGroup | null {
+	const {stopped} = guests;
 	if (stopped === null || guestsRunningTwice === null) {
-		return stopped?.count ?? null;
+		return stopped;
 	}
-	return stopped.count > guestsRunningTwice ? stopped.count - guestsRunningTwice : null;
+	const count = stopped.count - guestsRunningTwice;
+	const members = stopped.members.filter(share => !damagesData(share));
+	return count > 0 ? {...stopped, count, members} : null;
 }
 
 function combineGroups(groups: readonly (GuestGroup | null)[]): CombinedGroup | null {
-	const count = combineCounts(groups.map(group => group?.count ?? null));
+	const count = combineCounts(groups);
 	const found = groups.filter(group => group !== null);
 	const longest = findLongest(found);
 	return count && longest && {...longest, ...dataLostOf(found), ...count};

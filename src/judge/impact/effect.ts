@@ -13,7 +13,7 @@ import {
 } from './consequence.ts';
 import type {Cell, Consequence, Row} from './consequence.types.ts';
 import type {FailureEffect, ServiceEffect, UsersOutage} from './effect.types.ts';
-import {groupGuests} from './guest-groups.ts';
+import {groupGuests, groupOwnUsersGuests} from './guest-groups.ts';
 
 /** Says what a failure does to quorum, to each group of guests, and to what they depend on. */
 export const readEffect = memoize((row: Row): FailureEffect => {
@@ -26,6 +26,8 @@ export const readEffect = memoize((row: Row): FailureEffect => {
 	return {
 		quorum: readQuorum(row),
 		guests: groupGuests(row),
+		lostToOwnUsers: groupOwnUsersGuests(row),
+		stops: row.stops ?? [],
 		guestsRunningTwice: guests !== undefined && damagesData(guests) ? (guests.count ?? 0) : null,
 		guestsWithoutCopy: guests?.disks?.withoutCopy ?? 0,
 		unnoticedPauseMs: maxOf(
@@ -55,6 +57,12 @@ export const waitsForFence = (row: Row): boolean =>
 /** Whether users lose guests for too long. The failure of their own switch does not count. */
 export const takesGuests = (row: Row): boolean =>
 	readEffect(row).usersOutage?.isOwnSwitch === false;
+
+/** Whether the only lasting harm is to users who sit on the failed part, which is outside the verdict. */
+export function isOnlyOfOwnUsers(row: Row): boolean {
+	const lasting = row.cells.filter(cell => isNoticed(cell) && cell.consequence !== 'interrupted');
+	return lasting.length > 0 && lasting.every(({origin}) => origin === 'users');
+}
 
 /** Whether a node takes only its own guests down, and nobody promised to restart them. */
 export const isWithoutHa = (row: Row): boolean =>

@@ -1,11 +1,15 @@
-/** What a failure does, as everything outside this folder reads it. */
+/** The record of a failure: what it does to quorum, to each guest and to what they depend on. Everything outside this folder quotes it. */
 import type {Evidence} from '../../engines/interface/engine.types.ts';
-import type {DataLost} from './consequence.types.ts';
+import type {CostShare, DataLost, Row} from './consequence.types.ts';
 
 export type FailureEffect = {
 	/** `null` if the design has no corosync. */
 	readonly quorum: QuorumEffect | null;
 	readonly guests: GuestGroups;
+	/** The running guests whose users sit on the failed part. That is outside the verdict. They may be in a group of `guests` too. */
+	readonly lostToOwnUsers: GuestGroup | null;
+	/** What stops although the nodes run on. Results before 0.13.0 do not say. */
+	readonly stops: NonNullable<Row['stops']>;
 	/** How many of the group `stopped` run on two nodes at once, or `null` if none does. */
 	readonly guestsRunningTwice: number | null;
 	/** How many of the guests that stop or restart have their only disk on their own node. */
@@ -47,6 +51,8 @@ export type GuestGroup = GuestInterruption &
 	DataLost & {
 		/** It is 0 in the results of the first releases, which counted no guests. */
 		readonly count: number;
+		/** Each guest by name, with its own cause and lost data. Results before 0.9.0 name none. */
+		readonly members: readonly CostShare[];
 	};
 
 export type GuestInterruption = {

@@ -1,5 +1,5 @@
 /** Groups rows of the impact table into one finding for each cause, and words which failures it covers and what they cost. */
-import {joined} from '../../core/text.ts';
+import {capital, joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {comparedCost, severityOf, stopsMoreThanGuests} from './consequence.ts';
@@ -9,6 +9,7 @@ import {
 	inSentence,
 	partName,
 	withoutRedundantDaemons,
+	withoutRepeatedKind,
 } from './words/failure-names.ts';
 import {failureKind, partInId, coveringFailureId} from '../../model/network/failure-ids.ts';
 
@@ -70,13 +71,15 @@ function findingText([first, ...others]: RowFinding['rows'], all: readonly Row[]
 	// A failure that is worse in some respect gets a sentence of its own.
 	const different = unnamed.get('different');
 	const separateSentences = different === undefined ? [] : [findingText(different, all)];
-	const subject = inSentence(failuresText(named, all));
-	const opening =
-		first.class === 'cold-start'
-			? `In a ${subject}`
-			: `If ${subject} fail${isPair(first) ? 's at the same time' : 's'}`;
+	const opening = capital(describeCondition(first, failuresText(named, all)));
 	return [`${opening}, ${cost}.`, ...compared, ...separateSentences].join(' ');
 }
+
+/** Such as `if switch1 fails`. `name` may stand for several failures of the row's kind. */
+export const describeCondition = (row: Row, name = withoutRepeatedKind(row)): string =>
+	row.class === 'cold-start'
+		? `in a ${inSentence(name)}`
+		: `if ${inSentence(name)} fail${isPair(row) ? 's at the same time' : 's'}`;
 
 const isPair = (row: Row): boolean => failureKind(row) === 'together';
 
@@ -102,7 +105,7 @@ function describeFamily(
 }
 
 /** Describes a row's cost in words that follow "If pve1 fails,". */
-function costText({reason, cells, class: kind, cause, isQuorumIgnored}: Row): string {
+export function costText({reason, cells, class: kind, cause, isQuorumIgnored}: Row): string {
 	const stopped = cells.filter(stopsMoreThanGuests).toReversed();
 	const guestCells = cells.filter(cell => cell.origin === 'users' || cell.aspect === 'guests');
 	const reported =

@@ -17,6 +17,18 @@ export function groupGuests(row: Row): GuestGroups {
 	return (guests.shares ?? users.shares) === undefined ? groupByCounts(cells) : groupByNames(cells);
 }
 
+/** The guests that only the users of the failed switch or machine lose. */
+export function groupOwnUsersGuests(row: Row): GuestGroup | null {
+	const users = findCell(row, 'users');
+	return users?.origin === 'users' && staysDown(users)
+		? toGroup(
+				{evidence: row.evidence, ...users},
+				users.shares?.filter(staysDown).flatMap(({names}) => names).length,
+				users.shares?.filter(staysDown),
+			)
+		: null;
+}
+
 type GuestCells = {readonly guests: Cell; readonly users: Cell};
 
 const needsIntervention = (cost: Cell | CostShare): boolean => staysDown(cost) || damagesData(cost);
@@ -36,15 +48,17 @@ function groupByNames({guests, users}: GuestCells): GuestGroups {
 	const grouped = new Set<string>();
 	// Makes a group of the guests in `shares` that no earlier call has taken. `restarts` is left out for guests that do not come back by themselves.
 	const take = (shares: readonly CostShare[], restarts?: boolean): GuestGroup | null => {
-		const members = new Set(shares.flatMap(({names}) => names.filter(name => !grouped.has(name))));
-		members.forEach(name => grouped.add(name));
-		const timedBy = restarts === undefined ? shares : interruptions;
-		const hasMember = ({names}: CostShare): boolean => names.some(name => members.has(name));
-		const longest = timedBy.find(hasMember);
-		const dataLost = dataLostOf(shares.filter(hasMember));
+		const members = shares.flatMap(share => {
+			const names = share.names.filter(name => !grouped.has(name));
+			names.forEach(name => grouped.add(name));
+			return names.length === 0 ? [] : {...share, names};
+		});
+		const taken = new Set(members.flatMap(({names}) => names));
+		const timedBy = restarts === undefined ? members : interruptions;
+		const longest = timedBy.find(({names}) => names.some(name => taken.has(name)));
 		return longest === undefined
 			? null
-			: toGroup({...longest, ...dataLost, restarts}, members.size);
+			: toGroup({...longest, ...dataLostOf(members), restarts}, taken.size, members);
 	};
 	const stopped = take(ofGuests.filter(needsIntervention));
 	return {
@@ -92,10 +106,12 @@ function splitInterrupted(cell: Cell): Pick<GuestGroups, 'restarted' | 'paused'>
 function toGroup(
 	cost: Pick<Cell, 'consequence' | 'lastsMs' | 'evidence' | 'count' | 'restarts'> & DataLost,
 	count = cost.count ?? 0,
+	members: readonly CostShare[] = [],
 ): GuestGroup {
 	const {consequence, lastsMs, evidence = 'static', restarts} = cost;
 	return {
 		count,
+		members,
 		lastsMs: consequence === 'interrupted' ? lastsMs : null,
 		evidence,
 		restarts,

@@ -22,11 +22,20 @@ export {
 	stopsMoreThanGuests,
 	worstConsequence,
 } from './consequence.ts';
-export type {ImpactAspect, Cause, Cell, Consequence, Loss, Row} from './consequence.types.ts';
+export type {
+	ImpactAspect,
+	Cause,
+	Cell,
+	Consequence,
+	CostShare,
+	Loss,
+	Row,
+} from './consequence.types.ts';
 export {
 	countLostGuests,
 	countMostHit,
 	guestInterruptionMs,
+	isOnlyOfOwnUsers,
 	isWithoutHa,
 	readEffect,
 	splitsGateway,
@@ -36,7 +45,7 @@ export {
 	waitsForFence,
 } from './effect.ts';
 export {countSilentlyLostGuests, isSilentOutage, silentlyTakesQuorum} from './silent/harm.ts';
-export {foldRows, pickExample, worstCells} from './fold.ts';
+export {foldRows} from './fold.ts';
 export {
 	IMPACT_ASPECTS,
 	ROOT_CAUSES,
@@ -46,7 +55,7 @@ export {
 	rowSchema,
 	subjectsSchema,
 } from './row.schema.ts';
-export {isCombination, isSinglePoint} from './table.ts';
+export {countParts, isCombination, isSinglePoint} from './table.ts';
 export {
 	usersBasisOf,
 	NO_GUEST_NETWORK,

@@ -32,6 +32,7 @@ export type GuestDetail =
 				| 'fails-over'
 				| 'down-for-a-time'
 				| 'needs-manual-start'
+				| 'no-node-left'
 				| 'not-started-again'
 				| 'stopped-without-quorum'
 				| 'stopped-by-reset'

@@ -57,6 +57,10 @@ const shareSchema = z.object({
 	restarts: z.literal(true).describe('These guests boot again.').optional(),
 	dataLostMs: z.number().positive().optional(),
 	dataLostUnbounded: z.literal(true).optional(),
+	cause: z
+		.string()
+		.describe('The first cause for which users lose these guests for good, such as `local-disk`.')
+		.optional(),
 	evidence: evidenceSchema,
 	violates: z.literal(true).describe('The requirements do not allow this cost.').optional(),
 });
@@ -267,6 +271,15 @@ export const rowSchema = z.object({
 	isForSomeUsers: z
 		.literal(true)
 		.describe('The guests run, and users who come in at another place still reach them.')
+		.optional(),
+	stops: z
+		.array(
+			z.object({
+				what: z.enum(['replication', 'backups', 'failover']),
+				isPartly: z.literal(true).describe('It goes on for some nodes.').optional(),
+			}),
+		)
+		.describe('What stops until the repair, by the forecast, although the nodes run on.')
 		.optional(),
 	cause: z.enum(ROOT_CAUSES).describe('What its harm comes down to.').optional(),
 });

@@ -20,7 +20,13 @@ import {
 } from './demands.ts';
 import type {FailureCost} from './evidence.ts';
 import {findRootCause} from './causes.ts';
-import {lossClauses, describeWorstLosses} from './words/losses.ts';
+import {
+	type FindFirstCause,
+	firstCausesOf,
+	hasTooFewReporters,
+	withoutNodes,
+} from './first-cause.ts';
+import {describeLostGuests, describeWorstLosses, lossClauses} from './words/losses.ts';
 import {IMPACT_ASPECTS} from './row.schema.ts';
 import {sharesOf} from './shares.ts';
 import {withGuestLosses} from './users.ts';
@@ -35,8 +41,9 @@ export function judgeRow(
 	cost: FailureCost,
 	demands = network.requirements.survival,
 ): Row {
-	const {losses: found, forecast} = cost;
+	const {forecast} = cost;
 	const {failure} = forecast;
+	const found = withoutNodes(network, failure, cost.losses);
 	const isManualTakeover = forecast.resumesByHand === true && allowsManualTakeover(demands);
 	const demand = isManualTakeover ? 'accept' : demandFor(demands, failure, found);
 	const violating = findViolatingLosses(found, demand, demands);
@@ -55,7 +62,10 @@ export function judgeRow(
 		demand,
 		status,
 		consequence: worstConsequence(found),
-		cells: withShares(network, buildCells(network, found, cost.covered), judged),
+		cells: withShares(network, buildCells(network, found, cost.covered), {
+			...judged,
+			causeOf: firstCausesOf(network, found, isManualTakeover),
+		}),
 		evidence: cost.evidence,
 		runs: cost.runs,
 		...(cost.sameAs !== undefined && {sameAs: cost.sameAs}),
@@ -100,9 +110,6 @@ function isForSomeUsers(losses: readonly Loss[]): boolean {
 		lasting.every(({detail}) => detail.kind === 'unreachable' && !detail.isForAll)
 	);
 }
-
-const hasTooFewReporters = ({detail}: Loss): boolean =>
-	detail.kind === 'store-shortage' && detail.shortage.missing === 'reporters';
 
 /** Builds one cell for each aspect that the design has, from its worst losses. `covered` gives the evidence for an aspect that loses nothing. */
 export function buildCells(
@@ -157,16 +164,16 @@ const fenceMarkOf = (worst: readonly Loss[]): Pick<Cell, 'awaitsFence'> =>
 function withShares(
 	network: Network,
 	cells: readonly Cell[],
-	{found, violating}: JudgedLosses,
+	{found, violating, causeOf}: JudgedLosses & {readonly causeOf: FindFirstCause},
 ): readonly Cell[] {
-	const violatingSet = new Set(violating);
+	const judged = {violating: new Set(violating), causeOf};
 	return cells.map(cell => {
 		const cellLosses = found.filter(
 			({aspect}) => aspect === cell.aspect && aspect !== 'management',
 		);
 		return cellLosses.length === 0
 			? cell
-			: {...cell, shares: sharesOf(network, cellLosses, violatingSet)};
+			: {...cell, shares: sharesOf(network, cellLosses, judged)};
 	});
 }
 
@@ -250,29 +257,30 @@ function reasonOf(network: Network, status: RowStatus, losses: JudgedLosses): st
 	switch (status) {
 		case 'violated':
 			if (violating.every(({consequence}) => consequence === 'interrupted')) {
-				return tooLongText(network, violating);
+				return tooLongText(network, violating, found);
 			}
 			return violating.every(({bySharedPart}) => bySharedPart === true)
-				? unmovedText(network, violating)
-				: describeWorstLosses(network, violating);
+				? unmovedText(network, violating, found)
+				: describeWorstLosses(network, violating, found);
 		case 'unclear':
 			return `the forecast was that ${describeWorstLosses(network, contradicted) ?? ''}, but in the runs this did not happen`;
 		case 'accepted':
 			return describeWorstLosses(network, found);
 		case 'survived':
-			return byHand.length === 0 ? null : unmovedText(network, byHand);
+			return byHand.length === 0 ? null : unmovedText(network, byHand, found);
 	}
 }
 
-function tooLongText(network: Network, losses: readonly Loss[]): string {
+function tooLongText(network: Network, losses: readonly Loss[], all: readonly Loss[]): string {
 	const {survival} = network.requirements;
 	const limitMs = maxOf(losses.map(loss => allowedInterruptionMs(loss, survival)));
 	const who = limitMs === survival.ownBackWithinMs ? 'the design' : 'the purpose';
-	return `${describeWorstLosses(network, losses) ?? ''}, and ${who} allows ${formatDurationMs(limitMs)}`;
+	const late = `${describeWorstLosses(network, losses) ?? ''}, and ${who} allows ${formatDurationMs(limitMs)}`;
+	return [late, ...describeLostGuests(network, all)].join('; ');
 }
 
-const unmovedText = (network: Network, losses: readonly Loss[]): string =>
-	`${describeWorstLosses(network, losses) ?? ''}, and HA does not move a guest while its node is up`;
+const unmovedText = (network: Network, losses: readonly Loss[], all: readonly Loss[]): string =>
+	`${describeWorstLosses(network, losses, all) ?? ''}, and HA does not move a guest while its node is up`;
 
 /** The losses that a finding about this failure reports. The guests of a dead node alone make no finding. */
 function chooseReportedLosses(

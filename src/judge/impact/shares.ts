@@ -9,38 +9,47 @@ import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {isRestart, dataLostOf} from './consequence.ts';
 import type {Loss, CostShare, Subjects} from './consequence.types.ts';
+import type {FindFirstCause, FirstCause} from './first-cause.ts';
 import {isStoppedStandby} from './standby.ts';
 import {usedGuests} from './users.ts';
 
-/** Groups the losses of one aspect by their cost. `violating` are those that the requirements do not allow. */
+type Judged = {
+	/** The losses that the requirements do not allow. */
+	readonly violating: ReadonlySet<Loss>;
+	readonly causeOf: FindFirstCause;
+};
+
+/** Groups the losses of one aspect by their cost and their cause. */
 export function sharesOf(
 	network: Network,
 	losses: readonly Loss[],
-	violating: ReadonlySet<Loss>,
+	{violating, causeOf}: Judged,
 ): readonly CostShare[] {
-	const groups: [Loss, ...Loss[]][] = [];
+	const groups: {first: Loss; cause: FirstCause | undefined; names: string[]}[] = [];
 	for (const loss of losses.filter(candidate => !isStoppedStandby(network, candidate))) {
-		const sameCost = groups.findLast(
-			([first]) => costsTheSame(first, loss) && violating.has(first) === violating.has(loss),
+		const cause = causeOf(loss);
+		const alike = groups.findLast(
+			group =>
+				group.cause === cause &&
+				costsTheSame(group.first, loss) &&
+				violating.has(group.first) === violating.has(loss),
 		);
-		if (sameCost === undefined) {
-			groups.push([loss]);
+		if (alike === undefined) {
+			groups.push({first: loss, cause, names: [loss.subject]});
 		} else {
-			sameCost.push(loss);
+			alike.names.push(loss.subject);
 		}
 	}
-	return groups.map(group => {
-		const [first] = group;
-		return {
-			names: group.map(({subject}) => subject),
-			consequence: first.consequence,
-			lastsMs: first.lastsMs,
-			...(isRestart(first) && {restarts: true}),
-			...dataLostOf([first]),
-			evidence: first.evidence ?? 'static',
-			...(violating.has(first) && {violates: true}),
-		};
-	});
+	return groups.map(({first, cause, names}) => ({
+		names,
+		consequence: first.consequence,
+		lastsMs: first.lastsMs,
+		...(isRestart(first) && {restarts: true}),
+		...dataLostOf([first]),
+		...(cause !== undefined && {cause}),
+		evidence: first.evidence ?? 'static',
+		...(violating.has(first) && {violates: true}),
+	}));
 }
 
 /** It compares fields and builds no key, because the search for repairs makes thousands of rows. */

@@ -62,6 +62,10 @@ export function isSinglePoint({id, class: kind, cells, status, reason}: Row): bo
 	);
 }
 
+/** Counts the parts whose failure has a row. A daemon, a cold start and a pair of failures are none. */
+export const countParts = (rows: readonly Row[]): number =>
+	rows.filter(({id}) => !isOfKind(id, 'daemon', 'cold-start', 'together')).length;
+
 export const isCombination = ({id}: Pick<Row, 'id'>): boolean => isOfKind(id, 'together');
 
 /** Returns the cost behind each row except the cold starts, or `null` if there is no table. */

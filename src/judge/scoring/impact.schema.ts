@@ -1,5 +1,6 @@
 /** The impact table and its summaries, as results and explorations store them. */
 import * as z from 'zod';
+import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import {
 	IMPACT_ASPECTS,
 	cardsSchema,
@@ -65,7 +66,25 @@ const usersSchema = z.object({
 		),
 });
 
+const notJudgedSchema = z.object({
+	what: z
+		.string()
+		.describe(
+			'`disks`, `backups`, `power`, `other-power` (beyond the shared risks), `power-of`, `site`, `router` or `users-switch`.',
+		),
+	names: z
+		.array(z.string())
+		.describe('The devices without a feed, or the router’s address.')
+		.optional(),
+});
+
+export type NotJudged = DeepReadonly<z.infer<typeof notJudgedSchema>>;
+
 export const impactFields = {
+	notJudged: z
+		.array(notJudgedSchema)
+		.describe('What can stop guests or lose their data, and has no row in `consequences`.')
+		.optional(),
 	users: usersSchema.describe('Whether guests stay available.').optional(),
 	cards: cardsSchema.optional(),
 	otherHarm: z

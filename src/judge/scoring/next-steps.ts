@@ -104,6 +104,15 @@ export const nextStepFields = {
 				.describe('It is open whether `blocker` makes the design not ready.')
 				.optional(),
 			risks: z.int().nonnegative(),
+			outagesLeft: z
+				.array(
+					z.object({
+						failures: z.array(z.string()).describe('Their ids in the changed design.'),
+						text: z.string().describe('Such as `switch1 hangs`.'),
+					}),
+				)
+				.describe('The failures that then still take most guests from their users.')
+				.optional(),
 			missesTwoMs: z.literal(true).describe('Round trips are still not below 2 ms.').optional(),
 			isLatencyUnknown: z
 				.literal(true)

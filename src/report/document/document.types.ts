@@ -104,6 +104,8 @@ export type TableRow = {
 	/** The mark before each further cell, and the smaller text beneath it. */
 	readonly marks?: readonly (Tone | null)[] | undefined;
 	readonly notes?: readonly string[] | undefined;
+	/** Short texts beneath the row, across its columns. Markdown gives them a last column. */
+	readonly details?: Blocks | undefined;
 	/** Whether the row is the sum of those above it, which a page sets in bold. */
 	readonly isTotal?: boolean | undefined;
 };

@@ -76,7 +76,7 @@ function markupOf(block: Block, place: Place): Markup {
 		case 'list':
 			return listMarkup(block, place);
 		case 'table':
-			return tableMarkup(block);
+			return tableMarkup(block, place);
 		case 'commands':
 			return commandsMarkup(block, place);
 		case 'quote':
@@ -162,7 +162,7 @@ function entryMarkup(item: ListItem, {id, evidence}: ItemEntry, place: Place): M
 	return markup`<details class="entry" id="${id}"><summary>${markOf(tone) ?? NO_MARK}<span>${words}</span></summary><div class="evidence">${blocksMarkup(evidence, place)}</div></details>`;
 }
 
-function tableMarkup({columns, rows, figures = []}: TableBlock): Markup {
+function tableMarkup({columns, rows, figures = []}: TableBlock, place: Place): Markup {
 	const classOf = (index: number, colour?: Tone | null): Markup | null => {
 		const name = figures.includes(columns[index] ?? '') ? 'number' : colour;
 		return name ? markup` class="${name}"` : null;
@@ -174,7 +174,13 @@ function tableMarkup({columns, rows, figures = []}: TableBlock): Markup {
 	};
 	const rowOf = (row: TableRow): Markup => {
 		const [first = '', ...cells] = row.cells;
-		return markup`<tr${row.isTotal === true ? markup` class="total"` : null}><th scope="row"${classOf(0)} dir="auto">${markOf(row.tone)}${linked(first, row.link)}</th>${cells.map((cell, index) => cellOf(row, cell, index))}</tr>`;
+		const details = shownBlocks(row.details ?? [], true);
+		const style = row.isTotal === true ? 'total' : details.length > 0 ? 'explained' : null;
+		const beneath =
+			details.length === 0
+				? null
+				: markup`<tr class="details"><td colspan="${String(columns.length)}">${blocksMarkup(details, place)}</td></tr>`;
+		return markup`<tr${style === null ? null : markup` class="${style}"`}><th scope="row"${classOf(0)} dir="auto">${markOf(row.tone)}${linked(first, row.link)}</th>${cells.map((cell, index) => cellOf(row, cell, index))}</tr>${beneath}`;
 	};
 	return markup`<div class="scrolls" tabindex="0" role="group" aria-label="${columns.join(', ')}"><table><thead><tr>${columns.map((name, index) => markup`<th scope="col"${classOf(index)}>${name}</th>`)}</tr></thead><tbody>${rows.map(rowOf)}</tbody></table></div>`;
 }

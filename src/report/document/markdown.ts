@@ -95,12 +95,15 @@ function listText({items, rest}: Plain<'list'>, level: number): string {
 }
 
 function tableText({columns, rows, figures = []}: Plain<'table'>): string {
+	const hasDetails = rows.some(({details}) => details.length > 0);
+	const titles = [...columns, ...(hasDetails ? ['Details'] : [])];
 	return [
-		columns.map(prose),
-		columns.map(name => (figures.includes(name) ? '---:' : '---')),
-		...rows.map(({cells, tone}) =>
-			cells.map((cell, index) => (index === 0 ? markText(tone) : '') + prose(cell)),
-		),
+		titles.map(prose),
+		titles.map(name => (figures.includes(name) ? '---:' : '---')),
+		...rows.map(({cells, tone, details}) => [
+			...cells.map((cell, index) => (index === 0 ? markText(tone) : '') + prose(cell)),
+			...(hasDetails ? [details.map(itemText).join(' ')] : []),
+		]),
 	]
 		.map(cells => `| ${cells.join(' | ')} |`)
 		.join('\n');

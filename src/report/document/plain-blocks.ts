@@ -19,6 +19,8 @@ export type PlainItem = Pick<ListItem, 'label' | 'text' | 'tone'> & {
 	readonly details?: readonly PlainBlock[];
 };
 
+type PlainRow = Pick<TableRow, 'cells' | 'tone'> & {readonly details: readonly PlainItem[]};
+
 export type PlainBlock =
 	| (ConclusionBlock & {readonly text: string})
 	| (Pick<SectionBlock, 'kind' | 'title' | 'tone' | 'role'> & {
@@ -32,7 +34,7 @@ export type PlainBlock =
 			/** Counts the items that are left out. It is empty if there are none. */
 			readonly rest: string;
 	  }
-	| TableBlock
+	| (Omit<TableBlock, 'rows'> & {readonly rows: readonly PlainRow[]})
 	| (CommandsBlock & {readonly caption: string})
 	| Omit<QuoteBlock, 'source'>
 	| {readonly kind: 'drawing'; readonly lines: readonly string[]};
@@ -88,9 +90,19 @@ export const markText = (tone: Tone | null | undefined): string =>
 	tone ? `${TONE_MARKS[tone]} ` : '';
 
 /** Writes each cell's mark and note into its text. */
-function plainRow({cells: [first = '', ...others], tone, marks, notes}: TableRow): TableRow {
+function plainRow({
+	cells: [first = '', ...others],
+	tone,
+	marks,
+	notes,
+	details = [],
+}: TableRow): PlainRow {
 	const texts = others.map(
 		(cell, index) => markText(marks?.[index]) + [cell, notes?.[index]].filter(Boolean).join(' · '),
 	);
-	return {tone, cells: [first, ...texts]};
+	return {
+		tone,
+		cells: [first, ...texts],
+		details: shownBlocks(details).filter(block => block.kind === 'text'),
+	};
 }

@@ -154,12 +154,17 @@ function tableLines({columns, rows, figures = []}: Plain<'table'>, place: Place)
 	const cells = [columns, ...rows.map(row => row.cells)].map(row => row.map(plain));
 	const room = place.width - place.indent.length - markWidth - STEP.length * (columns.length - 1);
 	const widths = columnWidths(cells, room);
+	const beneath = (details: readonly PlainItem[] = []): Lines =>
+		details.flatMap(item => itemLines(item, '', deeper(place, markWidth + STEP.length)));
 	if (widths === null) {
-		return rows.flatMap(({tone, cells: [label = '', ...others]}) => {
+		return rows.flatMap(({tone, details, cells: [label = '', ...others]}) => {
 			const named = others.flatMap((cell, index) =>
 				cell ? [columns[index + 1], cell].filter(Boolean).join(': ') : [],
 			);
-			return marked({text: [label, ...named].join('; '), tone}, place, '- ');
+			return [
+				...marked({text: [label, ...named].join('; '), tone}, place, '- '),
+				...beneath(details),
+			];
 		});
 	}
 	const [head = [], ...body] = cells.map((row, at) => {
@@ -174,7 +179,10 @@ function tableLines({columns, rows, figures = []}: Plain<'table'>, place: Place)
 			return (place.indent + mark + padded.join(STEP)).trimEnd();
 		});
 	});
-	return [...head.map(line => place.paint.dim(line)), ...body.flat()];
+	return [
+		...head.map(line => place.paint.dim(line)),
+		...body.flatMap((lines, at) => [...lines, ...beneath(rows[at]?.details)]),
+	];
 }
 
 function commandLines(commands: Plain<'commands'>, {paint, indent}: Place): Lines {

@@ -26,7 +26,7 @@ export const PRINT_STYLE = `@media print {
 	.verdict-word { font-size: 24px; } .verdict { margin: 8px 0 9px; }
 	th, td { padding-top: 2.5px; padding-bottom: 2.5px; } .legend { margin-bottom: 0; gap: 3px 16px; }
 	tr, figure, .step, li, dd, .entry, #plan, #repeat, .closing { break-inside: avoid; }
-	.scrolls + .aside, tbody tr:is(:nth-child(2), :last-child) { break-before: avoid; }
+	.details, .scrolls + .aside, tbody tr:is(:nth-child(2), :last-child) { break-before: avoid; }
 	figure, .scrolls { overflow: visible; }
 	.sheet { display: flex; flex-direction: column; min-height: 268mm; } .gap { flex: 1; max-height: 18px; } #reasons:empty + .gap { display: none; }
 	.sheet h2, #what-if thead th { font-size: 11.5px; } .sheet h2 { margin: 7px 0 4px; } #what-if { margin: 5px 0 0; } #what-if tbody th { width: 40%; } #what-if td:last-child { min-width: 11.5em; }

@@ -75,7 +75,8 @@ h4, h5 { font-size: 1em; font-weight: 620; margin: .8em 0 .3em; } .caption { mar
 .way-back { margin: .8em 0 .8em 1.4em; padding: .1em 1em; border: 2px dashed var(--risk); border-radius: 4px; }
 .way-back > :first-child { color: var(--risk); } .way-back pre { background: none; }
 .scrolls { overflow-x: auto; } .scrolls :is(th, td) { overflow-wrap: break-word; } .scrolls .number { white-space: nowrap; }
-#costs table { margin-bottom: .4em; } #costs td.note:not(:last-child) { white-space: nowrap; } #costs tbody th { padding-left: 1.4em; text-indent: -1.4em; }
+#costs table { margin-bottom: .4em; } #costs tbody th { width: 30%; padding-left: 1.4em; text-indent: -1.4em; }
+.explained > * { border-bottom: 0; } .details td { padding: 0 0 .4em 1.4em; } .details p { max-width: none; margin: 0 0 .15em; font-size: inherit; }
 th a, .items a { color: inherit; text-decoration-color: var(--line); text-underline-offset: .2em; }
 td:is(.note, .risk, .fail) { color: var(--tone); } td:is(.risk, .fail) { font-weight: 600; }
 td .to-replay { margin-left: .5em; color: var(--accent); }
@@ -190,7 +191,8 @@ ${PICTURE_STYLE}
 	:is(#costs, #hardware) tbody tr { padding-bottom: .4em; border-bottom: 1px solid var(--line); } :is(#costs, #hardware) tbody th { padding-bottom: 0; }
 	:is(#costs, #hardware) td { padding: 0 0 0 1.4em; text-align: left; } #hardware tbody td:empty { display: none; }
 	.player > figure svg { max-width: none; max-height: 26rem; }
-	:is(#costs, #hardware, #what-if) td::before { content: attr(data-column) ": "; color: var(--soft); font-weight: 400; }
+	#costs tbody th { width: auto; } #costs tbody .explained { padding-bottom: 0; border: 0; }
+	:is(#costs, #hardware, #what-if) td[data-column]::before { content: attr(data-column) ": "; color: var(--soft); font-weight: 400; }
 }
 ${PRINT_STYLE}
 `;

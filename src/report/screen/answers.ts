@@ -3,18 +3,19 @@ import {maxOf} from '../../core/lists.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {table} from '../document/blocks.ts';
 import {blockLines} from '../document/terminal.ts';
-import type {QuestionAnswer, Tone} from '../summary/answer.types.ts';
+import type {QuestionAnswer} from '../summary/answer.types.ts';
 import {leadingAnswersOf} from '../summary/answers.ts';
 import {shortTone} from '../summary/findings.ts';
 import {
 	describeTableGap,
+	describeOutsideLines,
 	hasNode,
-	listWorstSilentLines,
-	type ShortLine,
+	listWorstOutsideLines,
 	shortTable,
 } from '../summary/short-table.ts';
+import {describeKey} from '../summary/key.ts';
 import {shownSteps} from '../summary/steps.ts';
-import {SILENT_HEADING, TONE_MARKS} from '../words.ts';
+import {TONE_MARKS} from '../words.ts';
 import {hanging, type Lines, marked, type Screen, tinted} from './lines.ts';
 
 /** A narrower column of causes goes beneath the words. */
@@ -36,7 +37,7 @@ export function answerLines(
 	});
 }
 
-/** The table, the risks that are no failures and have no step, and the key. Then come the parts that fail with their links up. */
+/** The table, the risks that are no failures and have no step, and the key. Then comes what is not in the verdict. */
 export function failureBlocks(result: Result, screen: Screen): readonly Lines[] {
 	const short = shortTable(result);
 	// Beside a failure that blocks, the harmless ones are left to the details. The loss of a node is always shown.
@@ -45,45 +46,23 @@ export function failureBlocks(result: Result, screen: Screen): readonly Lines[] 
 		.filter(line => !hasBlocker || line.tone !== 'pass' || hasNode(line))
 		.map(line => ({...line, tone: shortTone(line.tone)}));
 	// Both parts are laid out as one table, so that they have the same columns.
-	const rows = [...lines, ...listWorstSilentLines(short)];
+	const rows = [...lines, ...listWorstOutsideLines(short)];
 	const printed = blockLines([table(short.columns, rows)], screen).flat();
 	const rareAt = printed.findIndex(line => line.startsWith(TONE_MARKS.rare));
 	const rare = rareAt === -1 ? [] : printed.slice(rareAt);
 	const dim = (line: string): string => screen.paint.dim(line);
-	const {otherRisks} = shownSteps(result);
-	const tones = [...leadingAnswersOf(result), ...lines, ...otherRisks].map(({tone}) => tone);
+	const {otherRisks, needed, recommended} = shownSteps(result);
+	const marks = [...leadingAnswersOf(result), ...otherRisks, ...needed, ...recommended];
+	const tones = marks.flatMap(({tone}) => tone ?? []);
 	return [
 		[
 			...printed.slice(0, printed.length - rare.length),
 			...hanging('  ', hasBlocker ? '' : (describeTableGap(result) ?? ''), screen),
 			...otherRisks.flatMap(({tone, text}) => marked(tone, text, screen)),
-			...hanging('Key: ', describeKey(tones, nameWhoAllows(result, lines)), screen).map(dim),
+			...hanging('Key: ', describeKey(result, lines, tones), screen).map(dim),
 		],
-		rare.length === 0 ? [] : [...hanging('  ', SILENT_HEADING, screen).map(dim), ...rare],
+		rare.length === 0
+			? []
+			: [...hanging('  ', describeOutsideLines(short) ?? '', screen).map(dim), ...rare],
 	];
-}
-
-function describeKey(tones: readonly Tone[], accepted: string): string {
-	const meanings = [
-		['fail', 'must be fixed'],
-		['risk', 'to decide'],
-		['unknown', 'not known'],
-		['accepted', accepted],
-	] as const;
-	return meanings
-		.flatMap(([tone, meaning]) => (tones.includes(tone) ? `${TONE_MARKS[tone]} ${meaning}` : []))
-		.join(' · ');
-}
-
-function nameWhoAllows({requirements}: Result, lines: readonly ShortLine[]): string {
-	const purpose = requirements?.purpose?.name;
-	const allowed = purpose === undefined ? 'allowed' : `allowed by the purpose “${purpose}”`;
-	const accepted = 'accepted in the design';
-	const byDesign = lines
-		.filter(({tone}) => tone === 'accepted')
-		.map(({finding}) => finding?.accepted?.by === 'design');
-	if (!byDesign.includes(true)) {
-		return byDesign.length === 0 ? 'allowed' : allowed;
-	}
-	return byDesign.includes(false) ? `${allowed}, or ${accepted}` : accepted;
 }

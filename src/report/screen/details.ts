@@ -5,8 +5,9 @@ import {facts, section, text} from '../document/blocks.ts';
 import type {SectionBlock} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
 import {checksSection} from '../sections/checks.ts';
-import {failuresSection, harmSections} from '../sections/failures.ts';
+import {failuresSection} from '../sections/failures.ts';
 import {findingSections} from '../sections/findings.ts';
+import {harmSections} from '../sections/harm.ts';
 import {slowestPathBlocks} from '../sections/latency.ts';
 import {scenariosSection} from '../sections/scenarios.ts';
 import {answersOf} from '../summary/answers.ts';
@@ -28,8 +29,8 @@ export function detailBlocks(result: Result, screen: Screen): readonly Lines[] {
 		[
 			...answerSections(result),
 			...stepBlocks(result),
-			...findingSections(result),
 			failuresSection(result),
+			...findingSections(result),
 			...harmSections(result),
 			checksSection(result),
 			scenariosSection(result),

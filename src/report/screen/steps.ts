@@ -2,12 +2,12 @@
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {describeLatencyWayOut} from '../summary/latency-way-out.ts';
 import {type ShownStep, shownSteps} from '../summary/steps.ts';
-import {dimmed, hanging, type Lines, type Screen} from './lines.ts';
+import {dimmed, hanging, type Lines, marked, type Screen} from './lines.ts';
 
 const INDENT = '   ';
 
 export function stepLines(result: Result, screen: Screen): Lines {
-	const {needed, outcome, recommended, closing} = shownSteps(result);
+	const {needed, outcome, recommended, closing, limits} = shownSteps(result);
 	const under = (heading: string, lines: Lines): Lines =>
 		lines.length === 0 ? [] : [screen.paint.bold(heading), ...lines];
 	return [
@@ -21,15 +21,23 @@ export function stepLines(result: Result, screen: Screen): Lines {
 			recommended.flatMap(step => linesOf(step, screen)),
 		),
 		...(closing === null ? [] : hanging('', closing, screen)),
+		...(limits.length > 0 &&
+		closing === null &&
+		needed.length + outcome.length + recommended.length > 0
+			? ['']
+			: []),
+		...limits.flatMap(text => hanging('', text, screen)),
 	];
 }
 
-function linesOf({number, text, purchase, why, drawback}: ShownStep, screen: Screen): Lines {
+function linesOf({number, text, purchase, why, tone, drawback}: ShownStep, screen: Screen): Lines {
 	const inner = {...screen, width: screen.width - INDENT.length};
 	return [
 		...hanging(`${number}.`.padEnd(INDENT.length), text, screen),
 		...hanging(INDENT, purchase ?? '', screen),
-		...dimmed(why ?? '', inner).map(line => INDENT + line),
+		...(tone === undefined ? dimmed(why ?? '', inner) : marked(tone, why ?? '', inner)).map(
+			line => INDENT + line,
+		),
 		...hanging(INDENT, drawback === null ? '' : `Drawback: ${drawback}`, screen),
 	];
 }

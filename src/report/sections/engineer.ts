@@ -5,9 +5,10 @@ import type {ReportInput} from '../report.types.ts';
 import {listReportAssumptions, untestedOf} from '../summary/coverage.ts';
 import {testSections} from '../test/sections.ts';
 import {checksSection} from './checks.ts';
-import {costsSection, harmSections} from './failures.ts';
+import {costsSection} from './failures.ts';
 import {findingsSection} from './findings.ts';
 import {hardwareSection} from './hardware.ts';
+import {harmSections} from './harm.ts';
 import {latencySection} from './latency.ts';
 import {provenanceSection} from './provenance.ts';
 import {type ScenarioItems, scenariosSection} from './scenarios.ts';
@@ -24,10 +25,10 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 	const {result, runs} = input;
 	const untested = untestedOf(input);
 	return [
+		costsSection(result, runs),
 		findingsSection(result, runs),
 		{...section('Expectations', ...testSections(result)), id: 'expectations'},
 		latencySection(input, {isPage: page !== undefined}),
-		costsSection(result),
 		...harmSections(result),
 		page?.timeline ?? null,
 		scenariosSection(result, page?.scenarioItems),

@@ -1,25 +1,38 @@
-/** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
-import {capital} from '../../core/text.ts';
+/** The whole table of failures. A line has the words of the first screen, and beneath them the reason and the remedy of its finding. */
+import {nameRanges} from '../../core/name-ranges.ts';
+import {joined} from '../../core/text.ts';
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {safeOutageText} from '../../judge/checks/recovery/token-vs-watchdog.ts';
-import {type Cell, damagesData, isNoticed, recoversByItself} from '../../judge/impact/index.ts';
-import {ASPECT_WORDS, cellText} from '../../judge/impact/words/index.ts';
+import {isSinglePoint, type Row} from '../../judge/impact/index.ts';
+import {
+	costText,
+	describeCondition,
+	listLostGuests,
+	listNames,
+	nameGuests,
+} from '../../judge/impact/words/index.ts';
+import {findFlood} from '../../judge/scoring/answers/statements/broken.ts';
+import {type Finding, findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {aside, list, section, table, text} from '../document/blocks.ts';
+import {aside, section, table, text} from '../document/blocks.ts';
 import type {Blocks, SectionBlock, TableRow} from '../document/document.types.ts';
 import {anchor, replayLink} from '../page/parts.ts';
-import type {Tone} from '../summary/answer.types.ts';
+import {explainOutsideMark} from '../sheet/what-if.ts';
 import {countedText, downtimeText} from '../summary/downtime.ts';
-import {type FailureLine, failureTable, describeTableMarks} from '../summary/failure-table.ts';
-import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
-import {runOfLine} from '../summary/scenarios.ts';
-import {shortTable} from '../summary/short-table.ts';
-import {EVIDENCE_TAGS, SILENT_HEADING} from '../words.ts';
+import {shortTone} from '../summary/findings.ts';
+import {describeKey} from '../summary/key.ts';
+import {isInTable} from '../summary/risks.ts';
+import {runOfFailures} from '../summary/scenarios.ts';
+import {type ShortLine, shortTable} from '../summary/short-table.ts';
 import {silentRemedyText} from '../summary/steps.ts';
+import {describeScoreCost, findingDetails} from './findings.ts';
+
+const FLOODED = 'A loop floods the network before anything fails, so no failure is listed.';
 
 /** The table, and beneath it what follows for a restart of the switches and for a whole year. */
-export function costsSection(result: Result): SectionBlock {
+export function costsSection(result: Result, runs: readonly ScenarioRun[]): SectionBlock {
 	const {yearlyDowntime: downtime, checks} = result;
-	const failures = failuresSection(result);
+	const failures = failuresSection(result, runs);
 	const watchdog = checks.find(({id}) => id === 'token-vs-watchdog');
 	const outage = watchdog === undefined ? null : safeOutageText(watchdog);
 	const yearly = downtime && `${downtimeText(downtime)}. ${countedText(downtime)}`;
@@ -29,58 +42,51 @@ export function costsSection(result: Result): SectionBlock {
 	};
 }
 
-export function failuresSection(result: Result): SectionBlock {
-	const {aspects, lines, omission} = failureTable(result);
-	const columns = ['Failure', ...aspects.map(aspect => ASPECT_WORDS[aspect]), 'Evidence'];
-	const footnotes = [...new Set(lines.map(({exceptions}) => exceptions))].filter(Boolean);
-	const signOf = (footnote: string): string => superscript(footnotes.indexOf(footnote) + 1);
-	const rows = lines.map(line =>
-		rowOf(
-			{...line, evidence: line.evidence + (line.exceptions && signOf(line.exceptions))},
-			runOfLine(line, result),
-		),
+export function failuresSection(result: Result, runs: readonly ScenarioRun[] = []): SectionBlock {
+	const {columns, lines, minorLines, outsideLines} = shortTable(result);
+	const all = [...lines, ...minorLines, ...outsideLines];
+	const firstLines = new Map(
+		all.toReversed().flatMap(line => listFindings(line, result).map(finding => [finding, line])),
 	);
+	const rows = all.map(line => ({
+		...rowOf(line, result),
+		details: [
+			...listGuestsDown(line, result),
+			...listFindings(line, result).flatMap(finding => {
+				const first = firstLines.get(finding) ?? line;
+				return first === line
+					? explainFinding(finding, line, {result, runs})
+					: {
+							...text(finding.remedy === null ? null : `As for ${first.cells[0] ?? ''}.`),
+							label: 'Fix',
+						};
+			}),
+		],
+	}));
+	// Page 1 has the remedy if it is against an outage.
+	const remedy = silentRemedyText(result) === null ? silentRemedyText(result, true) : null;
 	return {
 		...section(
 			'What each failure costs',
-			table(columns, rows),
-			aside(footnotes.map(footnote => `${signOf(footnote)} ${capital(footnote)}.`).join(' ')),
-			text(omission),
-			aside(describeTableMarks(lines)),
-			...silentBlocks(result),
+			table([...columns, 'Evidence'], rows),
+			text(findFlood(result) === undefined ? null : FLOODED),
+			aside(
+				[describeKey(result, [...lines, ...minorLines]), explainOutsideMark(result)]
+					.filter(Boolean)
+					.join(' · '),
+			),
+			text(remedy),
 		),
 		id: 'costs',
 	};
 }
 
-const superscript = (number: number): string =>
-	String(number).replaceAll(/\d/g, digit => '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(Number(digit)));
-
-function silentBlocks(result: Result): Blocks {
-	const {columns, silentLines} = shortTable(result);
-	const rows = silentLines.map(({tone, cells, rows: failures}) => {
-		const evidence = new Set(
-			failures.map(({silent}) => EVIDENCE_TAGS[silent?.evidence ?? 'static']),
-		);
-		return {tone, cells: [...cells, [...evidence].join(', ')]};
-	});
-	// Page 1 has the remedy if it is against an outage.
-	const remedy = silentRemedyText(result) === null ? silentRemedyText(result, true) : null;
-	return rows.length === 0
-		? []
-		: [
-				text(`${SILENT_HEADING}.`),
-				table(['Failure', ...columns.slice(1), 'Evidence'], rows),
-				text(remedy),
-			];
-}
-
-function rowOf(line: FailureLine, scenario: string | undefined): TableRow {
-	const {title, tone, cells, evidence} = line;
+function rowOf({tone, cells, rows, evidence, isSilent}: ShortLine, result: Result): TableRow {
+	const scenario = isSilent ? undefined : runOfFailures(rows, result);
 	return {
-		tone,
-		cells: [title, ...cells.map(cellText), evidence],
-		colours: [...cells.map(cell => colourOf(cell, tone)), 'note'],
+		tone: shortTone(tone),
+		cells: [...cells, evidence],
+		colours: [...cells.slice(1).map(() => null), 'note'],
 		...(scenario !== undefined && {
 			link: anchor('scenario', scenario),
 			markup: replayLink(scenario),
@@ -88,35 +94,51 @@ function rowOf(line: FailureLine, scenario: string | undefined): TableRow {
 	};
 }
 
-function colourOf(cell: Cell, tone: Tone): Tone | null {
-	if (!isNoticed(cell)) {
-		return cell.caveat !== undefined && (tone === 'risk' || tone === 'fail') ? tone : 'note';
-	}
-	if (tone === 'fail' || damagesData(cell)) {
-		return 'fail';
-	}
-	return recoversByItself(cell) ? null : 'risk';
+/** The findings that a line's failures have, the most severe first. */
+function listFindings({rows, isSilent}: ShortLine, result: Result): readonly Finding[] {
+	const byFailure = findingsByFailure(result);
+	const own = new Set(isSilent ? [] : rows.map(({id}) => byFailure.get(id)));
+	return result.findings.filter(finding => own.has(finding));
 }
 
-/** What depends on timing, and what faults beyond the required ones do. Paper has each harm, and leaves out only how such a fault arises. */
-export function harmSections(result: Result): readonly SectionBlock[] {
-	const all = harmsByScenario(result);
-	const ran = new Set(result.scenarios.map(({id}) => id));
-	return (['blocking', 'timing', 'beyond'] as const).map(kind => {
-		const items = all
-			.filter(harm => harm.kind === kind)
-			.map(({tone, title, text: words, evidence, background, scenario}, index, ofKind) => ({
-				tone,
-				label: title,
-				link: ran.has(scenario) ? anchor('scenario', scenario) : undefined,
-				text: `${words} (${evidence})`,
-				details: [
-					{
-						...aside(background === ofKind[index - 1]?.background ? null : background),
-						isScreenOnly: kind === 'beyond' && tone === 'risk',
-					},
-				],
-			}));
-		return {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
+/** Names the guests that stay down where the line only counts them, unless they are all. */
+function listGuestsDown({rows, isSilent}: ShortLine, {users}: Result): Blocks {
+	const lost = isSilent ? [] : listLostGuests(rows, users?.guests ?? 0);
+	return lost.flatMap(({outcome, count}) => {
+		const names = listNames(count.members);
+		return outcome === 'unreachable' || nameGuests(count) !== null || names.length === count.total
+			? []
+			: {
+					...aside(joined(nameRanges(names))),
+					label: rows.length > 1 ? 'Down in one of these' : 'Down',
+				};
 	});
 }
+
+type Sources = {readonly result: Result; readonly runs: readonly ScenarioRun[]};
+
+/** A finding that a check explains keeps its place among the findings, and the line only points there. */
+function explainFinding(finding: Finding, {rows}: ShortLine, {result, runs}: Sources): Blocks {
+	if (!isInTable(finding, result)) {
+		return [{...aside(`See the finding “${finding.title}”.`), label: 'Why'}];
+	}
+	const [worst] = finding.failures.flatMap(id => rows.find(row => row.id === id) ?? []);
+	const causes = result.checks.filter(({id}) => finding.quotes?.includes(id) === true);
+	const why = [
+		worst !== undefined &&
+			!isToldByCell(worst) &&
+			`${rows.length > 1 ? `${describeCondition(worst)}, ` : ''}${costText(worst)}.`,
+		...causes.map(({reason}) => reason),
+	].filter(Boolean);
+	const points = describeScoreCost(finding, result);
+	return [
+		{...aside([...why, points].join(' ').trim()), ...(why.length > 0 && {label: 'Why'})},
+		...findingDetails(finding, result, runs),
+	];
+}
+
+/** Whether all that a failure does is to leave guests down with their node, whose cause the cell has. */
+const isToldByCell = (row: Row): boolean =>
+	row.reason === null &&
+	!isSinglePoint(row) &&
+	listLostGuests([row], 0).every(({outcome}) => outcome === 'stay down');

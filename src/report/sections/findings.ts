@@ -1,4 +1,4 @@
-/** Every finding under its state, with its cost, its remedy and the way to accept it. */
+/** The findings that the table of failures does not hold, each under its state, with its cost, its remedy and the way to accept it. */
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -13,10 +13,11 @@ import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {checkTitle, shownScore} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
-import type {Block, ListItem, SectionBlock} from '../document/document.types.ts';
+import type {Block, Blocks, ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
 import {describeLatencyWayOut} from '../summary/latency-way-out.ts';
+import {isInTable} from '../summary/risks.ts';
 import {purposeText, readyForText} from '../summary/verdict-scope.ts';
 import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {logLinks} from './logs.ts';
@@ -29,7 +30,7 @@ export function stateHeading(finding: Finding): string {
 	return state === 'blocks' && unanswered === true ? 'No answer' : stateWords(finding);
 }
 
-/** All findings, beneath the reason for a guessed purpose. The first page has the goal. */
+/** These findings, beneath the reason for a guessed purpose. The first page has the goal. */
 export function findingsSection(result: Result, runs: readonly ScenarioRun[]): SectionBlock {
 	const guess =
 		result.readyFor && [purposeText(result), readyForText(result)].filter(Boolean).join(' ');
@@ -46,7 +47,8 @@ export function findingSections(
 	result: Result,
 	runs: readonly ScenarioRun[] = [],
 ): readonly SectionBlock[] {
-	return [...groupBy(result.findings, stateHeading)].map(([heading, findings]) =>
+	const others = result.findings.filter(finding => !isInTable(finding, result));
+	return [...groupBy(others, stateHeading)].map(([heading, findings]) =>
 		section(heading, list(findings.map(finding => detailedItem(finding, result, runs)))),
 	);
 }
@@ -63,28 +65,41 @@ export function findingItem(finding: Finding, assumed?: Result['assumed']): List
 }
 
 function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): ListItem {
-	const {alternative, acceptance, accepted} = finding;
 	const item = findingItem(finding, result.assumed);
-	const wayOut = finding.id === 'ring-latency' ? describeLatencyWayOut(result, 'engineer') : null;
-	const cost = shownScore(result) === null ? null : scoreCostText(finding, result);
 	return {
 		...item,
-		text: cost === null ? item.text : `${item.text} (${cost})`,
-		details: [
-			{...aside(describeOtherWarnings(finding, result)), label: 'Also'},
-			remedyBlock(fixText(finding, result), fixLabel(finding, result)),
-			{
-				...aside(
-					alternative &&
-						withDrawback(withPurchase(alternative.remedy, alternative.toBuy), alternative),
-				),
-				label: 'Alternative',
-			},
-			{...aside(wayOut ?? acceptance), isScreenOnly: true},
-			{...aside(accepted?.because), label: 'Why'},
-			logLinks(finding, result, runs),
-		],
+		text: [item.text, describeScoreCost(finding, result)].filter(Boolean).join(' '),
+		details: findingDetails(finding, result, runs),
 	};
+}
+
+export function describeScoreCost(finding: Finding, result: Result): string | null {
+	const cost = shownScore(result) === null ? null : scoreCostText(finding, result);
+	return cost === null ? null : `(${cost})`;
+}
+
+/** What stands beneath a finding: its remedy, the way to accept it, and its logs. */
+export function findingDetails(
+	finding: Finding,
+	result: Result,
+	runs: readonly ScenarioRun[],
+): Blocks {
+	const {alternative, acceptance, accepted} = finding;
+	const wayOut = finding.id === 'ring-latency' ? describeLatencyWayOut(result, 'engineer') : null;
+	return [
+		{...aside(describeOtherWarnings(finding, result)), label: 'Also'},
+		remedyBlock(fixText(finding, result), fixLabel(finding, result)),
+		{
+			...aside(
+				alternative &&
+					withDrawback(withPurchase(alternative.remedy, alternative.toBuy), alternative),
+			),
+			label: 'Alternative',
+		},
+		{...aside(wayOut ?? acceptance), isScreenOnly: true},
+		{...aside(accepted?.because), label: 'Accepted because'},
+		logLinks(finding, result, runs),
+	];
 }
 
 /** These checks only sum up the table of failures. */

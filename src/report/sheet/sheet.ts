@@ -1,6 +1,5 @@
 /** The report's first page, for the buyer: the verdict with the four answers, what each failure does, the next steps, and what it costs. */
 import {joined, oneOrMany} from '../../core/text.ts';
-import {gistOf} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {isMadeUp} from '../../model/network/compile/answered.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -20,7 +19,7 @@ import {answerList, evidenceText, termsText} from './answers.ts';
 import {briefOf} from './brief.ts';
 import {priceSection, describeClusterPurchase} from './purchase.ts';
 import {buyersStepBlocks} from './steps.ts';
-import {describeSilentLines, whatIfTable} from './what-if.ts';
+import {explainOutsideMark, whatIfTable} from './what-if.ts';
 import {describeTableGap} from '../summary/short-table.ts';
 
 /** On paper, the gaps share out some of the room that the content leaves. */
@@ -79,15 +78,9 @@ const basisText = (result: Result): Block =>
 
 const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),
-	aside([describeSilentLines(result), describeTableGap(result)].filter(Boolean).join(' ')),
-	list([...shownSteps(result).otherRisks, ...endedSupport(result)]),
+	aside([explainOutsideMark(result), describeTableGap(result)].filter(Boolean).join(' ')),
+	list(shownSteps(result).otherRisks),
 ];
-
-/** Ended support is only a note, but nobody should buy a cluster without knowing of it. */
-const endedSupport = (result: Result) =>
-	result.findings
-		.filter(({id, state}) => id === 'release-supported' && state === 'note')
-		.map(finding => ({tone: 'note' as const, text: gistOf(finding, result)}));
 
 /**
  * The only place where the first page mentions guesses: those that the buyer has to confirm, and in small print whether others matter. The others

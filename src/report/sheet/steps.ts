@@ -22,11 +22,12 @@ function blocksOf(
 	worded: (step: ShownStep) => ShownStep,
 	wayOut: string | null = null,
 ): Blocks {
-	const {needed, outcome, recommended, closing} = shownSteps(result);
+	const {needed, outcome, recommended, closing, limits} = shownSteps(result);
 	return [
 		section('Needed', listOf(needed.map(worded)), ...[...outcome, wayOut].map(text)),
 		section('Recommended', listOf(recommended.map(worded))),
 		text(closing),
+		...limits.map(text),
 	];
 }
 
@@ -55,7 +56,10 @@ const listOf = (steps: readonly ShownStep[]): List => ({
 	...list(
 		steps.map(step => ({
 			text: [step.text, step.purchase].filter(Boolean).join(' '),
-			details: [aside(step.why), {...text(step.drawback), label: 'Drawback'}],
+			details: [
+				{...aside(step.why), tone: step.tone},
+				{...text(step.drawback), label: 'Drawback'},
+			],
 		})),
 	),
 	isNumbered: true,

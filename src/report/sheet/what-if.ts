@@ -3,9 +3,9 @@ import {type Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {table} from '../document/blocks.ts';
 import type {TableBlock} from '../document/document.types.ts';
-import {listWorstSilentLines, shortTable} from '../summary/short-table.ts';
+import {describeOutsideLines, listWorstOutsideLines, shortTable} from '../summary/short-table.ts';
 import {shortTone} from '../summary/findings.ts';
-import {BUYER_STATUS_WORDS, SILENT_HEADING, TONE_MARKS} from '../words.ts';
+import {BUYER_STATUS_WORDS, TONE_MARKS} from '../words.ts';
 
 const ALLOWED = 'Allowed by the goal';
 
@@ -13,7 +13,7 @@ export function whatIfTable(result: Result): TableBlock {
 	const short = shortTable(result);
 	return table(
 		[...short.columns, 'Status'],
-		[...short.lines, ...listWorstSilentLines(short)].map(({tone, cells, finding}) => ({
+		[...short.lines, ...listWorstOutsideLines(short)].map(({tone, cells, finding}) => ({
 			tone: shortTone(tone),
 			cells: [...cells, acceptanceText(finding) ?? BUYER_STATUS_WORDS[tone]],
 		})),
@@ -33,5 +33,7 @@ function acceptanceText(finding: Finding | undefined): string | null {
 }
 
 /** Explains the lines with the mark `~`, if there are any. */
-export const describeSilentLines = (result: Result): string | null =>
-	shortTable(result).silentLines.length === 0 ? null : `${TONE_MARKS.rare} ${SILENT_HEADING}.`;
+export function explainOutsideMark(result: Result): string | null {
+	const heading = describeOutsideLines(shortTable(result));
+	return heading === null ? null : `${TONE_MARKS.rare} ${heading}.`;
+}

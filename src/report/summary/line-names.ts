@@ -1,10 +1,11 @@
-/** Names the parts that a line of the short table stands for. */
+/** Names the parts that a line of the table stands for. */
 import {joined} from '../../core/text.ts';
 import {losesQuorum, type Row} from '../../judge/impact/index.ts';
 import {
 	alternatives,
 	failuresPhrase,
 	kindName,
+	listStoppedWork,
 	partName,
 	type Phrase,
 	plainPhrase,
@@ -16,8 +17,11 @@ import type {Tone} from './answer.types.ts';
 /** Failures of one kind of part. */
 type Kind = readonly [Row, ...Row[]];
 
-/** `isEvery`: the text is a kind of part, such as `switch`, and the line stands for all of that kind. */
-type PartName = Phrase & {readonly isEvery: boolean; readonly isSeveral: boolean};
+/**
+ * How a kind of part is named. With `every`, the text is a kind such as `switch`, and the line stands for all of that kind. With `counted`, it is
+ * a number of parts such as `7 cables`.
+ */
+type PartName = Phrase & {readonly form: 'every' | 'counted' | 'several' | 'single'};
 
 export const isHardware = (row: Row): boolean =>
 	!['daemon', 'cold-start'].includes(failureKind(row));
@@ -28,18 +32,23 @@ export function nameLine(kinds: readonly Kind[], all: readonly Row[], tone: Tone
 	const isNamed = (row: Row): boolean =>
 		isHardware(row) || (losesQuorum(row) && keepsQuorum(coveringFailureId(row.id)));
 	const named = kinds.filter(rows => rows.some(isNamed));
-	return partsText((named.length > 0 ? named : kinds).map(rows => partText(rows, all, tone)));
+	const shown = named.length > 0 ? named : kinds;
+	// Parts that stop some work are named, since “other” would not say which of them the line is about.
+	const isAllClear = tone === 'pass' && listStoppedWork(kinds.flat()).length === 0;
+	return partsText(shown.map(rows => partText(rows, all, isAllClear && shown.flat().length > 2)));
 }
 
-/** Writes `any switch or cable` in place of `any switch or any cable`. */
+/** Writes `any switch or cable` and `one of 2 switches or 7 cables`, with each opening once. */
 function partsText(parts: readonly PartName[]): string {
-	const kinds = parts.filter(({isEvery}) => isEvery).map(({text}) => text);
-	const named = parts.filter(({isEvery}) => !isEvery);
-	const all = [
-		...named,
-		...(kinds.length === 0 ? [] : [{text: `any ${joined(kinds, 'or')}`, hasOr: kinds.length > 1}]),
-	];
-	const hasInnerList = kinds.length > 1 || named.some(({isSeveral}) => isSeveral);
+	const together = (form: PartName['form'], opening: string): readonly Phrase[] => {
+		const texts = parts.filter(part => part.form === form).map(({text}) => text);
+		return texts.length === 0
+			? []
+			: [{text: `${opening} ${joined(texts, 'or')}`, hasOr: texts.length > 1}];
+	};
+	const named = parts.filter(({form}) => form === 'several' || form === 'single');
+	const all = [...named, ...together('every', 'any'), ...together('counted', 'one of')];
+	const hasInnerList = all.some(({hasOr}) => hasOr) || named.some(({form}) => form === 'several');
 	return all.length > 2 && hasInnerList
 		? all.map(({text}) => text).join('; ')
 		: alternatives(all).text;
@@ -55,23 +64,24 @@ const VAGUE_KINDS: ReadonlySet<string> = new Set([
 	'together',
 ]);
 
-function partText(rows: Kind, all: readonly Row[], tone: Tone): PartName {
+/** An all-clear counts the parts that it covers, so that it speaks of none that the design leaves out. Nodes are all in the design. */
+function partText(rows: Kind, all: readonly Row[], isCounted: boolean): PartName {
 	const kind = partName(rows[0]);
-	const count = all.filter(row => partName(row) === kind).length;
+	const isEvery = rows.length === all.filter(row => partName(row) === kind).length;
 	if (rows.length > 1 && !VAGUE_KINDS.has(kind)) {
-		if (rows.length === count) {
-			return {...plainPhrase(kindName(kind, 1)), isEvery: true, isSeveral: true};
+		if (isCounted && (kind !== 'node' || (!isEvery && rows.length > 2))) {
+			const things = `${isEvery ? '' : 'other '}${kindName(kind, rows.length)}`;
+			return {...plainPhrase(`${rows.length} ${things}`), form: 'counted'};
 		}
-		// What is survived has one line for each kind, and comes last.
-		if (rows.length > 2 && tone === 'pass') {
-			return {...plainPhrase(`any other ${kindName(kind, 1)}`), isEvery: false, isSeveral: false};
+		if (isEvery) {
+			return {...plainPhrase(kindName(kind, 1)), form: 'every'};
 		}
 	}
 	const [first, ...others] = rows;
 	const phrase =
 		rolePhrase(rows, all) ??
 		failuresPhrase([withShortTitle(first), ...others.map(withShortTitle)], all);
-	return {...phrase, isEvery: false, isSeveral: rows.length > 1};
+	return {...phrase, form: rows.length > 1 ? 'several' : 'single'};
 }
 
 const withShortTitle = (row: Row): Row =>

@@ -41,6 +41,19 @@ export const reasonOf = ({reasonOf: id, findings}: NextStep): string | null =>
 const isOfFailures = (finding: Finding): boolean =>
 	!isOfCheck(finding) && finding.failures.length > 0;
 
+/** Whether a finding is told by its lines in the whole table, which then have its remedy. */
+export function isInTable(finding: Finding, result: Result): boolean {
+	const {lines, minorLines, outsideLines} = shortTable(result);
+	const listed = [...lines, ...minorLines, ...outsideLines].flatMap(line =>
+		line.isSilent ? [] : line.rows.map(({id}) => id),
+	);
+	return (
+		finding.id.startsWith('failures:') &&
+		isOfFailures(finding) &&
+		finding.failures.every(id => listed.includes(id))
+	);
+}
+
 /** Whether a finding has its lines in the table, or is what an answer says to be broken, unknown or too slow. */
 export function isReportedAbove(finding: Finding, result: Result): boolean {
 	const {failures} = finding;

@@ -1,12 +1,14 @@
 /** The scenarios that ran, each with the mark of what it showed. */
 import {maxOf} from '../../core/lists.ts';
-import {type Cell, countMostHit, type Row, severityOf} from '../../judge/impact/index.ts';
+import {countMostHit, type Row, severityOf} from '../../judge/impact/index.ts';
 import {describeUnreachable} from '../../judge/impact/words/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
+import {findFlood} from '../../judge/scoring/answers/statements/broken.ts';
+import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
-import {type FailureLine, failureTable} from './failure-table.ts';
+import {toneOf, toneRank} from './failure-table.ts';
 import {listHarmsBeyondTable} from './harm.ts';
 
 /** A scenario with its mark. `tone` is `null` if neither the failure table nor a list of harm mentions it. */
@@ -39,37 +41,37 @@ export function markedScenarios(result: Result): readonly MarkedScenario[] {
 		}));
 }
 
-/** The table as its runs showed it. A warning is about what they did not show, such as a cable that keeps its link. */
-const testedLines = (result: Result): readonly FailureLine[] =>
-	failureTable({...result, consequences: result.consequences.map(({warning: _, ...row}) => row)})
-		.lines;
+/** The failures as their runs showed them, the gravest mark first. A warning is about what they did not show, such as a cable that keeps its link. */
+function listTestedFailures(result: Result): readonly {readonly row: Row; readonly tone: Tone}[] {
+	const findings = findingsByFailure(result);
+	return result.consequences
+		.map(({warning: _, ...row}) => ({row, tone: toneOf(row, findings.get(row.id))}))
+		.filter(({tone}) => tone !== 'pass' || findFlood(result) === undefined)
+		.sort((a, b) => toneRank(a.tone) - toneRank(b.tone) || severityOf(b.row) - severityOf(a.row));
+}
 
 /** Whether a run was aimed at the row's own part. The loss of a node also stands for that of its site, if it is alone there. */
 const isAimedAt = (row: Row, run: string): boolean => run.endsWith(`:${nameInId(row)}`);
 
 /** Gives each run the mark of the failure that it was aimed at, or else of the worst one that it stands for. */
 function tonesInTable(result: Result): readonly (readonly [string, Tone])[] {
-	const marks = testedLines(result)
+	const marks = listTestedFailures(result)
 		.toReversed()
-		.flatMap(({tone, rows}) => rows.flatMap(row => row.runs.map(run => ({row, run, tone}))));
+		.flatMap(({tone, row}) => row.runs.map(run => ({row, run, tone})));
 	// A later pair overwrites an earlier one.
 	return [...marks, ...marks.filter(({row, run}) => isAimedAt(row, run))].map(
 		({run, tone}) => [run, tone] as const,
 	);
 }
 
-const mostOf = (
-	rows: readonly Row[],
-	figureOf: (cell: Cell) => number | null | undefined,
-): number =>
+const longestMs = ({cells}: Row): number =>
 	maxOf(
-		rows.flatMap(({cells}) => cells.map(cell => figureOf(cell) ?? 0)),
+		cells.map(({lastsMs}) => lastsMs ?? 0),
 		0,
 	);
 
-/** The run behind a line of the table: that of its failure with the longest and widest harm. */
-export function runOfLine({rows}: FailureLine, {scenarios}: Result): string | undefined {
-	const longestMs = (row: Row): number => mostOf([row], ({lastsMs}) => lastsMs);
+/** The run behind some failures: that of the one with the longest and widest harm. */
+export function runOfFailures(rows: readonly Row[], {scenarios}: Result): string | undefined {
 	return rows
 		.filter(({sameAs}) => sameAs === undefined)
 		.toSorted((a, b) => longestMs(b) - longestMs(a) || countMostHit([b]) - countMostHit([a]))
@@ -79,13 +81,16 @@ export function runOfLine({rows}: FailureLine, {scenarios}: Result): string | un
 
 /** The run of the worst failure that was tested: one that blocks, and otherwise the one with the worst and widest harm, even if that is accepted. */
 export function findWorstTestedRun(result: Result): string | undefined {
-	const lines = testedLines(result).toSorted(
-		(a, b) =>
-			Number(b.tone === 'fail') - Number(a.tone === 'fail') ||
-			mostOf(b.rows, severityOf) - mostOf(a.rows, severityOf) ||
-			countMostHit(b.rows) - countMostHit(a.rows),
-	);
-	return lines.flatMap(line => runOfLine(line, result) ?? [])[0];
+	return listTestedFailures(result)
+		.toSorted(
+			(a, b) =>
+				Number(b.tone === 'fail') - Number(a.tone === 'fail') ||
+				severityOf(b.row) - severityOf(a.row) ||
+				countMostHit([b.row]) - countMostHit([a.row]) ||
+				toneRank(a.tone) - toneRank(b.tone) ||
+				longestMs(b.row) - longestMs(a.row),
+		)
+		.flatMap(({row}) => runOfFailures([row], result) ?? [])[0];
 }
 
 const WORST_FIRST = ['fail', 'unknown', 'risk', 'accepted', 'note', null, 'pass'];

@@ -1,9 +1,12 @@
-/** The short table of failures and their effects, which the first screen, page 1 and the studio share. */
+/** The one table of failures. The first screen, page 1 and the studio leave lines out, and change no word. */
 import {groupBy} from '../../core/group-by.ts';
 import {memoize} from '../../core/memoize.ts';
 import {
+	type Cell,
 	countMostHit,
 	damagesData,
+	isOnlyOfOwnUsers,
+	isStorageLoss,
 	losesQuorum,
 	readEffect,
 	recoversByItself,
@@ -12,7 +15,9 @@ import {
 import {
 	chooseEffectColumn,
 	type EffectColumn,
-	findShownCause,
+	listLostGuests,
+	listRootCauses,
+	listStoppedWork,
 	FORMS,
 	groupSilentRows,
 	nameSilentGroup,
@@ -30,10 +35,10 @@ import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Tone} from './answer.types.ts';
 import {listLeadingStatements} from './answers.ts';
 import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
+import {describeEvidence} from './line-evidence.ts';
 import {isHardware, nameLine} from './line-names.ts';
 
 export type ShortLine = {
@@ -42,13 +47,19 @@ export type ShortLine = {
 	readonly cells: readonly string[];
 	readonly rows: readonly Row[];
 	readonly finding: Finding | undefined;
+	/** What the line rests on, such as `simulated; users forecast`. */
+	readonly evidence: string;
+	/** Whether its parts fail with their links up. Its rows' own cells are then about another failure. */
+	readonly isSilent: boolean;
 };
 
 export type ShortTable = {
 	readonly columns: readonly string[];
 	readonly lines: readonly ShortLine[];
-	/** The parts that cost more if they fail with their links up, the worst first. Those that block are among `lines` instead. */
-	readonly silentLines: readonly ShortLine[];
+	/** The daemons and cold starts that cost nothing, or no more than their server. Only the whole table has them. */
+	readonly minorLines: readonly ShortLine[];
+	/** What is not in the verdict: the users' own switch, and then the parts that cost more if they fail with their links up, the worst first. */
+	readonly outsideLines: readonly ShortLine[];
 };
 
 /** The columns that follow the names of the parts. */
@@ -59,7 +70,7 @@ export const shortTable = memoize((result: Result): ShortTable => {
 	const {consequences: all, users} = result;
 	const broken = listLeadingStatements(result).find(({isBroken}) => isBroken === true)?.question;
 	if (broken === 'quorum' || findFlood(result) !== undefined) {
-		return {columns: [], lines: [], silentLines: []};
+		return {columns: [], lines: [], minorLines: [], outsideLines: []};
 	}
 	const layout = {
 		hasQuorum: all.some(row => readEffect(row).quorum !== null),
@@ -68,19 +79,22 @@ export const shortTable = memoize((result: Result): ShortTable => {
 	const silent = groupSilentRows(all.filter(row => addsSilentCost(row, layout))).map(group =>
 		toSilentLine(result, group, layout),
 	);
-	const lines = listLines(result, layout).filter(
-		({rows}) => broken === undefined || rows.some(losesQuorum),
-	);
+	const linesOf = (rows: readonly Row[]): readonly ShortLine[] =>
+		listLines(result, rows, layout).filter(
+			line => broken === undefined || line.rows.some(losesQuorum),
+		);
+	const major = listMajorRows(result);
+	const lines = [...linesOf(major), ...silent];
+	const isOutside = ({tone}: ShortLine): boolean => tone === 'rare';
 	return {
 		columns: [
 			'If this fails',
 			...(layout.hasQuorum ? ['Quorum'] : []),
 			...(layout.effect === null ? [] : [layout.effect.title]),
 		],
-		lines: withShortEnd(
-			[...lines, ...silent.filter(({tone}) => tone !== 'rare')].sort(gravestFirst),
-		),
-		silentLines: silent.filter(({tone}) => tone === 'rare'),
+		lines: lines.filter(line => !isOutside(line)).sort(gravestFirst),
+		minorLines: linesOf(all.filter(row => !major.includes(row))).toSorted(gravestFirst),
+		outsideLines: lines.filter(isOutside),
 	};
 });
 
@@ -90,11 +104,23 @@ const addsSilentCost = ({silent, warning}: Row, {effect}: Layout): boolean =>
 	(effect !== null ||
 		silent?.worseFor.some(topic => topic === 'quorum' || topic === 'nodes') === true);
 
-/** The worst switch and the worst cable among the silent lines. */
-export const listWorstSilentLines = ({silentLines}: ShortTable): readonly ShortLine[] =>
-	[...groupBy(silentLines, ({rows}) => rows[0]?.silent?.way === 'hung-switch').values()].map(
-		([worst]) => worst,
-	);
+/** The lines outside the verdict that a first screen has. Of those that fail with their links up, it keeps the worst switch and the worst cable. */
+export const listWorstOutsideLines = ({outsideLines}: ShortTable): readonly ShortLine[] =>
+	[
+		...groupBy(outsideLines, line =>
+			line.isSilent ? line.rows[0]?.silent?.way === 'hung-switch' : line,
+		).values(),
+	].map(([worst]) => worst);
+
+/** The heading of these lines, or `null` if there are none. */
+export function describeOutsideLines({outsideLines}: ShortTable): string | null {
+	if (outsideLines.length === 0) {
+		return null;
+	}
+	return outsideLines.every(({isSilent}) => isSilent)
+		? 'Rarer, and not in the verdict: a part fails with its links still up'
+		: 'Not in the verdict';
+}
 
 /** Warns of a blocking flaw that is no failure, and so has no line. Returns `null` if there is none. */
 export const describeTableGap = (result: Result): string | null =>
@@ -127,6 +153,8 @@ function toSilentLine(result: Result, group: SilentGroup, {hasQuorum, effect}: L
 		),
 		rows: group,
 		finding,
+		evidence: describeEvidence(group.map(({silent}) => ({evidence: silent.evidence, cells: []}))),
+		isSilent: true,
 	};
 }
 
@@ -135,27 +163,8 @@ const gravestFirst = (a: ShortLine, b: ShortLine): number =>
 	countMostHit(b.rows) - countMostHit(a.rows) ||
 	Number(b.rows.some(losesQuorum)) - Number(a.rows.some(losesQuorum)) ||
 	onlyCutsOff(a) - onlyCutsOff(b) ||
-	Number(hasCaveat(b)) - Number(hasCaveat(a));
-
-/** Replaces a long list of names in a harmless last line by "any other part". */
-function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
-	const last = lines.at(-1);
-	if (last?.tone !== 'pass' || hasCaveat(last)) {
-		return lines;
-	}
-	const [parts = '', ...effects] = last.cells;
-	const earlier = lines.slice(0, -1);
-	const isList = parts.length > 24;
-	const namesFirstNode = hasNode(last) && !earlier.some(hasNode);
-	// Daemons that do no harm have no line, so next to one that has, "any other part" would claim too much.
-	const hasDaemon = earlier.some(({rows}) => rows.some(row => failureKind(row) === 'daemon'));
-	return isList && earlier.length > 0 && !namesFirstNode
-		? [
-				...earlier,
-				{...last, cells: [hasDaemon ? 'any other hardware' : 'any other part', ...effects]},
-			]
-		: lines;
-}
+	Number(hasCaveat(b)) - Number(hasCaveat(a)) ||
+	listStoppedWork(b.rows).length - listStoppedWork(a.rows).length;
 
 const onlyCutsOff = ({rows}: ShortLine): number =>
 	Number(rows.every(row => readEffect(row).guests.stopped === null));
@@ -165,30 +174,48 @@ const hasCaveat = ({rows}: ShortLine): boolean =>
 
 export const hasNode = ({rows}: ShortLine): boolean => rows.some(({part}) => part === 'node');
 
+function markRows(result: Result): (row: Row) => Tone {
+	const findings = findingsByRow(result);
+	return row => {
+		const tone = toneOf(row, findings.get(row.id));
+		if (tone !== 'note' || row.warning !== undefined) {
+			return tone;
+		}
+		// A restart that is only noted reads like any other.
+		return recoversByItself(row) ? 'pass' : isOnlyOfOwnUsers(row) ? 'rare' : tone;
+	};
+}
+
+/** All hardware, and the daemons and cold starts that do harm of their own. */
+const listMajorRows = (result: Result): readonly Row[] =>
+	[...groupBy(result.consequences, markRows(result))].flatMap(([tone, rows]) =>
+		withoutRedundantDaemons(rows).filter(
+			row => isHardware(row) || (tone !== 'pass' && !repeatsNodeLoss(row, result.consequences)),
+		),
+	);
+
 /**
  * Parts of one kind share a line if they do the same, whether to seven guests or to eight. What is survived shares a line with its worst case. Kinds
  * of parts then share a line only if it reads the same for each.
  */
-function listLines(result: Result, {hasQuorum, effect}: Layout): readonly ShortLine[] {
+function listLines(
+	result: Result,
+	shown: readonly Row[],
+	{hasQuorum, effect}: Layout,
+): readonly ShortLine[] {
 	const {consequences: all} = result;
 	const findings = findingsByRow(result);
-	const toneOfRow = (row: Row): Tone => {
-		const tone = toneOf(row, findings.get(row.id));
-		// A restart that is only noted reads like any other.
-		const isRestart = recoversByItself(row) && row.warning === undefined;
-		return tone === 'note' && isRestart ? 'pass' : tone;
-	};
-	const shown = [...groupBy(all, toneOfRow)].flatMap(([tone, rows]) =>
-		withoutRedundantDaemons(rows).filter(
-			row => isHardware(row) || (tone !== 'pass' && !repeatsNodeLoss(row, all)),
-		),
-	);
+	const toneOfRow = markRows(result);
 	const keyOf = (row: Row): string =>
 		JSON.stringify([
 			toneOfRow(row),
 			partName(row),
-			toneOfRow(row) !== 'pass' && [shapeOf(row, effect), countMostHit([row]) === effect?.guests],
+			(toneOfRow(row) !== 'pass' || !isHardware(row)) && [
+				shapeOf(row, effect),
+				countMostHit([row]) === effect?.guests,
+			],
 			row.cells.map(({caveat}) => caveat),
+			listStoppedWork([row]),
 			findings.get(row.id)?.accepted,
 		]);
 	const kinds = [...groupBy(shown, keyOf).values()].map(rows => {
@@ -204,7 +231,13 @@ function listLines(result: Result, {hasQuorum, effect}: Layout): readonly ShortL
 			finding: findings.get(rows[0].id),
 			effects: toCells(
 				hasQuorum && quorumCell(rows),
-				effect && [...workloadCell(rows, effect), ...doubt],
+				effect && [
+					...workloadCell(
+						rows.map(row => withoutImpossiblePause(row, result)),
+						effect,
+					),
+					...doubt,
+				],
 			),
 		};
 	});
@@ -219,15 +252,25 @@ function listLines(result: Result, {hasQuorum, effect}: Layout): readonly ShortL
 			all,
 			toneOfRow(rows[0]),
 		);
-		return {tone, cells: [name, ...effects], rows: group.flatMap(kind => kind.rows), finding};
+		const failures = group.flatMap(kind => kind.rows);
+		const evidence = describeEvidence(failures, listStoppedWork(failures).length > 0);
+		return {tone, cells: [name, ...effects], rows: failures, finding, evidence, isSilent: false};
 	});
+}
+
+/** A forecast cannot rule out that storage pauses. But corosync's daemons reset at most their node, which cannot pause a SAN or a NAS. */
+function withoutImpossiblePause(row: Row, {subjects}: Result): Row {
+	const isSpared =
+		/^daemon:.*\/corosync/.test(row.id) &&
+		subjects?.storage.some(store => /^(?:ceph$|gluster:|drbd:)/.test(store)) === false;
+	const spare = (cell: Cell): Cell =>
+		isStorageLoss(cell) && cell.evidence === 'static' ? {...cell, evidence: undefined} : cell;
+	return isSpared ? {...row, cells: row.cells.map(spare)} : row;
 }
 
 /** What a failure does, without its counts and times. */
 function shapeOf(row: Row, effect: EffectColumn | null): readonly unknown[] {
 	const {quorum, guests, usersOutage, storage, addresses} = readEffect(row);
-	const {consequence, status} = row;
-	const isCauseShown = (effect?.guests ?? 0) === 0 || usersOutage !== null || damagesData(row);
 	const isStorageDown = storage?.state === 'down';
 	const groups = [
 		guests.stopped,
@@ -238,7 +281,18 @@ function shapeOf(row: Row, effect: EffectColumn | null): readonly unknown[] {
 	return [
 		[quorum?.state, quorum?.resetsNodes, isStorageDown, addresses?.state],
 		[...groups.map(group => group !== null), usersOutage?.isOwnSwitch],
-		[consequence, status === 'unclear', isCauseShown && findShownCause(row)],
+		[row.consequence, row.status === 'unclear', ...listShownCauses(row, effect?.guests ?? 0)],
+	];
+}
+
+/** Guests that stay down with their nodes make one line, whether for their disks or for want of HA. */
+function listShownCauses(row: Row, total: number): readonly unknown[] {
+	const lost = listLostGuests([row], total);
+	const isRootShown =
+		damagesData(row) || total === 0 || (lost.length === 0 && readEffect(row).usersOutage !== null);
+	return [
+		isRootShown && listRootCauses(row),
+		...lost.map(({outcome, causes}) => (outcome === 'stay down' ? outcome : causes)),
 	];
 }
 

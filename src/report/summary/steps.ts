@@ -14,6 +14,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
+import {describeLimits} from './limits.ts';
 import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isReportedAbove, reasonOf, riskText, listUnreportedRisks} from './risks.ts';
 import {isSilentOutage, losesQuorum, type Row} from '../../judge/impact/index.ts';
@@ -29,6 +30,8 @@ export type ShownStep = {
 	readonly purchase: string | null;
 	/** What happens without the step, unless an answer, the table or an earlier step says it, and the other risks that it removes. */
 	readonly why: string | null;
+	/** The mark of `why`, where that is the only place of a risk that the verdict counts. */
+	readonly tone?: Tone | undefined;
 	readonly drawback: string | null;
 };
 
@@ -39,8 +42,10 @@ export type ShownSteps = {
 	/** The blockers that have no step, what the design is after the needed steps, and what can be done without them. */
 	readonly outcome: readonly string[];
 	readonly recommended: readonly ShownStep[];
-	/** Says that nothing has to be bought, and what a witness or a remedy for silent failures would add. After needed steps, `outcome` says where to stop. */
+	/** Says that the failures in the verdict need no purchase, and what a witness or a remedy for silent failures would add. */
 	readonly closing: string | null;
+	/** An unsupported release, and what was not judged. */
+	readonly limits: readonly string[];
 };
 
 export function shownSteps(result: Result): ShownSteps {
@@ -82,13 +87,14 @@ export function shownSteps(result: Result): ShownSteps {
 		outcome: [
 			...(blockersLeft.length > 0
 				? blockersLeft.map(finding => `No repair is known for this: ${mainText(finding, result)}`)
-				: outcomeOf(result)),
+				: [...outcomeOf(result), ...describeOutagesLeft(result)]),
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
 		closing:
 			[purchaseNote, witnessText(result), silentRemedyText(result)].filter(Boolean).join(' ') ||
 			null,
+		limits: result.named === true ? [] : describeLimits(result),
 	};
 }
 
@@ -139,13 +145,12 @@ export function silentRemedyText(result: Result, isForAnyCost = false): string |
 function closingText(result: Result, risksLeft: readonly Finding[]): string | null {
 	if (hasUnknownAnswer(result)) {
 		const awaitsOnlyRun = foundNoFlaw(result) && !result.findings.some(isGap);
-		return awaitsOnlyRun ? 'The forecast finds nothing to buy.' : null;
+		return awaitsOnlyRun ? 'By the forecast, the failures in the verdict need no purchase.' : null;
 	}
-	const nothing =
-		silentRemedyText(result) === null ? 'Nothing more to buy.' : 'Nothing more is needed.';
+	const noPurchase = 'The failures in the verdict need no purchase.';
 	return risksLeft.length === 0
-		? nothing
-		: `No further purchase is needed. Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}.`;
+		? noPurchase
+		: `${noPurchase} Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}.`;
 }
 
 /** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */
@@ -171,8 +176,9 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 	const index = result.nextSteps.indexOf(step);
 	const earlier = result.nextSteps.slice(0, index);
 	const label = kind === 'advice' ? NOT_SIMULATED : null;
+	const isKnown = isReasonKnown(result, step, earlier);
 	const reasons = [
-		isReasonKnown(result, step, earlier) ? label : reasonAfter(step, earlier, result),
+		isKnown ? label : reasonAfter(step, earlier, result),
 		assumptionText(step),
 		step.need === 'recommended' && workaround,
 		alsoRemoved.length > 0 &&
@@ -186,8 +192,22 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 		text: isFree && kind === 'repair' ? `${text} Free.` : text,
 		purchase: toBuy.length === 0 ? null : `To buy: ${describePurchase(step)}.`,
 		why: reasons.filter(Boolean).join(' ') || benefitText(result, step),
+		tone: markRisk(result, isKnown ? null : reasonOf(step), alsoRemoved),
 		drawback,
 	};
+}
+
+/** The mark of a counted risk that only this step tells of: its reason, or one that it removes on the way. */
+function markRisk(
+	result: Result,
+	reason: string | null,
+	[alsoRemoved]: readonly Finding[],
+): Tone | undefined {
+	const risk =
+		countedRisks(result).find(
+			finding => finding.id === reason && !isReportedAbove(finding, result),
+		) ?? alsoRemoved;
+	return risk && findingTone(risk);
 }
 
 /** A risk that an earlier step adds has already been named as that step's drawback. */
@@ -273,6 +293,15 @@ function outcomeOf({afterNeededSteps: after, engine}: Result): readonly string[]
 	const caveat =
 		engine.kind === 'static' ? '' : ' The steps were only forecast, so prove it again.';
 	return [`Then it has no fatal flaw by the forecast${twoMsClause(after) ?? ''}.${caveat}`];
+}
+
+/** Saved runs of earlier releases do not say what is left. */
+function describeOutagesLeft({afterNeededSteps: after}: Result): readonly string[] {
+	const {outagesLeft = [], blocker} = after ?? {};
+	const cases = outagesLeft.map(({text}) => `if ${text}`);
+	return cases.length === 0 || blocker !== null
+		? []
+		: [`Most guests can still be lost ${cases.join(', or ')}.`];
 }
 
 function twoMsClause(after: NonNullable<Result['afterNeededSteps']>): string | null {

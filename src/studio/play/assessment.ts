@@ -16,12 +16,13 @@ import {verdictText} from '../../report/summary/findings.ts';
 import {type ShownSteps, shownSteps} from '../../report/summary/steps.ts';
 import {purposeText, readyForText} from '../../report/summary/verdict-scope.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {explainOutsideMark} from '../../report/sheet/what-if.ts';
 import {type ShortTable, shortTable} from '../../report/summary/short-table.ts';
 
 export type ResultForPage = {
 	readonly result: Result;
 	readonly answers: readonly QuestionAnswer[];
-	readonly table: ShortTable;
+	readonly table: ShortTable & {readonly outsideKey: string | null};
 	/** The latency answer's bars and the slowest path, as HTML. It is empty if no two nodes have a path. */
 	readonly latencyDrawings: string;
 	readonly steps: ShownSteps;
@@ -45,7 +46,7 @@ export function prepareResultForPage(result: Result): ResultForPage {
 	return {
 		result,
 		answers: leadingAnswersOf(result),
-		table: shortTable(result),
+		table: {...shortTable(result), outsideKey: explainOutsideMark(result)},
 		steps: shownSteps(result),
 		latencyDrawings: drawings.map(drawing => drawing?.markup ?? '').join(''),
 		findings: [

@@ -19,9 +19,9 @@ requirements: {purpose: home-ha}
 `;
 
 test('a line counts the guests that stop and those that restart', t => {
-	for (const [withHa, withoutHa] of [
-		[2, 3],
-		[5, 2],
+	for (const [withHa, withoutHa, cell] of [
+		[2, 3, /^build1 to build3 stay down \(local disk\); web1 and web2 restart/],
+		[5, 2, /^build1 and build2 stay down \(local disk\); web1 to web5 restart/],
 	] as const) {
 		const result = withoutAdvice(design(withHa, withoutHa));
 		const rows = result.consequences.filter(({id}) => id === 'server:n1');
@@ -30,10 +30,7 @@ test('a line counts the guests that stop and those that restart', t => {
 			[{stopped: {count: withoutHa}, restarted: {count: withHa}, unreachable: null, paused: null}],
 		);
 		const line = shortTable(result).lines.find(shown => shown.rows.some(row => rows.includes(row)));
-		t.regex(
-			line?.cells.at(-1) ?? '',
-			new RegExp(`^${withoutHa} stay down \\(no HA\\); ${withHa} restart`),
-		);
+		t.regex(line?.cells.at(-1) ?? '', cell);
 	}
 });
 

@@ -55,7 +55,7 @@ const silentCostOf = ({consequences}: Result, id: string) =>
 
 const guestsCellOf = (result: Result, id: string): string =>
 	shortTable(result)
-		.silentLines.find(({rows}) => rows.some(row => row.id === id))
+		.outsideLines.find(({rows}) => rows.some(row => row.id === id))
 		?.cells.at(-1) ?? '';
 
 test('a run shows how long a one-way cable under slow LACP stalls the disks', async t => {

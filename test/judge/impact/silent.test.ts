@@ -46,11 +46,11 @@ test('a hang has a line of its own, and the answers say “outright” and keep 
 	const result = withoutAdvice(twoBonds());
 	for (const answer of [result.answers.quorum, result.answers.guests]) {
 		t.like(answer, {state: 'partly', mark: 'pass', exceptions: [], findings: []});
-		t.regex(answer?.text ?? '', /fails outright/);
+		t.regex(answer?.text ?? '', /fails? outright/);
 	}
-	const {lines, silentLines} = shortTable(result);
+	const {lines, outsideLines} = shortTable(result);
 	t.notRegex(JSON.stringify(lines.map(({cells}) => cells)), /hangs|stop|unreachable/);
-	t.like(silentLines, [
+	t.like(outsideLines, [
 		{tone: 'rare', cells: ['switch1 hangs', 'lost', 'all 3 stop']},
 		{tone: 'rare', cells: ['one of 3 cables goes silent', 'holds', '1 is unreachable']},
 	]);

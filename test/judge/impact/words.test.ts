@@ -69,7 +69,8 @@ test('a cell counts every group that is down, whatever else happens in the failu
 			const text = workloadCell(rows, {aspect: 'guests', title: 'Guests', guests: TOTAL}).join(
 				'; ',
 			);
-			counts.forEach(count => t.regex(text, new RegExp(`\\b${count}\\b`)));
+			// The guests of a group are numbered from 0, and a range names them.
+			counts.forEach(count => t.regex(text, new RegExp(`\\D0 to [a-z]+${count - 1}\\b`)));
 			t.is(text.includes('data at risk'), groups.includes('twice'), text);
 			t.notRegex(text, /keep running/);
 		}),

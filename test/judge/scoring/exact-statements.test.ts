@@ -33,8 +33,13 @@ test('of two risks to latency, the answer gives the one with a figure', t => {
 
 test('the cause for which some guests stop is not given for those that run', t => {
 	const result = forecast('school');
-	tells(t, shortTable(result).lines[0]?.cells.at(-1), ['3 stop (no path to storage)']);
-	tells(t, result.answers.guests?.text, ['unreachable: all 5, if']);
+	tells(t, shortTable(result).lines[0]?.cells.at(-1), [
+		'dc, files and moodle stop (no path to storage);',
+	]);
+	tells(t, result.answers.guests?.text, [
+		'stop: dc, files and moodle (no path to storage), if',
+		'print and unifi are unreachable',
+	]);
 });
 
 test('guests that other users still reach are unreachable only for some', t => {
@@ -47,7 +52,7 @@ test('guests that other users still reach are unreachable only for some', t => {
 
 test('beside a daemon’s line, the last line does not speak for the other daemons', t => {
 	const names = shortTable(forecast('gluster')).lines.map(({cells}) => cells[0]);
-	t.deepEqual(names.slice(-2), ['corosync on hv3', 'any other hardware']);
+	t.deepEqual(names.slice(-2), ['corosync on hv3', 'one of 2 switches or 12 other cables']);
 });
 
 test('the other failures that take guests are all counted, whatever their marks', t => {

@@ -4,12 +4,11 @@ import {advise} from '../../../src/app/advise/advise.ts';
 import {init} from '../../../src/app/init/init.ts';
 import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {cellText} from '../../../src/judge/impact/words/cells.ts';
 import {findingsByFailure, listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
-import {roughTime} from '../../../src/judge/impact/words/interruption.ts';
+import {interruptionText, roughTime} from '../../../src/judge/impact/words/interruption.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {upgradeResult} from '../../../src/judge/scoring/older/up-to-date.ts';
@@ -183,10 +182,10 @@ test('after the first advice for HA on one switch, no switch takes all guests fr
 
 test('times are rounded up, and a restart is no pause', t => {
 	t.deepEqual([610, 27_300, 37_000, 189_000].map(roughTime), ['1 s', '30 s', '40 s', '4 min']);
-	const cell = {aspect: 'guests', consequence: 'interrupted', text: '', lastsMs: 189_000} as const;
-	t.is(cellText({...cell, restarts: true}), 'restart within 4 min');
-	t.is(cellText({...cell, restarts: false}), 'pause for 4 min');
-	t.is(cellText({...cell, restarts: true, evidence: 'static'}), 'restart in 4 min or more');
+	const cell = {lastsMs: 189_000};
+	t.is(interruptionText({...cell, restarts: true}), 'restart within 4 min');
+	t.is(interruptionText({...cell, restarts: false}), 'pause for 4 min');
+	t.is(interruptionText({...cell, restarts: true, evidence: 'static'}), 'restart in 4 min or more');
 });
 
 test('a risk that a check finds is accepted by its name, and what blocks is not', t => {

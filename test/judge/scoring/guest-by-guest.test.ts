@@ -2,10 +2,9 @@
 import test from 'ava';
 import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
-import {cellText} from '../../../src/judge/impact/words/cells.ts';
 import {findLostProtections} from '../../../src/judge/scoring/changes/of-protections.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
-import {failureTable} from '../../../src/report/summary/failure-table.ts';
+import {findLine} from '../../report/_support/whole-table.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 type Guests = Readonly<Record<string, string>>;
@@ -203,15 +202,12 @@ steps: [{fault: node-kill, target: 'node:pve3'}, {expect: {services: running}}]`
 	t.deepEqual(against(baseline, await proved({renamed: KINDS.local})).blockers, []);
 });
 
-const guestCells = (guests: Guests): readonly string[] =>
-	failureTable(withoutAdvice(design(guests)))
-		.lines.filter(({rows}) => rows.some(({id}) => id === 'server:pve3'))
-		.flatMap(({cells}) => cells.filter(({aspect}) => aspect === 'guests').map(cellText));
-
 test('the table shows the guests that restart beside those that stay down, and those without a replica', t => {
-	t.deepEqual(guestCells({db: KINDS.often, scratch: KINDS.local}), [
-		'some down, others restart in 2 min or more; up to 5 min of data lost; some have no replica',
-	]);
+	const result = withoutAdvice(design({db: KINDS.often, scratch: KINDS.local}));
+	t.regex(
+		findLine(result, 'server:pve3')?.cells.at(-1) ?? '',
+		/^scratch stays down \(local disk\); db.* in 2 min or more.* up to 5 min of data/,
+	);
 });
 
 test('a node whose guest has no replica is not said to lose only the minutes of another node', t => {
@@ -219,9 +215,9 @@ test('a node whose guest has no replica is not said to lose only the minutes of 
 		.replace(/ {2}vm1.*\n/, '')
 		.replace('company-ha', 'home');
 	const result = withoutAdvice(text);
-	const line = failureTable(result).lines.find(({rows}) =>
-		rows.some(({id}) => id === 'server:pve2'),
+	t.regex(
+		findLine(result, 'server:pve2')?.cells.at(-1) ?? '',
+		/; wiki loses up to 15 min of data$/,
 	);
-	t.true(line?.cells.every(({dataLostMs}) => dataLostMs === undefined));
 	t.true(result.findings.some(({text: words}) => words.includes('mail stays down')));
 });

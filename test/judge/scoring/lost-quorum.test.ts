@@ -5,7 +5,7 @@ import {findingsByFailure} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {rowPoints} from '../../../src/judge/scoring/risk.ts';
 import {stateHeading} from '../../../src/report/sections/findings.ts';
-import {failureTable, describeTableMarks} from '../../../src/report/summary/failure-table.ts';
+import {describeKey} from '../../../src/report/summary/key.ts';
 import {smallCluster, TWO_NODE} from '../../_support/small-clusters.ts';
 
 function onOneSwitch(requirements: string) {
@@ -48,7 +48,7 @@ function wordsFor(requirements: string): readonly string[] {
 	const texts = [
 		judged.answers.quorum?.text,
 		finding && stateHeading(finding),
-		describeTableMarks(failureTable(judged).lines),
+		describeKey({requirements: null}, [{tone: 'accepted', finding}]),
 	];
 	return texts.map(text => /accepted|allowed/.exec(text?.toLowerCase() ?? '')?.[0] ?? '');
 }

@@ -51,7 +51,11 @@ test('only a proof with every answer is plainly ready, and rules out a purchase 
 		const exitCodes = [false, true].map(strict => exitCodeOf(result.verdict, {strict}));
 		return [result.verdict, exitCodes, shownSteps(result).closing];
 	};
-	t.deepEqual(await outcomeOf(design({})), ['ready', [0, 0], 'Nothing more to buy.']);
+	t.deepEqual(await outcomeOf(design({})), [
+		'ready',
+		[0, 0],
+		'The failures in the verdict need no purchase.',
+	]);
 	for (const [id, text] of Object.entries(GAPS)) {
 		t.deepEqual(await outcomeOf(text), ['ready-with-risks', [0, 3], null], id);
 	}

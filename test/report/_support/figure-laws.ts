@@ -12,12 +12,12 @@ import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {failureKind, coveringFailureId} from '../../../src/model/network/failure-ids.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {mayMissTarget} from '../../../src/model/network/two-ms.ts';
-import {failureTable} from '../../../src/report/summary/failure-table.ts';
 import {latencyFacts} from '../../../src/report/summary/latency-facts.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {isUnformed} from '../../../src/judge/scoring/answers/state-and-mark.ts';
 import {listLeadingStatements} from '../../../src/report/summary/answers.ts';
 import {isHardware} from '../../../src/report/summary/line-names.ts';
+import {listWholeTable} from './whole-table.ts';
 
 const breaches = (laws: Record<string, boolean>): string[] =>
 	Object.keys(laws).filter(law => laws[law] !== true);
@@ -80,16 +80,16 @@ const SLOW_RECOVERY = new Set([
 export function tableBreaches(result: Result): string[] {
 	const {consequences: rows, answers} = result;
 	const {lines} = shortTable(result);
-	const ticked = [...lines, ...failureTable(result).lines].flatMap(line =>
-		line.tone === 'pass' ? line.rows : [],
-	);
+	const ticked = listWholeTable(result).flatMap(line => (line.tone === 'pass' ? line.rows : []));
 	const isBroken = listLeadingStatements(result).some(statement => statement.isBroken);
 	const open = listOpenFindings(result);
 	const named = new Set([
 		...(answers.quorum?.exceptions ?? []),
 		...open.flatMap(({failures}) => failures),
 	]);
-	const shown = new Set(lines.flatMap(line => line.rows.map(({id}) => id)));
+	const {outsideLines} = shortTable(result);
+	const onScreen = [...lines, ...outsideLines.filter(({isSilent}) => !isSilent)];
+	const shown = new Set(onScreen.flatMap(line => line.rows.map(({id}) => id)));
 	const lost = rows.filter(row => losesQuorum(row) && row.class !== 'cold-start');
 	const isShown = (id: string): boolean =>
 		shown.has(id) ||
@@ -150,7 +150,7 @@ export function stricterBreaches(usual: Result, strict: Result): string[] {
 			.flatMap(({checks}) => checks)
 			.filter(id => result.checks.some(check => check.id === id && check.status === 'fail'));
 	const tickedIn = (result: Result) =>
-		failureTable(result).lines.flatMap(({tone, rows}) =>
+		listWholeTable(result).flatMap(({tone, rows}) =>
 			tone === 'pass' ? rows.map(({id}) => id) : [],
 		);
 	const [stillFailed, ticked] = [new Set(failed(strict)), new Set(tickedIn(usual))];

@@ -1,5 +1,5 @@
 /** The closed lists of words that the forms of the first screen take. A new case adds a value here, and never a clause to a form. */
-import type {Cause} from '../consequence.types.ts';
+import type {FirstCause} from '../first-cause.ts';
 
 /** Each question's words, with the opening of the sentence that stands for the word where there are no columns. */
 export const ANSWER_WORDS = {
@@ -71,7 +71,10 @@ export const CAUSES = {
 	'group-lost': 'no other node allowed',
 	affinity: 'no other node allowed',
 	'local-disk': 'local disk',
-	'local-disk-or-pinned': 'local disk, or no other node allowed',
+	'cut-off': 'node cut off',
+	'no-node': 'no node is left',
+	'own-users': 'their users are on it',
+	'address-stays': 'the address stays behind',
 	'disk-access': 'HA may pick a node without the disk',
 	'not-restarted': 'no HA',
 	'by-hand': 'until started by hand',
@@ -81,7 +84,7 @@ export const CAUSES = {
 	address: 'the shared address fails',
 	circular: 'circular dependency',
 	slow: 'too slow',
-} as const satisfies Partial<Record<Cause, string>> & Record<string, string>;
+} as const satisfies Partial<Record<FirstCause, string>>;
 
 export type ShownCause = keyof typeof CAUSES;
 
@@ -93,7 +96,11 @@ export const PLAIN_EFFECTS = {
 	'service-may-pause': 'stays up, but may pause',
 	'storage-stops': 'storage stops',
 	'address-fails': 'the shared address fails',
-	'own-users': 'its own users are cut off',
+	replication: 'replication stops',
+	'some-replication': 'some replication stops',
+	backups: 'backups stop',
+	'some-backups': 'some backups stop',
+	failover: 'no failover until it is back',
 	'no-start': 'none can start',
 	unclear: 'unknown: forecast and run differ',
 	'not-judged': 'not judged',
@@ -170,7 +177,7 @@ export const REMARKS = {
 	'one-site': 'That assumes one data centre.',
 	'lab-delay': 'The lab saw more delay than the design has, and its host may be the cause.',
 	'short-ping': 'Your ping had too few replies to rule out spikes.',
-	outright: 'No part that fails outright costs more.',
+	outright: 'That covers only parts that fail outright.',
 	'no-majority': 'One node of two has no majority, and can start no guest.',
 	'no-fence': 'Neither side can fence the other and take over.',
 	ignored: 'Pacemaker is set to ignore that.',

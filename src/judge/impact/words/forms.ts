@@ -7,7 +7,6 @@ import {capital, counted, joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {DataLost} from '../consequence.types.ts';
 import type {GuestInterruption} from '../effect.types.ts';
-import {countGuests, dataLostText} from './amounts.ts';
 import {
 	CAUSES,
 	PLAIN_EFFECTS,
@@ -22,6 +21,7 @@ import {
 	TRAFFIC,
 	WARNINGS,
 } from './form-values.ts';
+import {type Count, describeDataLost, describeGuests, nameGuests} from './guest-names.ts';
 import {interruptionText, interruptionTime, roughTime} from './interruption.ts';
 
 /** A text that a form has written. Joining it with another gives a plain string, which no answer or cell takes. */
@@ -47,12 +47,9 @@ type Load = {
 
 type Pair = {readonly from: string; readonly to: string};
 
-/** The most guests that one failure hits, of the design's `total`. `isSame`: each failure hits as many. */
-export type Count = {readonly most: number; readonly isSame: boolean; readonly total: number};
-
 type Group = {
 	readonly count: Count;
-	readonly cause?: ShownCause | undefined;
+	readonly causes?: readonly ShownCause[] | undefined;
 	readonly dependsOnChance?: boolean | undefined;
 };
 
@@ -62,6 +59,9 @@ export type Culprit = {readonly name: string; readonly isColdStart: boolean};
 type LimitOwner = 'Your limit is' | 'The limit is' | 'The storage’s limit is' | 'Proxmox VE allows';
 
 type Scope = {readonly isOutright: boolean};
+
+/** `parts` counts those whose failure was judged. */
+type Judged = Scope & {readonly parts: number};
 
 const range = ({lowMs, highMs}: Range): string => formatRoundTrips(lowMs, highMs);
 
@@ -80,22 +80,23 @@ const between = ({from, to}: Pair): string => `between ${from} and ${to}`;
 const ifFails = ({name, isColdStart}: Culprit): string =>
 	isColdStart ? `in a ${name}` : `if ${name} fails`;
 
-const ifAnyFails = ({isOutright}: Scope): string =>
-	`if any one part fails${isOutright ? ' outright' : ''}`;
+const ifAnyFails = ({parts, isOutright}: Judged): string =>
+	`if ${parts === 1 ? 'its only part' : `one of ${parts} parts`} fails${isOutright ? ' outright' : ''}`;
 
-const guests = (count: Count): string => countGuests(count, count.total, 'short');
+function because(causes: readonly ShownCause[] = []): string {
+	const texts = [...new Set(causes.map(cause => CAUSES[cause]))];
+	return texts.length === 0 ? '' : ` (${joined(texts, 'or')})`;
+}
 
-const because = (cause: ShownCause | undefined): string =>
-	cause === undefined ? '' : ` (${CAUSES[cause]})`;
-
-const losing = (lost: DataLost): string =>
-	dataLostText(lost) === null ? '' : `, losing ${dataLostText(lost)}`;
+/** A count says of how many guests it is a part. */
+const ofTotal = (count: Count): string =>
+	nameGuests(count) !== null || [0, count.total].includes(count.most) ? '' : ` of ${count.total}`;
 
 const group = (verbs: readonly [single: string, plural: string, uncertain: string]) =>
-	form(
-		({count, cause, dependsOnChance}: Group) =>
-			`${guests(count)} ${dependsOnChance === true ? verbs[2] : oneOrMany(count.most, verbs[0], verbs[1])}${because(cause)}`,
-	);
+	form(({count, causes, dependsOnChance}: Group) => {
+		const verb = dependsOnChance === true ? verbs[2] : oneOrMany(count.most, verbs[0], verbs[1]);
+		return `${describeGuests(count)} ${verb}${because(causes)}${describeDataLost({}, count.members)}`;
+	});
 
 export const FORMS = {
 	// The latency answer
@@ -125,12 +126,12 @@ export const FORMS = {
 	anyPart: form(ifAnyFails),
 	culprit: form(ifFails),
 	guestsLost: form(
-		({count, cause, culprit}: Group & {culprit: Culprit}) =>
-			`${guests(count)}${[0, count.total].includes(count.most) ? '' : ` of ${count.total}`}${because(cause)}, ${ifFails(culprit)}`,
+		({count, causes, culprit}: Group & {culprit: Culprit}) =>
+			`${describeGuests(count)}${ofTotal(count)}${because(causes)}, ${ifFails(culprit)}`,
 	),
 	restartWithPart: form(
 		(restart: GuestInterruption & DataLost & {part: 'node' | 'node or site'}) =>
-			`${interruptionTime(restart)} if their ${restart.part} fails${losing(restart)}`,
+			`${interruptionTime(restart)} if their ${restart.part} fails${describeDataLost(restart)}`,
 	),
 	worstPause: form(
 		(pause: GuestInterruption & Scope) =>
@@ -178,7 +179,11 @@ export const FORMS = {
 	warning: form(({text}: {text: string}) => `${capital(text)}.`),
 	othersRestart: form(
 		(restart: GuestInterruption & DataLost) =>
-			`Those with HA ${interruptionText(restart)}${losing(restart)}.`,
+			`Those with HA ${interruptionText(restart)}${describeDataLost(restart)}.`,
+	),
+	alsoLost: form(
+		({lost, culprit}: {lost: string; culprit: Culprit | null}) =>
+			`${culprit === null ? 'Then' : capital(ifFails(culprit))}, ${lost}.`,
 	),
 	moreFailures: form(
 		({count}: {count: number}) =>
@@ -194,13 +199,18 @@ export const FORMS = {
 		({nodes, dependsOnChance}: {nodes: number; dependsOnChance: boolean}) =>
 			`${oneOrMany(nodes, 'a node', `${nodes} nodes`)} ${dependsOnChance ? 'may drop' : oneOrMany(nodes, 'drops', 'drop')} out`,
 	),
-	dataAtRisk: form(({cause}: Pick<Group, 'cause'>) => `data at risk${because(cause)}`),
+	dataAtRisk: form(({causes}: Pick<Group, 'causes'>) => `data at risk${because(causes)}`),
 	stop: group(['stops', 'stop', 'may stop']),
 	stayDown: group(['stays down', 'stay down', 'may stay down']),
 	unreachable: group(['is unreachable', 'are unreachable', 'may be unreachable']),
 	interrupted: form(
-		({count, cause, dependsOnChance, ...facts}: Group & GuestInterruption & DataLost) =>
-			`${guests(count)} ${dependsOnChance === true ? `may ${interruptionText(facts)}` : interruptionText(facts, count.most)}${because(cause)}${losing(facts)}`,
+		({count, causes, dependsOnChance, ...facts}: Group & GuestInterruption & DataLost) => {
+			const verb =
+				dependsOnChance === true
+					? `may ${interruptionText(facts)}`
+					: interruptionText(facts, count.most);
+			return `${describeGuests(count)} ${verb}${because(causes)}${describeDataLost(facts, count.members)}`;
+		},
 	),
 	othersPause: form(
 		(pause: GuestInterruption) =>
@@ -209,7 +219,7 @@ export const FORMS = {
 	briefPause: form(({verb, lastsMs}: {verb: 'pause' | 'pauses'; lastsMs: number | null}) =>
 		lastsMs === null ? 'may pause for an unknown time' : `${verb} for up to ${roughTime(lastsMs)}`,
 	),
-	serviceStops: form(({cause}: Pick<Group, 'cause'>) => `stops${because(cause)}`),
+	serviceStops: form(({causes}: Pick<Group, 'causes'>) => `stops${because(causes)}`),
 	effect: form((effect: keyof typeof PLAIN_EFFECTS) => PLAIN_EFFECTS[effect]),
 
 	// What checks add to a cell

@@ -1,15 +1,6 @@
 /** The words for failures and for what they cost. */
 export {countGuests} from './amounts.ts';
-export {
-	ASPECT_WORDS,
-	cellText,
-	CONSEQUENCE_WORDS,
-	describeLastingLoss,
-	describeRow,
-	describeUnreachable,
-	explainCellWords,
-	withoutImpossiblePause,
-} from './cells.ts';
+export {CONSEQUENCE_WORDS, describeLastingLoss, describeRow, describeUnreachable} from './cells.ts';
 export {
 	alternatives,
 	anyOfNames,
@@ -26,8 +17,11 @@ export {
 	withoutRepeatedKind,
 } from './failure-names.ts';
 export {ANSWER_WORDS, type Reason, type Remark, TRAFFIC, type Traffic} from './form-values.ts';
+export {costText, describeCondition} from '../findings.ts';
 export {type Basis, type Culprit, FORMS, type FormText} from './forms.ts';
+export {listNames, nameGuests} from './guest-names.ts';
 export {interruptionText} from './interruption.ts';
+export {listLargeOutages} from './large-outages.ts';
 export {describeLoss} from './loss.ts';
 export {describeWorstLosses} from './losses.ts';
 export {acceptableIds, describeHowToAccept, remedyText} from './remedies.ts';
@@ -35,11 +29,14 @@ export {rolePhrase} from './role-names.ts';
 export {
 	chooseEffectColumn,
 	type EffectColumn,
-	findShownCause,
+	listLostGuests,
+	listStoppedWork,
+	type LostGuests,
 	quorumCell,
 	type ShortCell,
 	workloadCell,
 } from './short-cells.ts';
+export {listRootCauses} from './shown-causes.ts';
 export {
 	groupSilentRows,
 	nameSilentGroup,

@@ -79,6 +79,10 @@ const WORDINGS: {readonly [K in Kind]: Wording<K>} = {
 		`${name} is down until somebody starts it elsewhere${withDataLost(loss)}`,
 		'are down until somebody starts them elsewhere',
 	],
+	'no-node-left': (_, {name}) => [
+		`${name} is down, as no node is left`,
+		'are down, as no node is left',
+	],
 	'not-started-again': (_, {name}) => [`${name} does not start again`, 'stay down'],
 	'stopped-without-quorum': (_, scope) => [
 		`${scope.name} is stopped on ${findGuest(scope).server}, which has no quorum`,

@@ -5,23 +5,33 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
-import {dataLostOf, severityOf, stopsMoreThanGuests} from '../consequence.ts';
+import {
+	damagesData,
+	dataLostOf,
+	isAboutGuest,
+	isGuestLoss,
+	severityOf,
+	staysDown,
+	stopsMoreThanGuests,
+} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
 import {groupDecidingLosses} from '../causes.ts';
 import {dataLostText} from './amounts.ts';
 import {describeLoss, wordLoss} from './loss.ts';
 
-/** Kinds of harm beyond these are left out; the cell has their count. */
+/** Kinds of harm beyond these get no clause. The guests that they take for good are counted. */
 const CLAUSES_MAX = 2;
 
-const lossesText = (network: Network, losses: readonly Loss[]): string =>
-	lossClauses(network, losses).join('; ');
-
-/** Returns clauses for the losses of one aspect, the most severe and longest first. */
-export function lossClauses(network: Network, losses: readonly Loss[]): readonly string[] {
+/** Returns clauses for losses of one aspect, or of guests and their users. Those that decide come first, and then the most severe and longest. */
+export function lossClauses(
+	network: Network,
+	losses: readonly Loss[],
+	decides: (loss: Loss) => boolean = () => true,
+): readonly string[] {
 	const lengthOf = ({lastsMs}: Loss): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
 	const sorted = losses.toSorted(
 		(a, b) =>
+			Number(decides(b)) - Number(decides(a)) ||
 			severityOf(b) - severityOf(a) ||
 			lengthOf(b) - lengthOf(a) ||
 			Number(isOfGateway(a)) - Number(isOfGateway(b)),
@@ -31,11 +41,16 @@ export function lossClauses(network: Network, losses: readonly Loss[]): readonly
 	const reported = sorted.filter(
 		({subject, consequence}) => !explained.has(subject) || consequence === 'corrupts',
 	);
-	const groups = groupBy(reported, loss => {
-		const [single, plural] = wordLoss(network, loss);
-		return plural ?? loss.cause ?? single;
-	});
-	return [...groups.values()].slice(0, CLAUSES_MAX).map(group => describeGroup(network, group));
+	const groups = [
+		...groupBy(reported, loss => {
+			const [single, plural] = wordLoss(network, loss);
+			return plural ?? loss.cause ?? single;
+		}).values(),
+	];
+	return [
+		...groups.slice(0, CLAUSES_MAX).map(group => describeGroup(network, group)),
+		...describeLostGuests(network, groups.slice(CLAUSES_MAX).flat()).map(text => `${text} too`),
+	];
 }
 
 /** What the other guests lose with their gateway matters more than the gateway itself. */
@@ -84,34 +99,70 @@ function describeOthers(others: readonly Loss[]): string {
 		: `${who} ${isOne ? 'is' : 'are'} ${others[0]?.aspect === 'guests' ? 'down' : 'unreachable'} too`;
 }
 
-/** Describes the root of the harm and then its main effect, or returns `null` if there is no harm. */
-export function describeWorstLosses(network: Network, losses: readonly Loss[]): string | null {
+/**
+ * Describes the root of the harm and then its main effect, or returns `null` if there is no harm. `losses` may be only those that decide the
+ * status of a failure. The sentence still has every guest that is lost for good among `all` its losses.
+ */
+export function describeWorstLosses(
+	network: Network,
+	losses: readonly Loss[],
+	all = losses,
+): string | null {
 	const aspects = groupDecidingLosses(losses);
 	const [rootGroup] = aspects;
 	// The effect on guests is preferred to that on storage or addresses, because it is what people notice.
-	const effect = aspects.slice(1).find(([first]) => first?.aspect === 'guests') ?? aspects[1];
+	const effect = aspects.slice(1).find(([first]) => first?.aspect === 'guests') ?? aspects[1] ?? [];
 	if (rootGroup === undefined) {
 		return null;
+	}
+	if (rootGroup.every(isAboutGuest)) {
+		return describeGuests(network, [...rootGroup, ...effect], all).join('; ');
 	}
 	// Storage that has lost its own servers stays down when quorum is repaired, so it is a second root.
 	const storage = aspects.slice(1).flat().filter(isStoreWithoutServers);
 	const root = [...rootGroup, ...storage];
-	const text = [rootGroup, storage]
-		.flatMap(group => (group.length === 0 ? [] : lossesText(network, group)))
-		.join('; ');
-	if (effect === undefined || effect.every(isStoreWithoutServers)) {
-		return text;
-	}
-	if (root.some(stopsMoreThanGuests) && effect.every(loss => followsFrom(root, loss))) {
-		const guests = guestsText(
-			network,
-			effect.map(({subject}) => subject),
-		);
-		// It claims no cause, because these guests may have stopped with their own nodes.
-		return `${text}; ${guests} ${oneOrMany(effect, 'is', 'are')} down`;
-	}
-	// Users lose what their guests lose, in the same words.
-	return [...new Set([text, lossesText(network, effect)])].join('; ');
+	const service = effect.filter(loss => !isAboutGuest(loss) && !storage.includes(loss));
+	const guests = effect.filter(isAboutGuest);
+	const followFromRoot =
+		root.some(stopsMoreThanGuests) && guests.every(loss => followsFrom(root, loss));
+	return [
+		...[rootGroup, storage, service].flatMap(group => lossClauses(network, group)),
+		...(followFromRoot ? describeLostGuests(network, all) : describeGuests(network, guests, all)),
+	].join('; ');
+}
+
+/** The guests that users lose for good, each once. Those that stop come first. */
+function listLostGuests(losses: readonly Loss[]): readonly Loss[] {
+	const lost = losses.filter(loss => staysDown(loss) || damagesData(loss));
+	const stopped = lost.filter(isGuestLoss);
+	const names = new Set(stopped.map(({subject}) => subject));
+	return [...stopped, ...lost.filter(loss => loss.aspect === 'users' && !names.has(loss.subject))];
+}
+
+/** Describes the deciding losses of guests, together with all guests that are lost for good. */
+function describeGuests(
+	network: Network,
+	deciding: readonly Loss[],
+	all: readonly Loss[],
+): readonly string[] {
+	const lost = listLostGuests(all);
+	const names = new Set(lost.map(({subject}) => subject));
+	const isDeciding = new Set(deciding);
+	const told = [...deciding.filter(({subject}) => !names.has(subject)), ...lost];
+	return lossClauses(network, told, loss => isDeciding.has(loss));
+}
+
+/** Counts the guests that are lost for good. It claims no cause, because some may have stopped with their own nodes. */
+export function describeLostGuests(network: Network, losses: readonly Loss[]): readonly string[] {
+	return [...groupBy(listLostGuests(losses), stateOf)].map(([state, group]) => {
+		const names = group.map(({subject}) => subject);
+		return `${guestsText(network, names)} ${oneOrMany(group, 'is', 'are')} ${state}`;
+	});
+}
+
+function stateOf(loss: Loss): string {
+	const isStopped = isGuestLoss(loss) || loss.origin === 'guests';
+	return damagesData(loss) ? 'running twice' : isStopped ? 'down' : 'unreachable';
 }
 
 const isStoreWithoutServers = ({aspect, cause}: Loss): boolean =>

@@ -1,12 +1,15 @@
-/** Chooses the forms for the cells of the short table: what failures do to quorum and to the workload. */
+/** Chooses the forms for the cells of the table: what failures do to quorum and to the workload. */
+import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {type CombinedEffect, combineEffects, type GuestCount} from '../combined-effect.ts';
 import {damagesData, findCell, isQuorumLoss, losesQuorum, severityOf} from '../consequence.ts';
 import type {Row} from '../consequence.types.ts';
-import {isWithoutHa, mayPause, readEffect} from '../effect.ts';
+import {mayPause, readEffect, takesGuests} from '../effect.ts';
 import type {FailureEffect, ServiceEffect} from '../effect.types.ts';
-import {CAUSES, type ShownCause} from './form-values.ts';
-import {type Count, FORMS, type FormText} from './forms.ts';
+import type {ShownCause} from './form-values.ts';
+import {FORMS, type FormText} from './forms.ts';
+import type {Count} from './guest-names.ts';
+import {listGuestCauses, listRootCauses} from './shown-causes.ts';
 
 /** A cell lists its statements in order of harm. */
 export type ShortCell = readonly FormText[];
@@ -59,14 +62,27 @@ export function workloadCell(rows: readonly Row[], column: EffectColumn): ShortC
 	const combined = combineEffects(rows, column.guests);
 	const caveats = listCaveats(rows, 'workload');
 	const isReplaced = caveats.length > 0 && !combined.effects.some(hitsWorkload);
-	return [...(isReplaced ? [] : listEffects(rows, combined, column)), ...caveats];
+	return [
+		...(isReplaced ? [] : listEffects(rows, combined, column)),
+		...caveats,
+		...listStoppedWork(rows).map(what => FORMS.effect(what)),
+	];
 }
 
 const hitsWorkload = ({guests, usersOutage, storage, addresses}: FailureEffect): boolean =>
 	[...Object.values(guests), usersOutage].some(group => group !== null) ||
 	[storage, addresses].some(service => service !== null && service.state !== 'up');
 
-/** The cause stands with the first statement, which is the gravest. */
+/** What stops while the guests run on. Beside guests that users lose, or lost quorum, it is not worth a word. */
+export function listStoppedWork(rows: readonly Row[]) {
+	const stops = rows
+		.filter(row => !takesGuests(row) && !losesQuorum(row))
+		.flatMap(row => readEffect(row).stops);
+	return [...groupBy(stops, ({what}) => what)].map(([what, group]) =>
+		what !== 'failover' && group.every(({isPartly}) => isPartly) ? (`some-${what}` as const) : what,
+	);
+}
+
 function listEffects(
 	rows: readonly Row[],
 	combined: CombinedEffect,
@@ -77,46 +93,15 @@ function listEffects(
 	if (worst.status === 'unclear' && !isDamaged) {
 		return [FORMS.effect('unclear')];
 	}
-	const cause = findShownCause(worst);
-	const laterCause = isDamaged ? undefined : cause;
+	const causes = listRootCauses(worst);
+	const laterCauses = isDamaged ? [] : causes;
 	const effects = [
-		...(isDamaged ? [FORMS.dataAtRisk({cause})] : []),
+		...(isDamaged ? [FORMS.dataAtRisk({causes})] : []),
 		...(aspect === 'guests'
-			? listGuestEffects(rows, combined, {total, cause: laterCause})
-			: listServiceStop(combined, aspect, laterCause)),
+			? listGuestEffects(rows, combined, {total, causes: laterCauses})
+			: listServiceStop(combined, aspect, laterCauses)),
 	];
-	return effects.length > 0 ? effects : listBriefEffects(combined, aspect, cause);
-}
-
-export function findShownCause(row: Row): ShownCause | undefined {
-	const {cause, lacksReporters, losesLeases, resumesByHand} = row;
-	if (resumesByHand === true || losesLeases === true) {
-		return resumesByHand === true ? 'by-hand' : 'leases';
-	}
-	if (cause === 'copies' && lacksReporters === true) {
-		return 'reporters';
-	}
-	if (cause === 'pinned') {
-		return findWhyPinned(readEffect(row));
-	}
-	return cause !== 'not-restarted' && isShownCause(cause) ? cause : findStopCause(row);
-}
-
-/** Lost quorum explains itself. Results before 0.12.0 have no `stopCause`. */
-function findStopCause(row: Row): ShownCause | undefined {
-	const older = isWithoutHa(row) ? 'not-restarted' : undefined;
-	const reach = row.isForSomeUsers === true ? 'some-users' : undefined;
-	return losesQuorum(row) ? undefined : (row.stopCause ?? reach ?? older);
-}
-
-const isShownCause = (cause: string | undefined): cause is ShownCause =>
-	cause !== undefined && cause in CAUSES;
-
-function findWhyPinned({guestsWithoutCopy, guests}: FailureEffect): ShownCause {
-	if (guestsWithoutCopy === 0) {
-		return 'pinned';
-	}
-	return guestsWithoutCopy < (guests.stopped?.count ?? 0) ? 'local-disk-or-pinned' : 'local-disk';
+	return effects.length > 0 ? effects : listBriefEffects(combined, aspect, causes);
 }
 
 const stops = ({effects}: CombinedEffect, service: 'storage' | 'addresses'): boolean =>
@@ -125,56 +110,75 @@ const stops = ({effects}: CombinedEffect, service: 'storage' | 'addresses'): boo
 const listServiceStop = (
 	combined: CombinedEffect,
 	service: 'storage' | 'addresses',
-	cause: ShownCause | undefined,
-): ShortCell => (stops(combined, service) ? [FORMS.serviceStops({cause})] : []);
+	causes: readonly ShownCause[],
+): ShortCell => (stops(combined, service) ? [FORMS.serviceStops({causes})] : []);
 
-type Facts = {readonly total: number; readonly cause: ShownCause | undefined};
+type Facts = {readonly total: number; readonly causes: readonly ShownCause[]};
 
 /** A line stands for several failures, so its count is exact only if each of them hits that many. */
-const countInLine = ({most, isSame, isInEach}: GuestCount, total: number): Count => ({
+const countInLine = ({most, isSame, isInEach, members}: GuestCount, total: number): Count => ({
 	most,
 	isSame: isSame && isInEach,
 	total,
+	members,
 });
 
 function listGuestEffects(rows: readonly Row[], combined: CombinedEffect, facts: Facts): ShortCell {
 	if (rows.every(row => row.class === 'cold-start')) {
 		return [FORMS.effect('no-start')];
 	}
-	const lasting = listLostGuests(combined, facts);
-	const isTemporaryCause = lasting.length === 0 && ['slow', 'address'].includes(facts.cause ?? '');
+	const lasting = listLostGuests(rows, facts.total).map(({text}) => text);
+	const causes = facts.causes.filter(
+		cause => lasting.length === 0 && (cause === 'slow' || cause === 'address'),
+	);
 	return [
 		...lasting,
 		...(lasting.length === 0 && stops(combined, 'storage') ? [FORMS.effect('storage-stops')] : []),
-		...listInterruptions(combined, {...facts, cause: isTemporaryCause ? facts.cause : undefined}),
+		...listInterruptions(combined, {...facts, causes}),
 	];
 }
 
-function listLostGuests(
-	{stopped, unreachable, lostToOwnUsers}: CombinedEffect,
-	{total, cause}: Facts,
-): ShortCell {
-	const stop = cause === 'not-restarted' ? FORMS.stayDown : FORMS.stop;
-	return [
-		stopped && stop({count: countInLine(stopped, total), cause}),
-		unreachable &&
-			FORMS.unreachable({
-				count: countInLine(unreachable, total),
-				cause: stopped === null ? cause : undefined,
-			}),
-		lostToOwnUsers && FORMS.effect('own-users'),
-	].filter(text => text !== null);
+/** Guests that these failures take from their users for good, with the statement that a cell makes of them. */
+export type LostGuests = {
+	readonly outcome: 'stop' | 'stay down' | 'unreachable';
+	readonly count: Count;
+	readonly causes: readonly ShownCause[];
+	readonly text: FormText;
+};
+
+/** Guests stay down with their node for these causes, and nothing tries to start them. */
+const LEFT_DOWN: ReadonlySet<ShownCause> = new Set(['not-restarted', 'local-disk']);
+
+/** The gravest group comes first. */
+export function listLostGuests(rows: readonly Row[], total: number): readonly LostGuests[] {
+	const {stopped, unreachable, lostToOwnUsers} = combineEffects(rows, total);
+	const groups = [
+		[stopped, ({guests}: FailureEffect) => guests.stopped],
+		[unreachable, ({guests}: FailureEffect) => guests.unreachable],
+		[lostToOwnUsers, (effect: FailureEffect) => effect.lostToOwnUsers],
+	] as const;
+	return groups.flatMap(([combined, groupOf]) => {
+		if (combined === null) {
+			return [];
+		}
+		const causes = listGuestCauses(rows, groupOf).filter(cause => cause !== 'runs-twice');
+		const isLeftDown = causes.length > 0 && causes.every(cause => LEFT_DOWN.has(cause));
+		const outcome = combined === stopped ? (isLeftDown ? 'stay down' : 'stop') : 'unreachable';
+		const form = {stop: FORMS.stop, 'stay down': FORMS.stayDown, unreachable: FORMS.unreachable};
+		const facts = {count: countInLine(combined, total), causes};
+		return {outcome, ...facts, text: form[outcome](facts)};
+	});
 }
 
 /** Where other guests are lost or restart, those that pause are not counted. */
 function listInterruptions(
 	{stopped, unreachable, restarted, paused, othersPause}: CombinedEffect,
-	{total, cause}: Facts,
+	{total, causes}: Facts,
 ): ShortCell {
 	const interrupted = restarted ?? ((stopped ?? unreachable) === null ? paused : null);
 	return [
 		interrupted &&
-			FORMS.interrupted({...interrupted, count: countInLine(interrupted, total), cause}),
+			FORMS.interrupted({...interrupted, count: countInLine(interrupted, total), causes}),
 		othersPause && FORMS.othersPause(othersPause),
 	].filter(text => text !== null);
 }
@@ -183,7 +187,7 @@ function listInterruptions(
 function listBriefEffects(
 	{effects}: CombinedEffect,
 	aspect: EffectColumn['aspect'],
-	cause: ShownCause | undefined,
+	causes: readonly ShownCause[],
 ): ShortCell {
 	const isOfGuests = aspect === 'guests';
 	const services = effects.flatMap(
@@ -200,7 +204,7 @@ function listBriefEffects(
 	const lastsMs = services.some(({isPauseUnknown}) => isPauseUnknown) ? null : pauseMs;
 	const isUncertain = aspect !== 'addresses' && services.some(mayPause);
 	return [
-		...(cause === 'address' ? [FORMS.effect('address-fails')] : []),
+		...(causes.includes('address') ? [FORMS.effect('address-fails')] : []),
 		pauseMs >= 1000
 			? FORMS.briefPause({verb, lastsMs})
 			: FORMS.effect(isUncertain ? uncertain : still),

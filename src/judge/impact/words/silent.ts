@@ -5,7 +5,8 @@ import type {Row} from '../consequence.types.ts';
 import {compareHarm} from '../silent/harm.ts';
 import type {SilentCost} from '../silent/silent.types.ts';
 import {failuresPhrase, kindName, partName} from './failure-names.ts';
-import {type Count, FORMS, type FormText} from './forms.ts';
+import {FORMS, type FormText} from './forms.ts';
+import type {Count} from './guest-names.ts';
 import {rolePhrase} from './role-names.ts';
 import type {EffectColumn, ShortCell} from './short-cells.ts';
 
@@ -81,7 +82,7 @@ export function silentWorkloadCell(group: SilentGroup, column: EffectColumn): Sh
 	const pause = {lastsMs: lengthOf(longest), restarts: false, evidence: longest.evidence};
 	const {damage} = group[0].silent;
 	const effects = [
-		damage && FORMS.dataAtRisk({cause: damage === 'other' ? undefined : damage}),
+		damage && FORMS.dataAtRisk({causes: damage === 'other' ? [] : [damage]}),
 		stopped && FORMS.stop({count: stopped, dependsOnChance}),
 		unreachable && FORMS.unreachable({count: unreachable, dependsOnChance}),
 		restarted &&

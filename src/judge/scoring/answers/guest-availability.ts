@@ -10,7 +10,8 @@ import {
 	takesGuests,
 } from '../../impact/index.ts';
 import {withoutRedundantDaemons} from '../../impact/words/index.ts';
-import {type Finding, isOpenFinding} from '../findings/read.ts';
+import {isFatal} from '../findings/draft.ts';
+import {type Finding, isOfCheck, isOpenFinding} from '../findings/read.ts';
 import type {CheckResult, Result} from '../result.types.ts';
 import type {AnswerInput, Unworded} from './answers.types.ts';
 import {findFailedSplitBrainCheck} from './quorum.ts';
@@ -38,10 +39,23 @@ type GuestFacts = {
 	readonly withoutHa: number;
 };
 
+/** A failure may block for its lost quorum, and stop only guests that are allowed to stay down. Its finding then has no bearing on this answer. */
+export const withoutQuorumBlockers = (judged: AnswerInput): AnswerInput => ({
+	...judged,
+	findings: judged.findings.filter(
+		finding =>
+			!isFatal(finding) ||
+			isOfCheck(finding) ||
+			finding.failures.length === 0 ||
+			finding.questions.join() !== 'quorum',
+	),
+});
+
 export function decideGuestsAnswer(
-	judged: AnswerInput,
+	whole: AnswerInput,
 	{users, guestsWithoutHa}: {readonly users: Users; readonly guestsWithoutHa: number},
 ): Unworded<GuestsAnswer> {
+	const judged = withoutQuorumBlockers(whole);
 	const stopping = judged.consequences.filter(takesGuests);
 	const behind = findingsBehind(judged, stopping).filter(
 		// In a design without guests, only two findings matter here: that it has none, and that the cluster does not form.

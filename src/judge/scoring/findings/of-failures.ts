@@ -5,7 +5,13 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
-import {isSinglePoint, losesQuorum, readEffect, type Row} from '../../impact/index.ts';
+import {
+	type CostShare,
+	isSinglePoint,
+	losesQuorum,
+	readEffect,
+	type Row,
+} from '../../impact/index.ts';
 import {
 	costsOf,
 	groupRowsIntoFindings,
@@ -63,7 +69,7 @@ export function failureDrafts(
 			],
 			failures: rows.map(({id}) => id),
 			...(rows[0].cause !== undefined && {cause}),
-			questions: questionsOf(rows),
+			questions: questionsOf(network, rows),
 			evidence: rows[0].evidence,
 			riskPoints: sum(rows.map(row => rowPoints(network, row))),
 		})),
@@ -116,10 +122,27 @@ function describeAcceptance(
 	};
 }
 
-function questionsOf(rows: readonly Row[]): Finding['questions'] {
+/** Whether a node's loss blocks, but takes only guests without HA, which the stated purpose allows to stay down with it. */
+function blocksForQuorumAlone({requirements}: Network, row: Row): boolean {
+	const {guests, usersOutage} = readEffect(row);
+	const isAllowed = ({violates, cause}: CostShare): boolean =>
+		violates !== true && cause === 'local-disk';
+	return (
+		row.status === 'violated' &&
+		row.part === 'node' &&
+		row.demand !== 'restart' &&
+		requirements.survival.candidates === undefined &&
+		losesQuorum(row) &&
+		usersOutage?.kind === 'stopped' &&
+		guests.stopped?.members.every(isAllowed) === true
+	);
+}
+
+function questionsOf(network: Network, rows: readonly Row[]): Finding['questions'] {
 	const hitsUsers = (row: Row): boolean => {
 		const {usersOutage, addresses} = readEffect(row);
-		return usersOutage !== null || (addresses?.isLost === true && row.status === 'violated');
+		const losesGuests = usersOutage !== null && !blocksForQuorumAlone(network, row);
+		return losesGuests || (addresses?.isLost === true && row.status === 'violated');
 	};
 	return [
 		...(rows.some(losesQuorum) ? (['quorum'] as const) : []),

@@ -1,17 +1,17 @@
 /** What can fail, and what that costs whom. A click on a line plays that failure in the picture. */
 import {shortTone} from '../../../report/summary/findings.ts';
 import type {ShortLine, ShortTable} from '../../../report/summary/short-table.ts';
-import {
-	BUYER_STATUS_WORDS,
-	EVIDENCE_TAGS,
-	SILENT_HEADING,
-	TONE_MARKS,
-} from '../../../report/words.ts';
+import {BUYER_STATUS_WORDS, TONE_MARKS} from '../../../report/words.ts';
 import {listStepsOfFailure} from '../../play/failure-modes.ts';
 import {playAlone} from '../visitor-actions.ts';
 import {stage} from '../store.ts';
 
-export function Matrix({columns, lines, silentLines}: ShortTable) {
+export function Matrix({
+	columns,
+	lines,
+	outsideLines,
+	outsideKey,
+}: ShortTable & {readonly outsideKey: string | null}) {
 	return lines.length === 0 ? null : (
 		<section>
 			<h2>If this fails</h2>
@@ -23,26 +23,31 @@ export function Matrix({columns, lines, silentLines}: ShortTable) {
 					</tr>
 				</thead>
 				<tbody>
-					{[...lines, ...silentLines].map(line => (
+					{[...lines, ...outsideLines].map(line => (
 						<Line key={line.cells[0]} columns={columns} {...line} />
 					))}
 				</tbody>
 			</table>
 			<p class="hint">
 				Click a failure to see it happen.
-				{silentLines.length > 0 && ` ${TONE_MARKS.rare} ${SILENT_HEADING}.`}
+				{outsideKey !== null && ` ${outsideKey}`}
 			</p>
 		</section>
 	);
 }
 
-function Line({columns, tone, rows, cells}: ShortLine & Pick<ShortTable, 'columns'>) {
+function Line({
+	columns,
+	tone,
+	rows,
+	cells,
+	evidence,
+	isSilent,
+}: ShortLine & Pick<ShortTable, 'columns'>) {
 	const network = stage.value?.network;
-	const isSilent = tone === 'rare';
 	const harms =
 		network === undefined || isSilent ? [] : listStepsOfFailure(network, rows[0]?.id ?? '');
 	const [title, ...costs] = cells;
-	const evidence = rows.map(row => EVIDENCE_TAGS[(isSilent ? (row.silent ?? row) : row).evidence]);
 	return (
 		<tr>
 			<th scope="row">
@@ -62,7 +67,7 @@ function Line({columns, tone, rows, cells}: ShortLine & Pick<ShortTable, 'column
 				<strong class={shortTone(tone)}>
 					{TONE_MARKS[shortTone(tone)]} {BUYER_STATUS_WORDS[tone]}
 				</strong>
-				<p class="hint">{[...new Set(evidence)].join(', ')}</p>
+				<p class="hint">{evidence}</p>
 			</td>
 		</tr>
 	);

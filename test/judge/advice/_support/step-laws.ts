@@ -75,7 +75,7 @@ export function brokenLaws(text: string): readonly string[] {
 				repair.every(change => nextSteps.some(step => step.change === change)),
 		),
 		'nothing more is to buy only where no blocker stays':
-			left.length === 0 || !/Nothing more to buy|finds nothing to buy/.test(screen),
+			left.length === 0 || !screen.includes('need no purchase'),
 		'no needed step can be left out': !needed.filter(isNoCorrection).some(isSpare),
 		'the recommended steps bring no blocker': blockersIn(
 			after(plan.final.proposals) ?? base.judgement,

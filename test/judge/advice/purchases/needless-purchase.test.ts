@@ -49,7 +49,10 @@ test('the same pair over a short line gets a third vote', t => {
 });
 
 test('the answer about guests names a node that takes fewer of them as well', t => {
-	const {result} = check(pairOver('20ms'));
+	const replicated = pairOver('20ms')
+		.replace('a, storage: local', 'a, replication: {to: [b]}')
+		.replace('b, storage: local', 'b, replication: {to: [a]}');
+	const {result} = check(replicated);
 	t.regex(result.answers.guests?.text ?? '', /\ba or b\b/);
 });
 

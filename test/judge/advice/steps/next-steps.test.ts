@@ -175,15 +175,17 @@ test('without HA, nothing is bought for a second corosync link', t => {
 });
 
 test('the screen says where to stop', t => {
-	tells(t, screenOf(owner('h06')), ['Nothing more to buy.']);
+	tells(t, screenOf(owner('h06')), ['The failures in the verdict need no purchase.']);
 	tells(t, screenOf(owner('r09')), ['Then it has no fatal flaw by the forecast']);
 	tells(t, screenOf(owner('n12')), ['by the forecast, but misses 2 ms.']);
-	tells(t, screenOf(shippedText('gallery/company')), ['Nothing more to buy.']);
-	t.notRegex(screenOf(owner('h09')), /Nothing more to buy/);
+	tells(t, screenOf(shippedText('gallery/company')), [
+		'The failures in the verdict need no purchase.',
+	]);
+	t.notRegex(screenOf(owner('h09')), /need no purchase/);
 	const risky = screenOf(shippedText('gallery/two-rooms'));
-	tells(t, risky, ['The forecast finds nothing to buy.']);
-	t.notRegex(risky, /Nothing more to buy/);
-	t.notRegex(screenOf(owner('r05')), /Nothing more to buy|no fatal flaw/);
+	tells(t, risky, ['By the forecast, the failures in the verdict need no purchase.']);
+	t.notRegex(risky, /The failures in the verdict/);
+	t.notRegex(screenOf(owner('r05')), /need no purchase|no fatal flaw/);
 });
 
 test('a forecast whose only risk is what it has not tested says so', t => {

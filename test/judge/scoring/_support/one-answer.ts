@@ -11,10 +11,9 @@ import {
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 
 import {answersOf} from '../../../../src/report/summary/answers.ts';
-import {failureTable} from '../../../../src/report/summary/failure-table.ts';
+import {listWholeTable} from '../../../report/_support/whole-table.ts';
 import {findUnreportedFindings} from '../../../report/_support/unreported-findings.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
-import {findShownCause} from '../../../../src/judge/impact/words/short-cells.ts';
 import {shortTable} from '../../../../src/report/summary/short-table.ts';
 
 /** The names of the properties that do not hold. */
@@ -110,7 +109,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 				result.findings.some(({checks}) => checks.includes(id)),
 		),
 	'what stays down or frozen is in a finding, and has no tick': result =>
-		failureTable(result).lines.every(
+		listWholeTable(result).every(
 			({rows, tone}) =>
 				!rows.some(({consequence}) => ['down', 'frozen'].includes(consequence)) ||
 				(tone !== 'pass' &&
@@ -210,7 +209,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 	},
 	'a restart is promised only if the loss of every node ends in one': result =>
 		!/\brestart (within|in)\b/i.test(result.answers.guests?.text ?? '') ||
-		result.answers.guests?.text.includes('(no HA)') === true ||
+		/\((no HA|local disk)( or [^)]*)?\)/.test(result.answers.guests?.text ?? '') ||
 		result.consequences.every(row => row.part !== 'node' || !has(row, 'users', 'down', 'corrupts')),
 	'latency has a tick only if every range of the active link ends below 2 ms': ({answers}) => {
 		const {mark, idle, loaded, afterFailure} = answers.latency ?? {};
@@ -241,17 +240,21 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		Math.max(
 			...['quorum', 'split-brain'].map(id => MARKS.indexOf(answerTo(result, id)?.tone ?? '')),
 		) >= MARKS.indexOf(result.answers.quorum?.mark ?? ''),
-	'a tick stands beside no loss': result =>
+	'a tick stands beside no loss of guests or quorum': result =>
 		shortTable(result).lines.every(
 			({tone, cells}) =>
 				tone !== 'pass' ||
-				!/\b(stops?|down|unreachable|lost|unknown|risk)\b/.test(cells.slice(1).join()),
+				!/\b(stops?|down|unreachable|lost|unknown|risk)\b/.test(
+					cells
+						.slice(1)
+						.join()
+						.replaceAll(/replication stops|backups stop/g, ''),
+				),
 		),
 	'only guests without HA are said to have none': result =>
 		result.consequences
-			.filter(row => findShownCause(row) === 'not-restarted')
 			.flatMap(({cells}) => cells.find(({aspect}) => aspect === 'guests')?.shares ?? [])
-			.flatMap(({consequence, names}) => (consequence === 'down' ? names : []))
+			.flatMap(({cause, names}) => (cause === 'not-restarted' ? names : []))
 			.every(
 				name =>
 					result.subjects?.guests.find(guest => guest.name === name)?.highlyAvailable !== true,

@@ -1,4 +1,5 @@
 /** Every format shows the same answers, word for word, and the details show the findings behind them. */
+import {listTellings} from '../../../report/_support/whole-table.ts';
 import {report} from '../../../../src/app/index.ts';
 import type {ReportInput} from '../../../../src/report/report.types.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
@@ -48,7 +49,9 @@ export async function differingFormats(run: ReportInput): Promise<readonly strin
 	const hidden = answers.flatMap(({name, findings: ids}) =>
 		findings
 			.filter(({id, state}) => ids.includes(id) && state !== 'accepted')
-			.filter(finding => !bare(verbose).includes(bare(finding.text)))
+			.filter(
+				finding => !listTellings(finding, result).some(text => bare(verbose).includes(bare(text))),
+			)
 			.map(({id}) => `the details hide ${id}, which is behind ${name}`),
 	);
 	return [...differing, ...hidden];

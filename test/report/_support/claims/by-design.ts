@@ -121,7 +121,7 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 	'nothing is left to buy only if nothing blocks and no step buys': ({text}) =>
 		testMatches(
 			text,
-			/finds nothing to buy|Nothing more to buy|No further purchase is needed/g,
+			/need no purchase/g,
 			() =>
 				!text.startsWith('# Not ready') &&
 				!(readSection(text, 'Needed') + readSection(text, 'Recommended')).includes('To buy:'),

@@ -1,4 +1,4 @@
-/** The lines of the tables of failures, held against the raw events of their runs. The screen and page 1 share the short table. */
+/** The lines of the table of failures, held against the raw events of their runs. The screen and page 1 have its `short` form. */
 import {type Aftermath, type GuestFate, readAftermath} from './history.ts';
 import {type Claim, type Law, readDurationMs, readSection, type Reported} from './law.ts';
 
@@ -29,12 +29,9 @@ function readLines(report: Reported, table: Table): readonly Line[] {
 		.split('\n')
 		.filter(line => line.startsWith('|'))
 		.map(line => line.slice(2, -2).split(' | '));
-	const named = new Set(lineKeys[table].flatMap(({failures}) => failures));
 	return lineKeys[table].map(({title, failures}, index) => {
 		const rows = result.consequences.filter(
-			({id, class: kind}) =>
-				kind !== 'cold-start' &&
-				(failures.includes(id) || (title === 'any other part' && !named.has(id))),
+			({id, class: kind}) => kind !== 'cold-start' && failures.includes(id),
 		);
 		const ids = new Set(rows.flatMap(row => row.runs));
 		return {
@@ -51,9 +48,9 @@ function readLines(report: Reported, table: Table): readonly Line[] {
 
 /** A law about one column. `holds` returns `null` for a cell that makes no claim of its kind. */
 const cellLaw =
-	(table: Table, column: string, holds: (cell: string, line: Line) => boolean | null): Law =>
+	(column: string, holds: (cell: string, line: Line) => boolean | null): Law =>
 	report =>
-		readLines(report, table).flatMap((line): readonly Claim[] => {
+		readLines(report, 'full').flatMap((line): readonly Claim[] => {
 			const cell = line.cells[column];
 			const isTrue = cell === undefined || line.aftermaths.length === 0 ? null : holds(cell, line);
 			return isTrue === null ? [] : [{words: `${line.title}: ${cell}`, isTrue}];
@@ -66,10 +63,22 @@ const listFates = ({aftermaths}: Line): readonly GuestFate[] =>
 const countGuests = ({aftermaths}: Line, ...states: GuestFate['state'][]): readonly number[] =>
 	aftermaths.map(({guests}) => guests.filter(({state}) => states.includes(state)).length);
 
-/** Reads the number before a verb, such as the 8 of `up to 8 restart`. It is 0 if the cell lacks the verb. */
+/** Reads how many guests come before a verb, such as the 8 of `up to 8 restart` or the 2 of `ad and web restart`. It is 0 if the cell lacks the verb. */
 function readCount(cell: string, verb: string): number {
-	const [, words] = new RegExp(String.raw`(\d+|both|the only one) ${verb}`).exec(cell) ?? [];
-	return words === undefined ? 0 : ({both: 2, 'the only one': 1}[words] ?? Number(words));
+	const matches = cell.matchAll(new RegExp(String.raw`(?:^|; )([^;(]+?) ${verb}`, 'g'));
+	const subjects = [...matches].map(([, subject = '']) => subject);
+	return subjects
+		.filter(subject => !/^(some )?(replication|backups|storage)$/.test(subject))
+		.reduce((count, subject) => count + countSubject(subject), 0);
+}
+
+function countSubject(words: string): number {
+	const [, number] = /^(?:up to |all )?(\d+)(?: of |$)/.exec(words) ?? [];
+	const [, first, last] = /(\d+)\D* to \D*(\d+)/.exec(words) ?? [];
+	if (number !== undefined || first !== undefined) {
+		return number === undefined ? Number(last) - Number(first) + 1 : Number(number);
+	}
+	return words === 'both' ? 2 : words.includes(' or ') ? 1 : words.split(/, | and /).length;
 }
 
 const STOP = '(?:stop|stays? down)';
@@ -78,11 +87,10 @@ const saysNothingOfGuests = (cell: string): boolean => /^(?:data at risk|unknown
 
 function accountsForGuests(cell: string, line: Line): boolean | null {
 	const down = readCount(cell, STOP) + readCount(cell, '(?:is|are) unreachable');
-	const cutOff = cell.includes('its own users are cut off') ? Infinity : down;
 	return saysNothingOfGuests(cell)
 		? null
 		: countGuests(line, 'stopped').every(count => count <= down) &&
-				countGuests(line, 'stopped', 'cut-off').every(count => count <= cutOff) &&
+				countGuests(line, 'stopped', 'cut-off').every(count => count <= down) &&
 				countGuests(line, 'stopped', 'restarted').every(
 					count => count <= down + readCount(cell, 'restart'),
 				);
@@ -90,20 +98,21 @@ function accountsForGuests(cell: string, line: Line): boolean | null {
 
 /** The count is that of the worst run. Without `up to`, it is that of each. */
 const countLaw = (verb: string, isCounted: (fate: GuestFate, cell: string) => boolean): Law =>
-	cellLaw('short', 'Guests', (cell, line) => {
+	cellLaw('Guests', (cell, line) => {
 		const claimed = readCount(cell, verb);
 		const counts = line.aftermaths.map(
 			({guests}) => guests.filter(fate => isCounted(fate, cell)).length,
 		);
-		const isBound = new RegExp(String.raw`up to \d+ ${verb}`).test(cell) || claimed === 1;
+		const isBound =
+			new RegExp(String.raw`up to \d+ (of [^;]+ )?${verb}`).test(cell) || claimed === 1;
 		return claimed === 0 || !line.isAllSimulated
 			? null
 			: Math.max(...counts) === claimed && (isBound || Math.min(...counts) === claimed);
 	});
 
 /** The guests in this state are back within the time that the pattern finds. */
-const timeLaw = (table: Table, pattern: RegExp, state: GuestFate['state']): Law =>
-	cellLaw(table, 'Guests', (cell, line) => {
+const timeLaw = (pattern: RegExp, state: GuestFate['state']): Law =>
+	cellLaw('Guests', (cell, line) => {
 		const [, time] = pattern.exec(cell) ?? [];
 		return time === undefined
 			? null
@@ -123,14 +132,11 @@ const keepsRunning = (line: Line): boolean =>
 const keepsQuorum = ({aftermaths}: Line): boolean => aftermaths.every(({hasQuorum}) => hasQuorum);
 
 export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
-	'where quorum holds, some node has it until the repair': cellLaw(
-		'short',
-		'Quorum',
-		(cell, line) => (cell.startsWith('holds') ? keepsQuorum(line) : null),
+	'where quorum holds, some node has it until the repair': cellLaw('Quorum', (cell, line) =>
+		cell.startsWith('holds') ? keepsQuorum(line) : null,
 	),
 
 	'where quorum is lost, no node has it, and resets are named': cellLaw(
-		'short',
 		'Quorum',
 		(cell, {aftermaths, isAllSimulated}) =>
 			cell.startsWith('lost') && isAllSimulated
@@ -139,19 +145,19 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 				: null,
 	),
 
-	'a line accounts for every guest that is down': cellLaw('short', 'Guests', accountsForGuests),
+	'a line accounts for every guest that is down': cellLaw('Guests', accountsForGuests),
 
 	'as many guests stop as a line says': countLaw(STOP, ({state}) => state === 'stopped'),
 
 	'as many guests restart as a line says': countLaw('restart', ({state, hasRestarted}, cell) =>
-		cell.includes('its own users') ? hasRestarted : state === 'restarted',
+		cell.includes('their users are on it') ? hasRestarted : state === 'restarted',
 	),
 
-	'a restart is timed from the fault': timeLaw('short', RESTART, 'restarted'),
+	'a restart is timed from the fault': timeLaw(RESTART, 'restarted'),
 
-	'no guest waits longer for its disk than a line says': timeLaw('short', PAUSE, 'running'),
+	'no guest waits longer for its disk than a line says': timeLaw(PAUSE, 'running'),
 
-	'a line without a pause hides none': cellLaw('short', 'Guests', (cell, line) =>
+	'a line without a pause hides none': cellLaw('Guests', (cell, line) =>
 		saysNothingOfGuests(cell) || /pause|storage stops|all \d+ are unreachable/.test(cell)
 			? null
 			: listFates(line).every(
@@ -159,41 +165,30 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 				),
 	),
 
-	'guests that keep running neither stop nor wait': cellLaw('short', 'Guests', (cell, line) =>
+	'guests that keep running neither stop nor wait': cellLaw('Guests', (cell, line) =>
 		/^keep running(?:$|;)/.test(cell) ? keepsRunning(line) : null,
 	),
 
-	'a cluster that stays up in the full table has quorum': cellLaw('full', 'Cluster', (cell, line) =>
-		cell.startsWith('stays up') ? keepsQuorum(line) : null,
-	),
+	'page 1 has lines of the whole table, word for word': report => {
+		const whole = readLines(report, 'full');
+		return readLines(report, 'short').map(({title, cells: {Status: _, ...cells}}) => ({
+			words: title,
+			isTrue: whole.some(line =>
+				Object.entries(cells).every(([column, text]) => line.cells[column] === text),
+			),
+		}));
+	},
 
-	'guests that stay up in the full table neither stop nor wait': cellLaw(
-		'full',
-		'Guests',
-		(cell, line) => (cell.startsWith('stays up') ? keepsRunning(line) : null),
-	),
-
-	'the full table says down where users lose a guest': cellLaw('full', 'Users', (cell, line) =>
-		countGuests(line, 'stopped', 'cut-off').some(count => count > 0)
-			? /down|data at risk/.test(cell)
-			: null,
-	),
-
-	'the full table times a restart from the fault': timeLaw('full', RESTART, 'restarted'),
-
-	'the full table covers the longest wait for a disk': timeLaw('full', PAUSE, 'running'),
-
-	'a start from a replica loses a whole interval of data': cellLaw(
-		'full',
-		'Guests',
-		(cell, line) => {
-			const intervalsMs = listFates(line).flatMap(({guest, hasMoved}) =>
-				hasMoved ? (guest.replication?.everyMs ?? []) : [],
-			);
-			const [, time = ''] = new RegExp(`up to ${TIME}of data`).exec(cell) ?? [];
-			return intervalsMs.length === 0 || cell === 'down'
-				? null
-				: cell.includes('any amount') || Math.max(...intervalsMs) <= readDurationMs(time);
-		},
-	),
+	'a start from a replica loses a whole interval of data': cellLaw('Guests', (cell, line) => {
+		const intervalsMs = listFates(line).flatMap(({guest, hasMoved}) =>
+			hasMoved ? (guest.replication?.everyMs ?? []) : [],
+		);
+		const amounts = cell.match(/\blos(?:es?|ing) [^;]*/g)?.join(' ') ?? '';
+		const lostMs = [...amounts.matchAll(new RegExp(TIME, 'g'))].map(([time]) =>
+			readDurationMs(time),
+		);
+		return intervalsMs.length === 0
+			? null
+			: cell.includes('any amount') || Math.max(...intervalsMs) <= Math.max(...lostMs);
+	}),
 };

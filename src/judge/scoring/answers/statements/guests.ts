@@ -6,21 +6,24 @@ import {
 	type CombinedGroup,
 	combineEffects,
 	countLostGuests,
+	countParts,
 	countSilentlyLostGuests,
 	damagesData,
+	isOnlyOfOwnUsers,
 	readEffect,
 	type Row,
 	takesGuests,
 } from '../../../impact/index.ts';
 import {
-	findShownCause,
 	FORMS,
 	type FormText,
+	listLostGuests,
+	listRootCauses,
 	withoutRedundantDaemons,
 } from '../../../impact/words/index.ts';
 import {type Finding, isOfCheck} from '../../findings/read.ts';
 import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
-import {findRecovery} from '../guest-availability.ts';
+import {findRecovery, withoutQuorumBlockers} from '../guest-availability.ts';
 import {findFailedSplitBrainCheck} from '../quorum.ts';
 import {isOpenForAnswers, keepWorstRows} from '../state-and-mark.ts';
 import {findTolerance, listRowsWithMark, nameCulprit} from './culprit.ts';
@@ -51,9 +54,18 @@ export function stateGuests(
 	if (isAccessUnchecked && mark === 'unknown' && !behind.some(isOpenForAnswers)) {
 		return {question, mark, word: 'unknown', cause: FORMS.reason('no-guest-network')};
 	}
-	const {remarks = [], ...said} = chooseWords(judged, {...context, mark, behind});
+	const {remarks = [], ...said} = chooseWords(withoutQuorumBlockers(judged), {
+		...context,
+		mark,
+		behind,
+	});
 	const access = isAccessUnchecked ? [FORMS.remark('access-unknown')] : [];
-	return {question, mark, ...said, remarks: [...remarks, ...access]};
+	return {
+		question,
+		mark,
+		...said,
+		remarks: [...remarks, ...stateOwnUsers(judged, mark), ...access],
+	};
 }
 
 function chooseWords(judged: AnswerInput, facts: Facts): Said {
@@ -106,18 +118,16 @@ function explainFlaw(judged: AnswerInput, finding: Finding, {latency}: Context):
 }
 
 /** Guests that run twice are not lost to their users, but their data is damaged. */
-function wordOf(row: Row): Said['word'] {
-	const {kind = 'stopped'} = readEffect(row).usersOutage ?? {};
+function wordOf(row: Row, total: number): Said['word'] {
 	if (damagesData(row)) {
 		return 'data at risk';
 	}
 	if (row.class === 'cold-start') {
 		return 'cannot start';
 	}
-	if (kind === 'stopped') {
-		return findShownCause(row) === 'not-restarted' ? 'stay down' : 'stop';
-	}
-	return kind === 'unreachable' ? 'unreachable' : 'down too long';
+	return readEffect(row).usersOutage?.kind === 'too-slow'
+		? 'down too long'
+		: (listLostGuests([row], total)[0]?.outcome ?? 'stop');
 }
 
 /** Names the failures that take most guests, together with those of the same kind and cause. */
@@ -126,36 +136,64 @@ function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: F
 	const total = judged.users?.guests ?? 0;
 	const countOf = (row: Row): number => countLostGuests(row, total);
 	const weightOf = (row: Row): number =>
-		row.class === 'cold-start' ? 0 : 1 + 2 * countOf(row) + Number(wordOf(row) !== 'unreachable');
+		row.class === 'cold-start'
+			? 0
+			: 1 + 2 * countOf(row) + Number(wordOf(row, total) !== 'unreachable');
 	const worst = rows.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a));
-	const [word, most, cause] = [wordOf(worst), countOf(worst), findShownCause(worst)];
+	const [word, most] = [wordOf(worst, total), countOf(worst)];
 	const isAlike = (row: Row): boolean =>
-		wordOf(row) === word &&
+		wordOf(row, total) === word &&
+		listLostGuests([row], total).length === listLostGuests([worst], total).length &&
 		(countOf(row) === most ||
 			(most < total && row.part === worst.part && failureKind(row) === failureKind(worst)));
 	const named = [worst, ...rows.filter(row => row !== worst && isAlike(row))] as const;
-	// A cause explains why guests stop, and so not those that run out of their users' reach.
-	const hasCause = (row: Row): boolean =>
-		findShownCause(row) === cause &&
-		(word !== 'unreachable' || readEffect(row).guests.stopped === null);
-	const recovery = word === 'stay down' ? findRecovery(judged, behind) : null;
+	const [first, ...others] = listLostGuests(named, total);
+	// Guests that are late, run twice or never started are in no group of lost ones.
+	const quoted = first?.outcome === word ? first : undefined;
 	return {
 		word,
 		cause: FORMS.guestsLost({
-			count: {
+			count: quoted?.count ?? {
 				most: maxOf(named.map(countOf), 0),
 				isSame: named.every(row => countOf(row) === most),
 				total,
 			},
-			cause: named.every(hasCause) ? cause : undefined,
+			causes: quoted?.causes ?? listSharedRootCauses(named),
 			culprit: nameCulprit(named, judged.consequences),
 		}),
 		remarks: [
+			...(quoted === undefined ? [] : others.slice(0, 1)).map(({text}) =>
+				FORMS.alsoLost({lost: text, culprit: null}),
+			),
 			...countMore(judged, named, mark),
-			...(recovery?.restarts === true ? [FORMS.othersRestart(recovery)] : []),
+			...(word === 'stay down' ? stateOthersRestart(judged, behind) : []),
 		],
 		tolerance: findTolerance(judged, named, mark),
 	};
+}
+
+function stateOthersRestart(judged: AnswerInput, behind: readonly Finding[]): readonly FormText[] {
+	const recovery = findRecovery(judged, behind);
+	return recovery?.restarts === true ? [FORMS.othersRestart(recovery)] : [];
+}
+
+const listSharedRootCauses = (rows: readonly [Row, ...Row[]]) =>
+	listRootCauses(rows[0]).filter(cause => rows.every(row => listRootCauses(row).includes(cause)));
+
+/** The users' own switch is outside the verdict, but an answer about the guests does not leave out that it takes more than the answer names. */
+function stateOwnUsers(judged: AnswerInput, mark: Mark): readonly FormText[] {
+	const total = judged.users?.guests ?? 0;
+	const [first, ...others] = judged.consequences.filter(
+		row => isOnlyOfOwnUsers(row) && countLostGuests(row, total) === total,
+	);
+	const isToldAlready = listOutages(judged).some(row => countLostGuests(row, total) === total);
+	if (first === undefined || (isToldAlready && mark !== 'pass')) {
+		return [];
+	}
+	const culprit = nameCulprit([first, ...others], judged.consequences);
+	return listLostGuests([first, ...others], total).map(({text}) =>
+		FORMS.alsoLost({lost: text, culprit}),
+	);
 }
 
 const listOutages = ({consequences}: AnswerInput): readonly Row[] =>
@@ -181,7 +219,7 @@ function stateRecovery(judged: AnswerInput): Said {
 		return {word: 'restart', cause: describeRestart(rows, restarted), remarks};
 	}
 	return paused === null
-		? {word: 'keep running', cause: FORMS.anyPart({isOutright})}
+		? {word: 'keep running', cause: FORMS.anyPart({isOutright, parts: countParts(rows)})}
 		: {word: 'pause', cause: FORMS.worstPause({...paused, isOutright})};
 }
 

@@ -1,5 +1,6 @@
 /** States whether quorum holds. A result stores that and split brain as one answer, with the worse of their marks. */
 import {
+	countParts,
 	losesQuorum,
 	type Row,
 	silentlyTakesQuorum,
@@ -51,7 +52,7 @@ function chooseWords(judged: AnswerInput, {mark, behind, latency}: Facts): Said 
 	const {consequences} = judged;
 	if (mark === 'pass') {
 		const isOutright = consequences.some(silentlyTakesQuorum);
-		return {word: 'holds', cause: FORMS.anyPart({isOutright})};
+		return {word: 'holds', cause: FORMS.anyPart({isOutright, parts: countParts(consequences)})};
 	}
 	if (mark === 'unknown') {
 		return {word: 'unknown', ...explainUnknown(judged, behind)};

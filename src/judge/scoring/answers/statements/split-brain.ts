@@ -2,6 +2,7 @@
 import {hasCheck} from '../../../../model/network/check-ids.ts';
 import {isOfKind} from '../../../../model/network/failure-ids.ts';
 import {
+	countParts,
 	damagesData,
 	readEffect,
 	type Row,
@@ -99,7 +100,11 @@ function stateWithQuorum(
 		return stateOpenCheck(open, 'workload-not-run');
 	}
 	const isOutright = consequences.some(({silent}) => silent?.quorum === 'split');
-	return {mark: 'pass', word: 'none', cause: isOutright ? FORMS.anyPart({isOutright}) : undefined};
+	return {
+		mark: 'pass',
+		word: 'none',
+		cause: isOutright ? FORMS.anyPart({isOutright, parts: countParts(consequences)}) : undefined,
+	};
 }
 
 /**
@@ -120,7 +125,9 @@ function stateWithoutQuorum({consequences}: AnswerInput, open: CheckResult | und
 	return {
 		mark: 'pass',
 		word: 'none',
-		cause: hasAddresses ? FORMS.anyPart({isOutright: true}) : undefined,
+		cause: hasAddresses
+			? FORMS.anyPart({isOutright: true, parts: countParts(consequences)})
+			: undefined,
 	};
 }
 

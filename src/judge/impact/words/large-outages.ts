@@ -1,0 +1,32 @@
+/** Names the failures that take more than half of the guests from their users, whether they are allowed or outside the verdict. */
+import type {Row} from '../consequence.types.ts';
+import {countLostGuests} from '../effect.ts';
+import {countSilentlyLostGuests} from '../silent/harm.ts';
+import {failureKind} from '../../../model/network/failure-ids.ts';
+import {partsText, withoutRedundantDaemons} from './failure-names.ts';
+import {groupSilentRows, nameSilentGroup} from './silent.ts';
+
+type Outage = {readonly failures: readonly string[]; readonly text: string};
+
+type Judged = {
+	readonly consequences: readonly Row[];
+	readonly users?: {readonly guests: number} | undefined;
+};
+
+export function listLargeOutages({consequences: all, users}: Judged): readonly Outage[] {
+	const guests = users?.guests ?? 0;
+	const isMost = (count: number): boolean => 2 * count > guests;
+	const outright = withoutRedundantDaemons(
+		all.filter(row => failureKind(row) !== 'cold-start' && isMost(countLostGuests(row, guests))),
+	);
+	const silent = groupSilentRows(
+		all.filter(row => !outright.includes(row) && isMost(countSilentlyLostGuests(row))),
+	);
+	const idsOf = (rows: readonly Row[]): readonly string[] => rows.map(({id}) => id);
+	return [
+		...(outright.length === 0
+			? []
+			: [{failures: idsOf(outright), text: `${partsText(outright, all)} fails`}]),
+		...silent.map(group => ({failures: idsOf(group), text: nameSilentGroup(group, all)})),
+	];
+}

@@ -1,0 +1,68 @@
+/** Says where a result ends. None of this changes a verdict, so only a final result has it, and the search for repairs does not pay for it. */
+import type {Network} from '../../model/network/network.types.ts';
+import {deviceOf, lookupOf} from '../../model/network/queries/lookup.ts';
+import {accessOf} from '../../model/network/queries/users.ts';
+import {guestMachines} from '../../model/workload/guest-machines.ts';
+import {sharedStores} from '../../model/workload/storage/index.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
+import type {Row} from '../impact/index.ts';
+import {forecastCards, withStoppedWork} from '../impact/judging.ts';
+import type {NotJudged} from './impact.schema.ts';
+import type {Result} from './result.types.ts';
+
+export function describeScope(
+	network: Network,
+	rows: readonly Row[],
+): Pick<Result, 'consequences' | 'cards' | 'notJudged'> {
+	const {services} = network.workload;
+	const hasData = services.length > 0 || sharedStores(network).length > 0;
+	const hasSite = rows.some(({id}) => isOfKind(id, 'site'));
+	return {
+		consequences: withStoppedWork(network, rows),
+		cards: forecastCards(network),
+		notJudged: [
+			...(hasData ? [{what: 'disks'}] : []),
+			...(hasData && network.traffic.backup === null ? [{what: 'backups'}] : []),
+			...listUnjudgedPower(network),
+			...(hasSite ? [] : [{what: 'site'}]),
+			...listUnjudgedAccess(network),
+		],
+	};
+}
+
+/** A shared risk may be a UPS as well as a rack, so a design that has one is not said to describe no power. */
+function listUnjudgedPower(network: Network): readonly NotJudged[] {
+	const {power, devices, failureDomains} = network;
+	if (power.length === 0) {
+		const hasSharedRisk = failureDomains.some(({kind}) => kind === 'shared-risk');
+		return [{what: hasSharedRisk ? 'other-power' : 'power'}];
+	}
+	const described = new Set([
+		...power.flatMap(feed => feed.devices),
+		...guestMachines(network).map(({machine}) => machine),
+	]);
+	const names = devices.flatMap(({id, kind}) => (kind === 'router' || described.has(id) ? [] : id));
+	return names.length === 0 ? [] : [{what: 'power-of', names}];
+}
+
+/** Users who come in at a switch do so through a router and a switch of their own, which the design does not have. */
+function listUnjudgedAccess(network: Network): readonly NotJudged[] {
+	const atSwitches = network.workload.services
+		.flatMap(guest => accessOf(network, guest, guest.server).attachments)
+		.filter(
+			({at, gateway}) =>
+				gateway === null && at.every(place => deviceOf(network, place).kind === 'switch'),
+		);
+	const {serverPorts} = lookupOf(network);
+	const names = network.devices
+		.flatMap(({ports}) => ports.flatMap(({gateway}) => gateway ?? []))
+		.filter(address => !serverPorts.has(address));
+	const [name, other] = new Set(names);
+	return atSwitches.length > 0
+		? [
+				{what: 'router', ...(name !== undefined && other === undefined && {names: [name]})},
+				// Users who are at one switch of the design sit on it, so it has a row.
+				...(atSwitches.some(({at}) => at.length !== 1) ? [{what: 'users-switch'}] : []),
+			]
+		: [];
+}

@@ -1,0 +1,49 @@
+/** The lines that end every first screen: an unsupported release, and what was not judged. They advise nothing. */
+import {joined, listed} from '../../core/text.ts';
+import {gistOf} from '../../judge/scoring/findings/read.ts';
+import type {NotJudged} from '../../judge/scoring/impact.schema.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+
+/** What a design could describe and does not, in the order of the line. */
+const UNDESCRIBED: Readonly<Record<string, string>> = {
+	backups: 'backups',
+	power: 'power',
+	site: 'a second site',
+};
+
+export const describeLimits = (result: Result): readonly string[] =>
+	[describeEndedSupport(result), describeNotJudged(result)].filter(text => text !== null);
+
+/** Ended support is only a note, but nobody should buy a cluster without knowing of it. */
+function describeEndedSupport(result: Result): string | null {
+	const finding = result.findings.find(
+		({id, state}) => id === 'release-supported' && state === 'note',
+	);
+	return finding === undefined ? null : gistOf(finding, result);
+}
+
+/** Returns `null` for a result of an earlier release, which does not hold this. */
+function describeNotJudged({notJudged, cards}: Result): string | null {
+	if (notJudged === undefined) {
+		return null;
+	}
+	const find = (what: string): NotJudged | undefined => notJudged.find(item => item.what === what);
+	const undescribed = notJudged.flatMap(({what}) => UNDESCRIBED[what] ?? []);
+	const unpowered = find('power-of');
+	const parts = [
+		find('disks') && 'disks',
+		undescribed.length > 0 && `${joined(undescribed)} (none is described)`,
+		find('other-power') && 'power beyond the shared risks',
+		unpowered && `the power of ${listed(unpowered.names ?? [])}`,
+		joined(notJudged.flatMap(nameAccess)),
+		cards?.areUnknown === true && 'network cards (the ports’ names do not tell)',
+	].filter(Boolean);
+	return parts.length === 0 ? null : `Not judged: ${parts.join('; ')}.`;
+}
+
+function nameAccess({what, names = []}: NotJudged): readonly string[] {
+	if (what === 'router') {
+		return [['the router', ...names].join(' ')];
+	}
+	return what === 'users-switch' ? ['the users’ own switch'] : [];
+}

@@ -1,0 +1,254 @@
+/** Holds what the formats say of a failure against its stored record, which is read here without the product's own reader. */
+import {report} from '../../../src/app/index.ts';
+import {bug} from '../../../src/core/errors.ts';
+import type {CostShare, Row} from '../../../src/judge/impact/consequence.types.ts';
+import {CAUSES} from '../../../src/judge/impact/words/form-values.ts';
+import type {Result} from '../../../src/judge/scoring/result.types.ts';
+import {guestNamed} from '../../../src/model/network/queries/moved-guests.ts';
+import type {ReportInput} from '../../../src/report/report.types.ts';
+import {answersOf} from '../../../src/report/summary/answers.ts';
+import {type ShortLine, shortTable} from '../../../src/report/summary/short-table.ts';
+import {terminalSummary} from '../../../src/report/terminal.ts';
+import {prepareResultForPage} from '../../../src/studio/play/assessment.ts';
+import {readDurationMs} from './claims/law.ts';
+import {listWholeTable} from './whole-table.ts';
+
+type Outcome = 'stopped' | 'unreachable' | 'restarted';
+
+type Touched = Omit<CostShare, 'names'> & {readonly name: string; readonly outcome: Outcome};
+
+/** Each guest that a failure stops, cuts off or restarts, once and with the worst of these. */
+function readRecord({cells}: Row): readonly Touched[] {
+	const read = (aspect: string, outcome: Outcome, isMeant: (share: CostShare) => boolean) =>
+		(cells.find(cell => cell.aspect === aspect)?.shares ?? [])
+			.filter(isMeant)
+			.flatMap(({names, ...share}) => names.map(name => ({...share, name, outcome})));
+	const all = [
+		...read('guests', 'stopped', ({consequence}) => consequence === 'down'),
+		...read('users', 'unreachable', ({consequence}) => consequence === 'down'),
+		...read('guests', 'restarted', ({restarts}) => restarts === true),
+	];
+	// A guest that restarts is told as such, even if its users sit on the failed part.
+	return all.filter(
+		guest =>
+			[guest, undefined].includes(
+				all.find(({name, cause}) => name === guest.name && cause !== 'own-users'),
+			) || guest.cause === 'own-users',
+	);
+}
+
+const VERBS: Readonly<Record<Outcome, string>> = {
+	stopped: '(?:stops?|stays? down)',
+	unreachable: '(?:is|are) unreachable',
+	restarted: 'restarts?',
+};
+
+const namesIn = (text: string, all: readonly string[]): readonly string[] =>
+	all.filter(name =>
+		new RegExp(String.raw`\b${name}\b`).test(text.replace('web1 to web3', 'web1, web2, web3')),
+	);
+
+/** Whether the words before a verb fit the guests of these failures. Names must be exactly those that any of them hits. */
+function fitsSubject(words: string, hit: readonly (readonly Touched[])[], all: readonly string[]) {
+	const counts = hit.map(({length}) => length);
+	const [union, named] = [new Set(hit.flat().map(({name}) => name)), namesIn(words, all)];
+	const [, number] = /^(?:up to |all )?(\d+)\b/.exec(words.replace('both', '2')) ?? [];
+	const count = Number(number ?? (words.includes(' or ') ? 1 : named.length));
+	return (
+		count === Math.max(...counts) &&
+		(count === 1 || words.startsWith('up to') || counts.every(other => other === count)) &&
+		(named.length === 0
+			? union.size > 4 || count === all.length
+			: named.length === union.size && named.every(name => union.has(name)))
+	);
+}
+
+const CAUSE_TEXTS: Readonly<Record<string, string>> = CAUSES;
+
+/** A cause is shown only if it, or one beside it, is that of every guest. */
+const fitsCauses = (shown: string | undefined, guests: readonly Touched[]): boolean =>
+	shown === undefined ||
+	String(shown.split(/, | or /).sort()) ===
+		String([...new Set(guests.map(({cause = ''}) => CAUSE_TEXTS[cause]))].sort());
+
+function checkLine({cells, rows}: ShortLine, all: readonly string[]): readonly string[] {
+	const cell = cells.at(-1) ?? '';
+	const records = rows.filter(row => row.class !== 'cold-start').map(readRecord);
+	const isTold = records.length === rows.length && !/data at risk|forecast and run/.test(cell);
+	return Object.entries(isTold ? VERBS : {}).flatMap(([outcome, verb]) => {
+		const hit = records.map(record => record.filter(guest => guest.outcome === outcome));
+		const statement = String.raw`(?:^|; )(?!(?:some )?(?:replication|backups|storage) )([^;(]+?) ${verb}\b([^;(]*)(?:\(([^)]*)\))?`;
+		const [, subject, time = '', causes] = new RegExp(statement).exec(cell) ?? [];
+		const isRight =
+			subject === undefined
+				? hit.flat().length === 0
+				: fitsSubject(subject, hit, all) &&
+					(outcome === 'restarted'
+						? hit
+								.flat()
+								.every(({lastsMs}) => (lastsMs ?? 0) <= readDurationMs(time.split(',')[0] ?? ''))
+						: fitsCauses(causes, hit.flat()));
+		return isRight ? [] : `the line is not the record (${outcome}): ${cells.join(' | ')}`;
+	});
+}
+
+/** A sentence that tells of lost guests tells of all of them. */
+function checkSentence(row: Row, text: string, all: readonly string[]): readonly string[] {
+	const lost = readRecord(row).filter(({outcome}) => outcome !== 'restarted');
+	const clauses = text
+		.split('; ')
+		.filter(clause => !/ (for|with) (up to )?\d| restart/.test(clause));
+	const counted = clauses.flatMap(clause =>
+		[...clause.matchAll(/(\d+)(?: of \d+| other)? guests/g)].map(([, count]) => Number(count)),
+	);
+	const named = namesIn(text, all).filter(name => lost.some(guest => guest.name === name));
+	const told = counted.reduce((sum, count) => sum + count, named.length);
+	const total = new Set(lost.map(({name}) => name)).size;
+	return told === total
+		? []
+		: [`${row.id} takes ${total} guests, and its sentence ${told}: ${text}`];
+}
+
+/** The design itself shows these causes to be true. */
+function checkCauses({network}: ReportInput, row: Row): readonly string[] {
+	const nodes = network.cluster?.members.map(({device}) => device) ?? [];
+	const dead = network.failureDomains.find(({id}) => id === row.id)?.devices ?? [];
+	const isNoneLeft = nodes.every(node => dead.includes(node));
+	const hasQuorum = row.cells.every(
+		({aspect, consequence}) => aspect !== 'management' || consequence === 'unnoticed',
+	);
+	return readRecord(row).flatMap(({name, cause, outcome}) => {
+		const guest = guestNamed(network, name) ?? bug(`${name} is no guest`);
+		const isLocal = guest.storage === 'local' && guest.replication === null;
+		const truths: Readonly<Record<string, boolean>> = {
+			'local-disk': isLocal,
+			'not-restarted': !isLocal && !guest.highlyAvailable,
+			'no-quorum': !hasQuorum,
+			'storage-path': guest.storage !== 'local',
+			'storage-host': guest.storage !== 'local',
+			monitors: guest.storage === 'ceph',
+		};
+		const isTrue =
+			(cause === undefined) === (outcome === 'restarted') &&
+			(truths[cause ?? ''] ?? true) &&
+			(outcome !== 'stopped' || (cause === 'no-node') === isNoneLeft);
+		return isTrue ? [] : `${row.id}: ${name} is not lost for the cause ${cause}`;
+	});
+}
+
+const countLost = (row: Row): number =>
+	new Set(readRecord(row).flatMap(({name, outcome}) => (outcome === 'restarted' ? [] : name))).size;
+
+/** The answer quotes a line, and no line with its mark takes more guests than it says. */
+function checkHeadline(result: Result, all: readonly string[]): readonly string[] {
+	const answer = answersOf(result).find(({id}) => id === 'users');
+	const lines = listWholeTable(result).filter(({rows}) => rows.some(row => countLost(row) > 0));
+	if (answer === undefined || answer.tone === 'pass') {
+		const isHidden = ({tone, rows}: ShortLine): boolean =>
+			tone !== 'rare' ||
+			(rows.some(row => countLost(row) === all.length) &&
+				answer?.text.includes('unreachable') !== true);
+		return lines.filter(isHidden).map(({cells}) => `a tick stands above: ${cells.join(' | ')}`);
+	}
+	const [, subject] = /^([^,(]+?(?:, [^,(]+?)*?)(?: \([^)]*\))?, if /.exec(answer.cause) ?? [];
+	if (subject === undefined || !/^(stop|stay down|unreachable)/.test(answer.word)) {
+		return [];
+	}
+	const said = [subject, /Then, (.*?) (?:is|are) unreachable/.exec(answer.cause)?.[1] ?? '0'];
+	const count = said.reduce((sum, words) => {
+		const [, number] = /^(?:up to |all )?(\d+)\b/.exec(words.replace('both', '2')) ?? [];
+		return sum + Number(number ?? (words.includes(' or ') ? 1 : namesIn(words, all).length));
+	}, 0);
+	const counts = lines
+		.filter(({tone}) => (tone === 'note' ? 'accepted' : tone) === answer.tone)
+		.flatMap(({rows}) => rows.filter(({id}) => !id.startsWith('daemon:')).map(countLost));
+	return counts.every(other => other <= count) ? [] : [`a line takes more than: ${answer.text}`];
+}
+
+/** An all-clear counts its parts, and the counts are those of its failures. */
+function checkAllClears(result: Result, screen: string): readonly string[] {
+	const lines = listWholeTable(result).filter(({tone}) => tone === 'pass');
+	const parts = result.consequences.filter(({id}) => !/^(daemon|cold-start|together):/.test(id));
+	const miscounted = lines.filter(({cells: [title = ''], rows}) =>
+		[...title.matchAll(/(\d+) (?:other )?(cable|switch)e?s/g)].some(
+			([, count, kind]) =>
+				rows.filter(({id}) => id.startsWith(`${kind}:`)).length !== Number(count),
+		),
+	);
+	return [
+		...miscounted.map(({cells}) => `miscounted: ${cells.join(' | ')}`),
+		...[...screen.matchAll(/one of (\d+) parts/g)].flatMap(([words, count]) =>
+			Number(count) === parts.length ? [] : words,
+		),
+		...(/any other|any one part|Nothing more|No further|No part/.exec(screen) ?? []),
+		...(screen.includes('Not judged: disks') ? [] : ['the screen does not say where it ends']),
+	];
+}
+
+const lettersOf = (text: string): string => text.replaceAll(/<[^>]*>|[^\p{L}\d]/gu, '');
+
+/** Every format has each line of the table in the same words. */
+async function checkFormats(input: ReportInput): Promise<readonly string[]> {
+	const {result} = input;
+	const wide = {width: 1000, colour: false, reportPath: null, verbose: true};
+	const texts = {
+		terminal: terminalSummary(result, wide),
+		markdown: await report(input, 'markdown'),
+		html: await report(input, 'html'),
+		studio: JSON.stringify(
+			Object.values(prepareResultForPage(result).table)
+				.flat()
+				.map(line => (line as ShortLine | null)?.cells),
+		),
+	};
+	const {lines, outsideLines} = shortTable(result);
+	// A terminal wraps each cell in its own column.
+	const piecesOf = (format: string, cells: readonly string[]): readonly string[] =>
+		format === 'terminal' ? cells.flatMap(cell => cell.split(' ')) : [cells.join()];
+	return Object.entries(texts).flatMap(([format, text]) => {
+		const letters = lettersOf(text);
+		return [...lines, ...outsideLines]
+			.filter(
+				({cells}) => !piecesOf(format, cells).every(piece => letters.includes(lettersOf(piece))),
+			)
+			.map(({cells}) => `${format} lacks: ${cells.join(' | ')}`);
+	});
+}
+
+/** Returns what a proof says against its own records. */
+export async function findDepartures(input: ReportInput): Promise<readonly string[]> {
+	const {result, network} = input;
+	const all = network.workload.services.map(({name}) => name);
+	const rows = result.consequences.filter(
+		({class: kind, consequence, status}) =>
+			kind !== 'cold-start' && consequence !== 'corrupts' && status !== 'unclear',
+	);
+	const screen = terminalSummary(result, {width: 1000, colour: false, reportPath: null});
+	const hasGuestColumn = shortTable(result).columns.includes('Guests');
+	return [
+		...(hasGuestColumn ? listWholeTable(result).flatMap(line => checkLine(line, all)) : []),
+		...rows.flatMap(row => (row.reason === null ? [] : checkSentence(row, row.reason, all))),
+		...result.findings.flatMap(({id, failures: [worst], text, quotes}) => {
+			const row = rows.find(candidate => candidate.id === worst);
+			const [first = ''] = text.split(/\. (?=If|In a|The result)/);
+			const isOwn = id.startsWith('failures:') && quotes === undefined;
+			return row === undefined || !isOwn ? [] : checkSentence(row, first, all);
+		}),
+		...rows.flatMap(row => checkCauses(input, row)),
+		...checkHeadline(result, all),
+		...checkAllClears(result, screen),
+		...(await checkFormats(input)),
+	];
+}
+
+/** A failure's record without what the requirements make of it. */
+export const listRecords = ({consequences}: Result): readonly unknown[] =>
+	consequences
+		.filter(row => row.class !== 'cold-start' && !row.id.startsWith('together:'))
+		.map(row => [
+			row.id,
+			row.stops,
+			readRecord(row)
+				.map(({violates: _, ...guest}) => guest)
+				.sort((a, b) => a.name.localeCompare(b.name)),
+		]);

@@ -1,0 +1,183 @@
+/** An all-clear says what it covers, and a result says where it ends. */
+import test from 'ava';
+import {check} from '../../src/app/index.ts';
+import type {Result} from '../../src/judge/scoring/result.types.ts';
+import {answersOf} from '../../src/report/summary/answers.ts';
+import {describeLimits} from '../../src/report/summary/limits.ts';
+import {shownSteps} from '../../src/report/summary/steps.ts';
+import {terminalSummary} from '../../src/report/terminal.ts';
+import {findLine} from './_support/whole-table.ts';
+
+const NODE = {
+	resources: {memory: '128GiB'},
+	interfaces: {
+		eth0: {},
+		eth1: {},
+		eth2: {address: '10.9.0.$n/24'},
+		bond0: {kind: 'bond', ports: ['eth0', 'eth1'], mode: 'active-backup'},
+		vmbr0: {kind: 'bridge', ports: ['bond0'], address: '10.0.0.1$n/24', gateway: '10.0.0.1'},
+	},
+};
+
+const GUEST = {memory: '8GiB', network: 'vmbr0', highlyAvailable: true};
+
+const BOOKS = {...GUEST, server: 'n1', replication: {to: ['n2'], every: '5min'}};
+
+const PAIR = {
+	schemaVersion: 2,
+	name: 'pair',
+	servers: {
+		'n1..2': NODE,
+		vote: {role: 'arbiter', interfaces: {eth0: {address: '10.0.0.30/24'}}},
+	},
+	switches: {left: {}, right: {}},
+	cables: {
+		trunk: {ends: ['left', 'right']},
+		'a1..2': {ends: ['n$n.eth0', 'left']},
+		'b1..2': {ends: ['n$n.eth1', 'right']},
+		toVote: {ends: ['vote.eth0', 'right']},
+		direct: {ends: ['n1.eth2', 'n2.eth2']},
+	},
+	stack: {
+		preset: 'proxmox-ve-9',
+		corosync: {links: [{over: 'vmbr0'}, {over: 'eth2'}], quorum: {device: {net: {host: 'vote'}}}},
+	},
+	services: {
+		books: BOOKS,
+		files: {...GUEST, server: 'n2', replication: {to: ['n1'], every: '15min'}},
+	},
+	traffic: {migration: {over: 'eth2'}},
+	requirements: {purpose: 'company-ha'},
+};
+
+/** Each section replaces that of its name. */
+const checkPair = (sections: object = {}): Result =>
+	check(JSON.stringify({...PAIR, ...sections})).result;
+
+const pair = checkPair();
+
+const stopsOf = ({consequences}: Result, id: string) =>
+	consequences.find(row => row.id === id)?.stops?.map(({what}) => what) ?? [];
+
+const screenOf = (result: Result): string =>
+	terminalSummary(result, {width: 80, colour: false, reportPath: null}).replaceAll(/\s+/g, ' ');
+
+test('a row says what stops while the guests run on, and nothing of a lost spare path', t => {
+	t.deepEqual(
+		['cable:direct', 'server:vote', 'cable:toVote', 'cable:a1', 'server:n1'].map(id =>
+			stopsOf(pair, id),
+		),
+		[['replication'], ['failover'], ['failover'], [], []],
+	);
+	t.regex(findLine(pair, 'cable:direct')?.cells.at(-1) ?? '', /keep running; replication stops/);
+});
+
+test('backups stop with their server, and are then no longer among what is not judged', t => {
+	const result = checkPair({traffic: {...PAIR.traffic, backup: {to: 'vote', every: '1d'}}});
+	t.deepEqual(stopsOf(result, 'server:vote'), ['backups', 'failover']);
+	t.notRegex(describeLimits(result).join(), /backups/);
+});
+
+test('a line names few guests, each with the data that it loses', t => {
+	t.regex(
+		findLine(pair, 'server:n1')?.cells.at(-1) ?? '',
+		/^books or files restarts .*; books loses up to 5 min of data, files 15 min$/,
+	);
+});
+
+test('what is not judged has only what applies', t => {
+	t.deepEqual(pair.notJudged, [
+		{what: 'disks'},
+		{what: 'backups'},
+		{what: 'power'},
+		{what: 'site'},
+		{what: 'router', names: ['10.0.0.1']},
+		{what: 'users-switch'},
+	]);
+	const servers = {...PAIR.servers, 'n1..2': {...NODE, power: ['feedA', 'feedB']}};
+	const {notJudged = []} = checkPair({servers, power: {feedA: {}, feedB: {}}});
+	t.deepEqual(
+		notJudged.filter(({what}) => what.includes('power')),
+		[{what: 'power-of', names: ['vote', 'left', 'right']}],
+	);
+});
+
+test('a saved run of an earlier release does not say what was not judged', t => {
+	const {notJudged: _, ...older} = pair;
+	t.regex(screenOf(pair), /Not judged: disks; backups, power and a second site/);
+	t.notRegex(screenOf(older), /Not judged/);
+});
+
+test('an unsupported release is on the first screen', t => {
+	const result = checkPair({stack: {...PAIR.stack, preset: 'proxmox-ve-7'}});
+	t.regex(screenOf(result), /Proxmox VE 7 gets no more security updates/);
+});
+
+test('the users’ own switch is in the answer and in the table, outside the verdict', t => {
+	const result = checkPair({services: {books: {...BOOKS, users: ['left']}}});
+	t.like(findLine(result, 'switch:left'), {tone: 'rare'});
+	t.false(result.findings.some(({state, failures}) => state !== 'note' && failures.length > 0));
+	t.regex(
+		answersOf(result).find(({id}) => id === 'users')?.text ?? '',
+		/If switch “left” fails, books is unreachable/,
+	);
+});
+
+const {quorum: _, ...WITHOUT_QDEVICE} = PAIR.stack.corosync;
+
+const withoutQdevice = (guest: object): Result =>
+	checkPair({
+		stack: {...PAIR.stack, corosync: WITHOUT_QDEVICE},
+		services: {books: {server: 'n1', network: 'vmbr0', ...guest}},
+		requirements: {purpose: 'home'},
+	});
+
+test('guests are marked as blocking only for a loss that the purpose forbids', t => {
+	const marksOf = ({answers}: Result) => [answers.quorum?.mark, answers.guests?.mark];
+	t.deepEqual(marksOf(withoutQdevice({})), ['fail', 'accepted']);
+	// Its replica could be started by hand, but not without quorum.
+	t.deepEqual(marksOf(withoutQdevice({replication: {to: ['n2']}})), ['fail', 'fail']);
+});
+
+test('after the needed steps, the screen names the failures that still take most guests', t => {
+	const result = withoutQdevice({});
+	t.true(
+		result.afterNeededSteps?.outagesLeft?.some(({failures}) => failures.includes('server:n1')),
+	);
+	t.regex(shownSteps(result).outcome.join(' '), /Most guests can still be lost if node n1/);
+});
+
+test('when no node is left, neither quorum nor a disk is the cause', t => {
+	const result = checkPair({sharedRisks: {rack: {devices: ['n1', 'n2']}}});
+	const row = result.consequences.find(({id}) => id === 'shared-risk:rack');
+	const shares = row?.cells.find(({aspect}) => aspect === 'guests')?.shares ?? [];
+	t.deepEqual([...new Set(shares.map(({cause}) => cause))], ['no-node']);
+	t.regex(row?.reason ?? '', /; books and files are down$/);
+});
+
+test('a risk that only a step tells of has its mark there', t => {
+	const {nextSteps, findings} = pair;
+	const risk = {
+		id: 'risk:fans',
+		state: 'to-decide',
+		title: 'Fans',
+		text: 'Fans hum.',
+		remedy: null,
+		checks: [],
+		failures: [],
+		questions: [],
+		evidence: 'static',
+	} as const;
+	const step = {
+		need: 'recommended',
+		text: 'Oil them.',
+		why: risk.text,
+		toBuy: [],
+		isFree: true,
+		drawback: null,
+		findings: [risk.id],
+		kind: 'repair',
+	} as const;
+	const result = {...pair, findings: [...findings, risk], nextSteps: [...nextSteps, step]};
+	t.regex(screenOf(result), /Key: .*! to decide.*Oil them\. Free\. ! Fans hum\./);
+});
