@@ -36,6 +36,7 @@ This page is generated: change the limit where it stands and run \`npm run gener
 const TEXTS = `## Every file
 
 A file may be in UTF-8, UTF-16 or Windows-1252, with any line ends. A design, scenario or report in RTF is refused as \`rich-text\`.
+A pasted design or scenario may have a prompt, line numbers, colour codes, a code fence or a forum’s tags.
 
 A ping or a file to import may have ${count(TEXT_LIMITS.lines)} lines of ${count(TEXT_LIMITS.lineCharacters)} characters. \`import\` names a file beyond that as not read, and reads the others.
 A log may have any length, and a longer line of it is broken. JSON may have ${JSON_LIMITS.depth} levels, and ${count(JSON_LIMITS.collections)} mappings and lists or one for every ${JSON_LIMITS.charactersEach} characters.

@@ -70,7 +70,9 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
 	if (first === 0xfe && second === 0xff) {
 		return 'utf-16be';
 	}
-	return zerosAt(1, bytes) && !zerosAt(0, bytes) ? 'utf-16le' : 'utf-8';
+	const [atEven, atOdd] = [zerosAt(0, bytes), zerosAt(1, bytes)];
+	if (atEven === atOdd) return 'utf-8';
+	return atOdd ? 'utf-16le' : 'utf-16be';
 }
 
 /** Encodes an edited text in the encoding of the file that it came from, with that file's byte order mark. */

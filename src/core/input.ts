@@ -75,10 +75,12 @@ export async function streamLines(
 	if (rest !== '') read(rest.trimEnd());
 }
 
-/** A terminal's colours and titles, byte order marks, characters without width, and DOS's end of file. Before a zero, each is part of a binary number. */
-const HIDDEN =
-	// oxlint-disable-next-line no-control-regex -- these characters are what is removed
-	/\u001B(?:\[[\d;?]{0,40}[A-Za-z]|\][^\u0007\u001B]*\u0007)|[\u001A\u00AD\u200B\u2060\uFEFF](?!\0)/g;
+/** A terminal's colours and titles. */
+// oxlint-disable-next-line no-control-regex -- these characters are what is removed
+export const TERMINAL_CODE = /\u001B(?:\[[\d;?]{0,40}[A-Za-z]|\][^\u0007\u001B\n]*\u0007)/g;
+
+/** Also byte order marks, characters without width, and DOS's end of file. Before a zero, each is part of a binary number. */
+const HIDDEN = new RegExp(String.raw`${TERMINAL_CODE.source}|[\u001A\u00AD\u200B\u2060\uFEFF](?!\0)`, 'g');
 
 export const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
 
@@ -92,6 +94,27 @@ export const plainLine = (line: string): string =>
 				.replaceAll(/[“”]/g, '"')
 				.replaceAll(/[‘’]/g, "'")
 		: line;
+
+const ENTITIES: Readonly<Record<string, string>> = {
+	'&lt;': '<',
+	'&gt;': '>',
+	'&quot;': '"',
+	'&#39;': "'",
+	'&#x27;': "'",
+	'&nbsp;': ' ',
+	'&amp;': '&',
+};
+
+/** Undoes the escapes of HTML. */
+export const withoutEntities = (line: string): string =>
+	line.replaceAll(/&(?:lt|gt|quot|#39|#x27|nbsp|amp);/g, entity => ENTITIES[entity] ?? entity);
+
+/** Removes the numbers that `cat -n` and editors put before every line. `numbered` matches one, with the digits as its first group. */
+export function withoutLineNumbers(lines: readonly string[], numbered: RegExp): readonly string[] {
+	const numbers = lines.filter(line => line !== '').map(line => Number(numbered.exec(line)?.[1]));
+	const consecutive = numbers.filter((number, index) => number - 1 === numbers[index - 1]).length;
+	return consecutive > 0.7 * numbers.length ? lines.map(line => line.replace(numbered, '')) : lines;
+}
 
 /** Refuses RTF, which TextEdit and WordPad write unless they are told otherwise. */
 export function refuseRichText(text: string, file: string | undefined): void {

@@ -1,11 +1,12 @@
-/** What chats, forums and word processors do to YAML. It is undone where the meaning is plain, and otherwise named as the cause of an error. */
-import type {Problem} from './errors.ts';
-import {ODD_SPACE} from './input.ts';
+/** What terminals, chats, forums and word processors do to YAML. It is undone where the meaning is plain; `typing-causes.ts` names the rest. */
+import {ODD_SPACE, TERMINAL_CODE, withoutEntities, withoutLineNumbers} from './input.ts';
 
 /** Every line keeps its number. */
 export function cleanPasted(text: string): string {
-	const lines = withPlainSpaces(text.replaceAll(/\r(?!\n)/g, '\n')).split('\n');
-	return withoutTabs(withoutClosingMark(withoutQuoting(withoutFence(lines)))).join('\n');
+	const visible = text.replaceAll(TERMINAL_CODE, '').replaceAll(/\r(?!\n)/g, '\n');
+	const file = withoutPrompts(withoutFence(withPlainSpaces(visible).split('\n')));
+	const lines = withoutQuoting(withoutLineNumbers(file, NUMBERED));
+	return withoutTabs(withoutClosingMark(lines)).join('\n');
 }
 
 /** Gives an edit of the cleaned text the tabs, fences and spaces of the original again, unless that changes its meaning. */
@@ -33,29 +34,20 @@ export function pastedLike(original: string, edited: string): string {
 	return cleanPasted(restored.join('\n')) === edited ? restored.join('\n') : edited;
 }
 
-/** Each pattern is tried on the rest of the line at which an error points. */
-const CAUSES: readonly (readonly [pattern: RegExp, remedy: string])[] = [
-	[/^[“”„‘’‚«»]/, 'YAML takes smart quotes as part of the text. Write straight ones: `"` or `\'`.'],
-	[/^\d+,\d+ ?[a-zµ%]/i, 'Within brackets a comma ends a value. Write a decimal point.'],
-];
+/** As `cat -n`, `grep -n`, bat and editors number a line. */
+const NUMBERED = /^ *(\d+)(?: │ ?|[\t :]|(?=\r?$))/;
 
-/** Names the cause of errors that come from a word processor's characters, or from a decimal comma. */
-export function withTypingCauses(problems: readonly Problem[], source: string): readonly Problem[] {
-	const lines = cleanPasted(source).split('\n');
-	const lineOf = ({place}: Problem): string => lines[(place?.line ?? 0) - 1] ?? '';
-	for (const problem of problems) {
-		const dash = /^\s*([–—−•·▪◦])\s/.exec(lineOf(problem))?.[1];
-		if (dash !== undefined) {
-			// The other errors follow from this one.
-			const message = `This entry of a list begins with \`${dash}\`, as a word processor writes it.`;
-			return [{...problem, message, remedy: 'Begin each entry with a plain `-`.'}];
-		}
-	}
-	return problems.map(problem => {
-		const rest = lineOf(problem).slice((problem.place?.column ?? 1) - 1);
-		const [, remedy] = CAUSES.find(([pattern]) => pattern.test(rest)) ?? [];
-		return remedy === undefined ? problem : {...problem, remedy};
-	});
+/** A prompt of a shell or of PowerShell, or what a forum shows around a block of code. No key of a design or scenario begins so. */
+const AROUND_FILE =
+	/^(?:(?:\(\S+\) )?\[?[\w.-]+(?:@[\w.-]+[: ]|:[~/])[^#$%]*[#$%]|PS \S[^>]*>|[$%❯](?: |\s*$)|(?:Code|YAML):\s*$|Click to expand)/;
+
+/** Blanks out the prompts before and after the file. One in the middle stays, because it may part two files. */
+function withoutPrompts(lines: readonly string[]): readonly string[] {
+	const isOfFile = (line: string): boolean => line.trim() !== '' && !AROUND_FILE.test(line);
+	const [first, last] = [lines.findIndex(isOfFile), lines.findLastIndex(isOfFile)];
+	return lines.map((line, index) =>
+		(index < first || index > last) && line.trim() !== '' ? '' : line,
+	);
 }
 
 /** Blanks out a `---` that only comments follow. YAML would start an empty second document there. */
@@ -83,22 +75,38 @@ function withPlainSpaces(text: string): string {
 	return ODD_SPACE_IN_SYNTAX.test(visible) ? visible.replaceAll(ODD_SPACE, ' ') : visible;
 }
 
-const FENCE = /^(?:(?:`{3,}|~{3,}) ?\w*|\[\/?code(?:=\w+)?\])\s*$/i;
+const FENCE = /^(?:`{3,}|~{3,}) ?\w*\s*$/;
+
+/** A forum's or a web page's tags, which may share a line with the file. */
+const OPENING_TAGS = /^(?:\[code(?:=[^\]]{1,40})?\]|<(?:pre|code)(?: [^>]{0,200})?>)+/i;
+const CLOSING_TAGS = /(?:\[\/code\]|<\/(?:pre|code)>){1,2}\s*$/i;
 
 /** Blanks out a code fence and the prose around it. Lines that look like more YAML are kept. */
 function withoutFence(lines: readonly string[]): readonly string[] {
-	const fences = lines.flatMap((line, index) => (FENCE.test(line) ? index : []));
+	const tags = lines.map(line => OPENING_TAGS.exec(line)?.[0]).find(Boolean);
+	// Without an opening tag, a closing one may be part of a text.
+	const bare = lines.map(line =>
+		line
+			.replace(FENCE, '')
+			.replace(OPENING_TAGS, '')
+			.replace(CLOSING_TAGS, (closing, at) => (tags !== undefined || at === 0 ? '' : closing)),
+	);
+	const fences = lines.flatMap((line, index) => (line === bare[index] ? [] : index));
 	const [open = 0, close = 0] = fences;
 	const isOutside = (index: number): boolean =>
 		fences.length === 2 && (index < open || index > close);
-	return lines.map((line, index) =>
-		FENCE.test(line) || (isOutside(index) && !/^(?:\s|[a-z]\w*:)/.test(line)) ? '' : line,
-	);
+	return bare.map((line, index) => {
+		if (isOutside(index) && !/^(?:\s|[a-z]\w*:)/.test(line)) return '';
+		return tags?.startsWith('<') === true ? withoutEntities(line) : line;
+	});
 }
 
+/** Removes the marks of a mail's quotation, or of the diff that adds a file. */
 function withoutQuoting(lines: readonly string[]): readonly string[] {
-	const isQuoted = lines.every(line => line.startsWith('>') || line.trim() === '');
-	return isQuoted ? lines.map(line => line.replace(/^> ?/, '')) : lines;
+	const mark = [/^> ?/, /^\+/].find(pattern =>
+		lines.every(line => pattern.test(line) || line.trim() === ''),
+	);
+	return mark === undefined ? lines : lines.map(line => line.replace(mark, ''));
 }
 
 /** Replaces indenting tabs with spaces. Mixed indentation is left for the parser to report, because the tab width is unknown. */

@@ -5,8 +5,9 @@
 import {Composer, Lexer, LineCounter, Parser, type CST, type Document} from 'yaml';
 import {bug, invalidInput, type Place, type Problem} from './errors.ts';
 import {refuseRichText} from './input.ts';
-import {cleanPasted, withTypingCauses} from './pasted.ts';
+import {cleanPasted} from './pasted.ts';
 import type {PlaceOf} from './places.ts';
+import {withTypingCauses} from './typing-causes.ts';
 import {type IsText, type PlainValue, plainValue, type YamlLimits} from './yaml-value.ts';
 
 export type YamlDocument = {

@@ -1,7 +1,7 @@
 /** Compiles a design file's text into a network. This is the one place where the document, the compiler and the tunnel kinds meet. */
 import {invalidInput, type Problem} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
-import {withTypingCauses} from '../../core/pasted.ts';
+import {withTypingCauses} from '../../core/typing-causes.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {certainProblems} from '../../model/design/certain-problems.ts';
 import {withExcerpts} from '../../model/design/excerpts.ts';

@@ -2,7 +2,7 @@
 import type * as z from 'zod';
 
 import {invalidInput, type Problem} from '../../core/errors.ts';
-import {withTypingCauses} from '../../core/pasted.ts';
+import {withTypingCauses} from '../../core/typing-causes.ts';
 import type {PlaceOf} from '../../core/places.ts';
 import {isMapping} from '../../core/ranges.ts';
 import {checkShape} from '../../core/shape.ts';

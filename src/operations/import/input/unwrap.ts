@@ -1,16 +1,6 @@
 /** Lines as the machine wrote them, whatever a terminal, a mail or a forum has made of them. Line numbers are preserved. */
-import {plainLine} from '../../../core/input.ts';
+import {plainLine, withoutEntities, withoutLineNumbers} from '../../../core/input.ts';
 import {minOf} from '../../../core/lists.ts';
-
-const ENTITIES: Readonly<Record<string, string>> = {
-	'&lt;': '<',
-	'&gt;': '>',
-	'&quot;': '"',
-	'&#39;': "'",
-	'&#x27;': "'",
-	'&nbsp;': ' ',
-	'&amp;': '&',
-};
 
 const TAGS =
 	/\[\/?(?:i?code|quote|spoiler|b|i|u|color|font|size|url|email|indent)(?:[= ][^\]]{0,200})?\]|<\/?(?:pre|code|br|p|details|blockquote)(?: [^>]{0,200})?\/?>/gi;
@@ -35,10 +25,7 @@ export type Unwrapped = {
 
 export function unwrap(written: readonly string[]): Unwrapped {
 	const raw = written.map(line => {
-		const text = plainLine(line.replaceAll('\0', '')).replaceAll(
-			/&(?:lt|gt|quot|#39|#x27|nbsp|amp);/g,
-			entity => ENTITIES[entity] ?? entity,
-		);
+		const text = withoutEntities(plainLine(line.replaceAll('\0', '')));
 		return text.startsWith('{"lldp"') ? text : text.slice(0, LINE_LENGTH_MAX);
 	});
 	const quote = raw.some(line => BAR.test(line)) ? /^\s*\| ?/ : /^(?: *>)+ ?/;
@@ -46,16 +33,9 @@ export function unwrap(written: readonly string[]): Unwrapped {
 		line.replace(quote, '').replace(TAGS, '').replace(FENCE, '').trimEnd(),
 	);
 	return {
-		lines: withoutNumbers(lines),
+		lines: withoutLineNumbers(lines, NUMBERED),
 		blockEnds: new Set(raw.flatMap((line, index) => (CLOSES_BLOCK.test(line) ? [index] : []))),
 	};
-}
-
-/** Removes the numbers that `cat -n` and editors put before every line. */
-function withoutNumbers(lines: readonly string[]): readonly string[] {
-	const numbers = lines.filter(line => line !== '').map(line => Number(NUMBERED.exec(line)?.[1]));
-	const consecutive = numbers.filter((number, index) => number - 1 === numbers[index - 1]).length;
-	return consecutive > 0.7 * numbers.length ? lines.map(line => line.replace(NUMBERED, '')) : lines;
 }
 
 export function dedent(lines: readonly string[]): readonly string[] {
