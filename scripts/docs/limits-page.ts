@@ -9,7 +9,7 @@ import {PINGS_MAX} from '../../src/model/design/schema/pings.ts';
 import {OUTPUT_LIMITS} from '../../src/engines/interface/output-limits.ts';
 import {SCENARIO_LIMITS} from '../../src/engines/scenario/limits.ts';
 import {FILE_LIMITS} from '../../src/core/files/limits.ts';
-import {JSON_LIMITS, TEXT_LIMITS} from '../../src/core/input.ts';
+import {IMPORT_LIMITS, JSON_LIMITS, TEXT_LIMITS} from '../../src/core/input.ts';
 import {LOG_BYTES_MAX} from '../../src/app/prove/lab-files.ts';
 import {COUNT_LIMITS} from '../../src/cli/runs/limits.ts';
 import {section} from './reference-page.ts';
@@ -38,7 +38,8 @@ const TEXTS = `## Every file
 A file may be in UTF-8, UTF-16 or Windows-1252, with any line ends. A design, scenario or report in RTF is refused as \`rich-text\`.
 A pasted design or scenario may have a prompt, line numbers, colour codes, a code fence or a forum’s tags.
 
-A ping or a file to import may have ${count(TEXT_LIMITS.lines)} lines of ${count(TEXT_LIMITS.lineCharacters)} characters. \`import\` names a file beyond that as not read, and reads the others.
+A ping may have ${count(TEXT_LIMITS.lines)} lines of ${count(TEXT_LIMITS.lineCharacters)} characters, and a file to import ${count(IMPORT_LIMITS.lines)}.
+\`import\` names a file beyond that as not read, and reads the others.
 A log may have any length, and a longer line of it is broken. JSON may have ${JSON_LIMITS.depth} levels, and ${count(JSON_LIMITS.collections)} mappings and lists or one for every ${JSON_LIMITS.charactersEach} characters.
 `;
 

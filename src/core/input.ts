@@ -11,6 +11,9 @@ export const TEXT_LIMITS = {
 	lineCharacters: 4_000_000,
 } as const;
 
+/** A file to import reaches its size limit first, unless its lines average fewer than 16 characters. */
+export const IMPORT_LIMITS = {...TEXT_LIMITS, lines: 2_100_000} as const;
+
 /** Ringproof's own files have a value in each line, which may be long. They reach their size limits with fewer lines. */
 export const RECORD_LIMITS = {lines: 8_000_000, lineCharacters: Infinity} as const;
 
@@ -80,7 +83,10 @@ export async function streamLines(
 export const TERMINAL_CODE = /\u001B(?:\[[\d;?]{0,40}[A-Za-z]|\][^\u0007\u001B\n]*\u0007)/g;
 
 /** Also byte order marks, characters without width, and DOS's end of file. Before a zero, each is part of a binary number. */
-const HIDDEN = new RegExp(String.raw`${TERMINAL_CODE.source}|[\u001A\u00AD\u200B\u2060\uFEFF](?!\0)`, 'g');
+const HIDDEN = new RegExp(
+	String.raw`${TERMINAL_CODE.source}|[\u001A\u00AD\u200B\u2060\uFEFF](?!\0)`,
+	'g',
+);
 
 export const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
 

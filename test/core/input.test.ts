@@ -2,7 +2,13 @@ import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {runsIn} from '../../src/app/ping/read-text.ts';
 import {type Problem, RingproofError} from '../../src/core/errors.ts';
-import {JSON_LIMITS, readJson, streamLines, TEXT_LIMITS} from '../../src/core/input.ts';
+import {
+	IMPORT_LIMITS,
+	JSON_LIMITS,
+	readJson,
+	streamLines,
+	TEXT_LIMITS,
+} from '../../src/core/input.ts';
 import {readYaml} from '../../src/core/yaml.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {importFiles} from '../../src/operations/import/import.ts';
@@ -26,7 +32,7 @@ const asRichText = (text: string): string =>
 const INTERFACES = 'auto eno1\niface eno1 inet static\n\taddress 10.0.0.1/24\n';
 
 const BEYOND = {
-	'more than 500,000 lines': '\n'.repeat(TEXT_LIMITS.lines),
+	'more than 2,100,000 lines': '\n'.repeat(IMPORT_LIMITS.lines),
 	'a line of more than': 'a '.repeat(TEXT_LIMITS.lineCharacters),
 };
 
@@ -49,6 +55,11 @@ test('import names a file that it cannot read, reads the others, and does not co
 		const {unconfirmed} = readYaml(imported.text ?? '', '').value as {unconfirmed: unknown};
 		t.true(JSON.stringify(unconfirmed).includes(why), why);
 	}
+});
+
+test('import reads a report of 510,000 lines, as 0.11.0 did (long)', t => {
+	const text = `# cat /etc/network/interfaces\n${INTERFACES}\n# lsblk --ascii\n${'sda 8:0 0 1T 0 disk\n'.repeat(510_000)}`;
+	t.is(importFiles([{name: 'pve1.txt', text}]).reported.length, 1);
 });
 
 test('RTF is named as the cause, but a ping that is understood in it is read', t => {

@@ -6,7 +6,7 @@
  * 2. A section is cut again wherever its content changes from one format to another.
  * 3. Each part gets the format that its heading names, or else the format that it looks like.
  */
-import {readLines, refuseRichText} from '../../../core/input.ts';
+import {IMPORT_LIMITS, readLines, refuseRichText} from '../../../core/input.ts';
 import type {Excerpt, Format, Unread} from '../facts.types.ts';
 import {FORMATS} from '../formats/index.ts';
 import {isIrrelevant} from './headings.ts';
@@ -39,7 +39,7 @@ export type Split = {
 /** @throws RingproofError (65) if the text is RTF, or beyond the limits of a text */
 export function splitIntoPieces(input: Input): Split {
 	refuseRichText(input.text, input.name);
-	const text = unwrap(readLines(input.text, input.name));
+	const text = unwrap(readLines(input.text, input.name, IMPORT_LIMITS));
 	const sections = input.isInPlace
 		? [{command: `cat ${input.path}`, host: null, firstLine: 1, lines: [...text.lines]}]
 		: sectionsOf(text);
@@ -92,7 +92,7 @@ function splitSection(section: ReportSection, input: Input): Split {
 function unknownOutput(section: ReportSection, file: string): readonly Unread[] {
 	const command = section.command ?? '';
 	if (command === '' || !hasText(section)) return [];
-	const word = /^(cat [\w./-]+|[\w./-]+)/.exec(command)?.[0] ?? '?';
+	const word = /^(cat [\w./-]+|gluster [a-z]+ [a-z]+|[\w./-]+)/.exec(command)?.[0] ?? '?';
 	const headingLine = Math.max(1, section.firstLine - 1);
 	return [{word, from: {what: word, file, line: headingLine}}];
 }
