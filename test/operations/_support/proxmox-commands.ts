@@ -114,6 +114,15 @@ const COMMANDS: Record<string, Parameters> = {
 	'pvesm add cifs': storage(GUEST_DISKS, {server: IP, share: ANY}, {username: ANY, password: ANY}),
 	'pvesm add iscsi': storage(/^(images|none)$/, {portal: PORTAL, target: ANY}),
 	'pvesm add iscsidirect': storage(/^(images|none)$/, {portal: PORTAL, target: ANY}),
+	// pve-storage, NVMeOFPlugin.pm. The NQN is a placeholder here.
+	'pvesm add nvmeof': {
+		...storage(
+			/^(images|none)$/,
+			{subsysnqn: ANY, portals: /^(([\d.]+|\[[\da-f:]+\])(,|$))+$/},
+			{'fast-io-fail-tmo': /^(-1|\d+)$/},
+		),
+		versions: {'': [9, 9]},
+	},
 	'pvesm add zfspool': storage(GUEST_DISKS, {pool: ANY}),
 	'pvesm add lvm': storage(GUEST_DISKS, {vgname: ANY}, {shared: FLAG}),
 	'pvesm add dir': storage(GUEST_DISKS, {path: /^\//}, {shared: FLAG, is_mountpoint: ANY}),

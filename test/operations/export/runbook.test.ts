@@ -4,6 +4,8 @@ import test from 'ava';
 import {companyDesign} from '../../_support/company-design.ts';
 import {importFiles} from '../../../src/operations/import/import.ts';
 import {STORAGE_KINDS} from '../../../src/model/workload/storage/index.ts';
+import {bug} from '../../../src/core/errors.ts';
+import {pathsFrom} from '../../../src/model/network/queries/disk-paths.ts';
 import {arrayDesign} from '../../_support/realistic/arrays.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
 import {pacemakerText} from '../../engines/simulator/_support/pacemaker.ts';
@@ -85,6 +87,24 @@ test('every kind of storage has its commands, in every version (long)', t => {
 			t.notThrows(() => callsOf(done));
 		}
 	}
+});
+
+test('NVMe/TCP also becomes a storage of Proxmox VE 9.3, unless that would change its paths', t => {
+	const storagesOf = (text: string) =>
+		callsOf(exported(text)).filter(({command}) => command === 'pvesm add nvmeof');
+	const design = withPreset(arrayDesign({protocol: 'nvme'}), 'proxmox-ve-9');
+	const {network, runbook} = exported(design);
+	const [disk] = network.workload.sharedDisks;
+	const paths =
+		disk === undefined ? [] : pathsFrom(disk, disk.initiators[0]?.device ?? bug('no host'));
+	const portals = paths.map(({target}) => target.address).sort();
+	t.true(portals.length > 1);
+	t.like(storagesOf(design), [{options: {portals: portals.join(','), content: 'none'}}]);
+	t.regex(runbook, /only with Proxmox VE 9\.3 or later/);
+	t.deepEqual(storagesOf(withPreset(design, 'proxmox-ve-7')), []);
+	const zoned = arrayDesign({protocol: 'nvme', mirror: 'with-witness', isZoned: true});
+	t.deepEqual(storagesOf(withPreset(zoned, 'proxmox-ve-9')), []);
+	t.deepEqual(storagesOf(design.replaceAll(/10\.2\.(\d)\.(\d+)\/24/g, '10.2.$1.$2/16')), []);
 });
 
 test('what no command sets up is listed at the top', t => {

@@ -1,4 +1,4 @@
-/** Exports disks that Proxmox VE has no storage type for, so that each host connects by itself: NVMe/TCP, Fibre Channel and SAS. */
+/** Exports disks to which each host connects by itself: NVMe/TCP, Fibre Channel and SAS. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {
@@ -23,7 +23,7 @@ import {
 	protectionLeft,
 	retryFiles,
 } from './_block-device.ts';
-import {clientsOf} from './_proxmox.ts';
+import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
 
 /** IANA's port for NVMe over Fabrics. */
 const NVME_PORT = 4420;
@@ -71,10 +71,43 @@ export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext)
 				'systemctl enable nvmf-autoconnect',
 			]),
 			...runOn(hostsOf(retried), ['systemctl enable nvme-retry']),
-			...disks.flatMap(disk => sharedLvm(network, disk, '/dev/disk/by-id')),
+			...disks.flatMap(disk => [
+				...sharedLvm(network, disk, '/dev/disk/by-id'),
+				...nvmeStorage(network, disk),
+			]),
 		],
 		check: checkThat('`nvme list-subsys` shows every path as `live` on each server.'),
 	};
+}
+
+/**
+ * Adds the subsystem as a storage of the type `nvmeof` (pve-storage, NVMeOFPlugin.pm and NVMeOF.pm), which takes over the paths that
+ * are connected. It connects a missing one from every node, by any NIC, and never gives a path up. So it is left out where the design
+ * has other paths or timeouts. The preset also stands for 9.2, which lacks the type.
+ */
+function nvmeStorage(network: Network, disk: SharedDisk): readonly Commands[] {
+	const {nodes} = clientsOf(network, disk.initiators);
+	const paths = nodes.map(node => pathsFrom(disk, node));
+	const [portals, ...otherPortals] = new Set(
+		paths.map(own =>
+			own
+				.map(({target: {address}}) => (address.includes(':') ? `[${address}]` : address))
+				.sort()
+				.join(','),
+		),
+	);
+	const fits =
+		network.cluster?.preset === 'proxmox-ve-9' &&
+		disk.keepsTrying !== false &&
+		otherPortals.length === 0 &&
+		paths.flat().every(({own}) => !needsBinding(network, own));
+	if (!fits || portals === undefined) return [];
+	const command =
+		`pvesm add nvmeof ${storageId(network, disk.store)}-nvme --subsysnqn <NQN-OF-${disk.name}> --portals '${portals}' ` +
+		`--fast-io-fail-tmo ${timeout(noPathWaitMsOf(disk))} --content none${nodesFlag(network, nodes)}`;
+	const note =
+		'only with Proxmox VE 9.3 or later, and once for each subsystem that `nvme list-subsys` shows';
+	return runOn(nodes.slice(0, 1), [command], note);
 }
 
 const timeout = (ms: number | null): string => (ms === null ? '-1' : seconds(ms));
