@@ -1,6 +1,6 @@
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
-import {readFile, stat, writeFile} from 'node:fs/promises';
+import {mkdir, readFile, stat, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {gzipSync} from 'node:zlib';
 import test from 'ava';
@@ -116,4 +116,28 @@ test('at a terminal it asks until nothing is open, again after a wrong answer, a
 	t.regex(await readFile(file, 'utf8'), /purpose: home-ha/);
 	t.regex(await readFile(file, 'utf8'), /fast LACP rate.*\n +confirmed: true/);
 	t.regex(shown, /is written[^]*Ready.* of 100/);
+});
+
+test('`gluster volume info` alone says what to add, and that is enough', async t => {
+	const folder = await ownFolder(t);
+	const bricks = ['1', '2', '3'];
+	const volume = `Volume Name: data\nType: Replicate\nNumber of Bricks: 1 x 3 = 3\nBricks:\n${bricks.map(number => `Brick${number}: gl${number}:/brick\n`).join('')}`;
+	await writeFile(
+		join(folder, 'volume.txt'),
+		`$ gluster vol info\n${volume}$ gluster peer status\nNumber of Peers: 2\n`,
+	);
+	const {exitCode, stderr} = await ringproofHere(['import', folder]);
+	t.is(exitCode, 65);
+	t.regex(
+		stderr,
+		/Recognised: gluster volume info.*`gluster peer status` is of an unknown kind.*`ip address`/,
+	);
+	for (const number of bricks) {
+		const nic = `2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc mq state UP group default qlen 1000\n    inet 10.0.0.${number}/24 scope global eth0\n`;
+		const server = join(folder, `gl${number}`);
+		await mkdir(server);
+		await writeFile(join(server, 'hostname'), `gl${number}\n`);
+		await writeFile(join(server, 'ip.txt'), nic);
+	}
+	t.regex((await ringproofHere(['import', folder])).stdout, /gluster:[^]*bricks: .*gl1/);
 });

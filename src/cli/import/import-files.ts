@@ -90,6 +90,15 @@ async function filesFrom(
 	return [...(await readImported(names)), ...(await askNodes(flags, terminal))];
 }
 
+/** What to add to a format that describes no server by itself. */
+const NEEDED_BESIDE = {
+	'corosync.conf':
+		'Add the output of `pvecm status` or `corosync-quorumtool`, or each node’s /etc/network/interfaces.',
+	'gluster volume info':
+		'It names the bricks, but not their networks. Add a folder for each brick’s server and each client, ' +
+		'with its /etc/hostname, /etc/hosts and the output of `ip address`.',
+};
+
 /** Builds the error that says which formats were recognised and what the files lack. */
 export function nothingToImport(files: readonly InputFile[]): Error {
 	const {formats, findings} = importFiles(files);
@@ -100,9 +109,9 @@ export function nothingToImport(files: readonly InputFile[]): Error {
 		...(isWithoutNodes ? ['The corosync.conf has no `nodelist` with addresses.'] : []),
 		...findings.slice(0, 3).map(({text}) => text),
 	].join(' ');
-	const remedy = isWithoutNodes
-		? 'Add the output of `pvecm status` or `corosync-quorumtool`, or each node’s /etc/network/interfaces.'
-		: 'Give the output of `pvereport`, a corosync.conf or an /etc/network/interfaces; `ringproof import --help` shows how.';
+	const remedy =
+		Object.entries(NEEDED_BESIDE).find(([format]) => formats.includes(format))?.[1] ??
+		'Give the output of `pvereport`, a corosync.conf or an /etc/network/interfaces; `ringproof import --help` shows how.';
 	return invalidInput([{code: 'nothing-to-import', message, remedy}]);
 }
 

@@ -5,7 +5,7 @@ import type {PortVlans} from '../../model/network/layer2.types.ts';
 import type {Cib} from './pacemaker.types.ts';
 import type {ReportedState} from './state.types.ts';
 import type {Origin, Scope} from '../../model/draft/import-notes.ts';
-import type {FrrConfig, HostRoute, SubnetRoute} from './routing.types.ts';
+import type {FabricNode, FrrConfig, HostRoute, SubnetRoute} from './routing.types.ts';
 
 export type {Origin};
 
@@ -455,6 +455,7 @@ export type MachineFacts = {
 	/** Addresses on the loopback interface that others may know. */
 	readonly loopbacks: readonly Sourced<string>[];
 	readonly frr: readonly Sourced<FrrConfig>[];
+	readonly fabrics: readonly Sourced<FabricNode>[];
 	readonly speeds: readonly Sourced<{
 		readonly nic: string;
 		readonly megabits: number;

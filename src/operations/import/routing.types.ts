@@ -19,6 +19,9 @@ export type FrrConfig = {
 	readonly ospfNetworks: readonly string[];
 };
 
+/** A node's part in a fabric of Proxmox VE. */
+export type FabricNode = {readonly node: string; readonly interfaces: readonly FrrInterface[]};
+
 /** A route to a single address. */
 export type HostRoute = {
 	readonly to: string;

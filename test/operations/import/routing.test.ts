@@ -149,6 +149,49 @@ test('the mesh of Proxmox’s page comes with corosync and Ceph on its loopback 
 	t.is(direct.length, 3);
 });
 
+const FABRICS = `ospf_fabric: other
+	area 0
+
+openfabric_fabric: mesh
+	hello_interval 1
+	ip_prefix 10.15.15.0/24
+${SERVERS.map(
+	number =>
+		`\nopenfabric_node: mesh_pve${number}\n\tinterfaces name=eno2,hello_multiplier=3\n\tinterfaces name=eno3,hello_multiplier=3\n\tip 10.15.15.5${number}\n`,
+).join('')}`;
+
+const dummyOf = (number: string): string =>
+	`iface dummy_mesh inet static\n\taddress 10.15.15.5${number}/32\niface eno2 inet manual\niface eno3 inet manual\n`;
+
+test('fabrics.cfg has OpenFabric’s timers, in a report or a copy of /etc, unless a frr.conf is given', t => {
+	const nodes = cluster(number => ({interfaces: dummyOf(number)}));
+	const reports = SERVERS.map(number => ({
+		name: `pve${number}.txt`,
+		text: [
+			...nodes.filter(({name}) => name.startsWith(`pve${number}/`)),
+			{name: 'pve0/etc/pve/sdn/fabrics.cfg', text: FABRICS},
+		]
+			.map(({name, text}) => `# cat ${name.slice('pve1'.length)}\n${text}\n`)
+			.join(''),
+	}));
+	const inCopy = {name: 'pve1/etc/pve/sdn/fabrics.cfg', text: FABRICS};
+	for (const files of [reports, [...nodes, inCopy]]) {
+		const {spec, questions, text} = imported(files);
+		t.deepEqual(spec.stack.routing, {
+			protocol: 'openfabric',
+			over: OVER,
+			addresses: ADDRESSES,
+			helloInterval: '1s',
+			helloMultiplier: 3,
+		});
+		t.regex(text ?? '', /# \S+:\d+\n +routing:/);
+		t.false(questions.some(question => question.text.includes('frr.conf')));
+	}
+	t.true(imported(nodes).questions.some(question => question.text.includes('frr.conf')));
+	const applied = imported([...cluster(number => ({frr: frrOf(number)})), inCopy]);
+	t.like(applied.spec.stack.routing, {helloMultiplier: 2});
+});
+
 test('the kernel’s routes tell who is behind which card, where frr.conf is missing', t => {
 	const {spec, questions} = imported(
 		cluster(number => {

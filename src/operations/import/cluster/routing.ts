@@ -236,7 +236,7 @@ const addressesOf = ({facts, interfaces}: ImportedNode): readonly string[] =>
 		...interfaces.flatMap(({addresses}) => addresses),
 	].map(withoutPrefixLength);
 
-/** Finds a node's routing protocol and its ports, from frr.conf or else from the kernel's routes. */
+/** Finds a node's routing protocol and its ports, from frr.conf, fabrics.cfg or else from the kernel's routes. */
 function protocolAndPorts(
 	node: ImportedNode,
 	{known, nodes}: {readonly known: ReadonlySet<string>; readonly nodes: readonly ImportedNode[]},
@@ -252,8 +252,14 @@ function protocolAndPorts(
 					networks.some(subnet => isInSubnet(withoutPrefixLength(held), subnet)),
 				),
 		);
+	// All nodes share fabrics.cfg. It may have changes that are not applied yet, so a node's frr.conf comes first.
+	const fabrics = nodes
+		.flatMap(other => other.facts?.fabrics ?? [])
+		.filter(({value}) => serverNameOfHost(value.node) === node.name);
+	const described = configuration?.interfaces ?? fabrics.flatMap(({value}) => value.interfaces);
+	const from = (facts?.frr[0] ?? fabrics[0])?.from;
 	const routingPorts = interfaces.flatMap(({name}) => {
-		const frrInterface = configuration?.interfaces.find(iface => iface.name === name);
+		const frrInterface = described.find(iface => iface.name === name);
 		const protocol = frrInterface?.protocol ?? (isOspf({name}) ? ('ospf' as const) : null);
 		return protocol === null || frrInterface?.isPassive === true || isDummy(name)
 			? []
@@ -263,7 +269,7 @@ function protocolAndPorts(
 	if (first !== undefined) {
 		const {protocol, frrInterface} = first;
 		const ports = routingPorts.filter(iface => iface.protocol === protocol).map(({name}) => name);
-		return {spoken: {protocol, timers: frrInterface}, ports};
+		return {spoken: {protocol, timers: frrInterface, from}, ports};
 	}
 	// A static route counts only if it leads directly to one of the nodes' addresses, which are in `known`.
 	const routes = (facts?.hostRoutes ?? [])

@@ -128,6 +128,8 @@ function hostsOf(
 	{storages, portals}: MachineFacts,
 ): readonly string[] {
 	if (type !== 'lvm' && type !== 'iscsi') return servers.slice(0, 1);
+	// A volume group on NVMe/TCP is not behind the iSCSI portals.
+	if (storages.some(({value}) => value.name === base && value.type === 'nvmeof')) return [];
 	const entries = storages.map(({value}) => value).filter(entry => entry.type === 'iscsi');
 	const wanted = target ?? entries.find(({name}) => name === base)?.target ?? null;
 	return [

@@ -7,20 +7,22 @@ export type ConfigEntry = {
 	readonly name: string;
 	readonly from: Origin;
 	readonly options: ReadonlyMap<string, string>;
+	/** Every key with its value. A list repeats its key. */
+	readonly written: readonly (readonly [string, string])[];
 };
 
 export function configEntries(excerpt: Excerpt): readonly ConfigEntry[] {
-	const entries: (ConfigEntry & {readonly options: Map<string, string>})[] = [];
+	const entries: (Omit<ConfigEntry, 'options' | 'written'> & {written: [string, string][]})[] = [];
 	for (const {text, from} of writtenLines(excerpt)) {
 		const [, type, name] = /^([\w-]+):\s*(\S+)$/.exec(text) ?? [];
 		const [, key, value = ''] = /^\s*([^\s#]\S*)\s*(.*)$/.exec(text) ?? [];
 		if (type !== undefined && name !== undefined) {
-			entries.push({type, name, from, options: new Map()});
+			entries.push({type, name, from, written: []});
 		} else if (key !== undefined) {
-			entries.at(-1)?.options.set(key, value.trim());
+			entries.at(-1)?.written.push([key, value.trim()]);
 		}
 	}
-	return entries;
+	return entries.map(entry => ({...entry, options: new Map(entry.written)}));
 }
 
 /** A flag is written as `shared 1`, or as its name alone. */

@@ -4,7 +4,7 @@ import {writtenLines} from './_lines.ts';
 
 export const glusterInfo: Format = {
 	name: 'gluster volume info',
-	command: /^gluster volume info\b/,
+	command: /^gluster v(ol|olume)? info\b/,
 	isLike: lines =>
 		lines.some(line => /^Volume Name: \S/.test(line)) &&
 		lines.some(line => /^Brick\d+: /.test(line)),

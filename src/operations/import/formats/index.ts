@@ -12,6 +12,7 @@ import {clusterResources} from './cluster-resources.ts';
 import {corosyncConfFormat} from './corosync-conf.ts';
 import {drbdConf} from './drbd.ts';
 import {ethtool} from './ethtool.ts';
+import {fabricsCfg} from './fabrics-cfg.ts';
 import {frrConfFormat} from './frr-conf.ts';
 import {glusterInfo} from './gluster.ts';
 import {guest} from './guest.ts';
@@ -74,6 +75,7 @@ export const FORMATS: readonly Format[] = [
 	bonding,
 	keepalived,
 	frrConfFormat,
+	fabricsCfg,
 	wireguardFormat,
 	tincConf,
 	tincHost,

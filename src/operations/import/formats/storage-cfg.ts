@@ -4,7 +4,7 @@ import type {Format, StorageEntry} from '../facts.types.ts';
 import {configEntries, isSet, unknownKeys, type ConfigEntry} from './_section-config.ts';
 
 const HEAD =
-	/^(dir|lvm|lvmthin|rbd|cephfs|zfspool|zfs|btrfs|nfs|cifs|pbs|iscsi|iscsidirect|glusterfs|drbd): [A-Za-z]\S*$/;
+	/^(dir|lvm|lvmthin|rbd|cephfs|zfspool|zfs|btrfs|nfs|cifs|pbs|iscsi|iscsidirect|nvmeof|glusterfs|drbd): [A-Za-z]\S*$/;
 
 const USED =
 	'server|portal|monhost|volume|target|base|content|shared|nodes|disable|options|pool|data-pool';

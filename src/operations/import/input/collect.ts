@@ -174,6 +174,7 @@ const NO_FACTS: MachineFacts = {
 	subnetRoutes: [],
 	loopbacks: [],
 	frr: [],
+	fabrics: [],
 	tunnels: [],
 	tunnelScripts: [],
 	tincHosts: [],

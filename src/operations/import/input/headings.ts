@@ -17,7 +17,7 @@ const IRRELEVANT = [
 	/pvesubscription get|apt-(cache|mark) .*|proxmox-boot-tool status|pvereport|iptables-save.*|output '.*/,
 	/pvs|lvs|vgs|zpool (status|list)( -v)?|zfs list|z?arcstat|multipath -(ll|v3)|iscsiadm -m node|cd( \S+)?|clear|exit/,
 	/ceph (osd status|df|device ls|versions|health detail)|rbd ls.*/,
-	/cat \/(proc\/cmdline|etc\/(apt\/\S+|fstab|multipath\/wwids|pve\/(sdn\/\S+|\S+\.fw)))/,
+	/cat \/(proc\/cmdline|etc\/(apt\/\S+|fstab|multipath\/wwids|pve\/(sdn\/(?!fabrics\.cfg$)\S+|\S+\.fw)))/,
 ].map(({source}) => new RegExp(`^(?:${source})$`));
 
 export const isIrrelevant = (command: string): boolean =>

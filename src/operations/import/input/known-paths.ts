@@ -29,7 +29,7 @@ const isOtherNeededFile = anyOf(
 	// The cluster and its guests.
 	/^\/etc\/(corosync|pve)\/corosync\.conf$/,
 	/^\/etc\/(default|sysconfig)\/sbd$/,
-	/^\/etc\/pve\/(storage|replication|datacenter|jobs)\.cfg$/,
+	/^\/etc\/pve\/(storage|replication|datacenter|jobs|sdn\/fabrics)\.cfg$/,
 	/^\/etc\/pve\/ha\/(resources|groups|rules)\.cfg$/,
 	/^\/etc\/pve\/(nodes\/[^/]+\/)?(qemu-server|lxc)\/\d+\.conf$/,
 	// Storage and backups.
@@ -108,7 +108,7 @@ export const isSavedBesideCopy = anyOf(
 	/^[^/]+\.(txt|json|xml|out|log|res)$/,
 	/^(interfaces|hosts|hostname|sbd|pvereport)$/,
 	/^(frr|vzdump|keepalived|wg\d+|\d+)\.conf$/,
-	/^(resources|groups|rules)\.cfg$/,
+	/^(resources|groups|rules|fabrics)\.cfg$/,
 );
 
 const isInSystemFolder = anyOf(/^(root|home|var|usr|opt|srv|run|proc|sys|dev|boot|lib|s?bin)\//);

@@ -17,7 +17,7 @@ export function importRouting(
 		return {};
 	}
 	const {protocol} = first.spoken;
-	const from = first.facts?.frr[0]?.from;
+	const from = first.spoken.from ?? first.facts?.frr[0]?.from;
 	if (routers.some(({node}) => node.spoken?.isGuessed === true)) {
 		notes.questions.push({
 			weight: 88,
