@@ -121,7 +121,8 @@ test('at a terminal it asks until nothing is open, again after a wrong answer, a
 test('`gluster volume info` alone says what to add, and that is enough', async t => {
 	const folder = await ownFolder(t);
 	const bricks = ['1', '2', '3'];
-	const volume = `Volume Name: data\nType: Replicate\nNumber of Bricks: 1 x 3 = 3\nBricks:\n${bricks.map(number => `Brick${number}: gl${number}:/brick\n`).join('')}`;
+	const list = bricks.map(number => `Brick${number}: gl${number}:/brick\n`).join('');
+	const volume = `Volume Name: data\nType: Replicate\nNumber of Bricks: 1 x 3 = 3\nBricks:\n${list}`;
 	await writeFile(
 		join(folder, 'volume.txt'),
 		`$ gluster vol info\n${volume}$ gluster peer status\nNumber of Peers: 2\n`,

@@ -1,4 +1,5 @@
 /** Exports disks to which each host connects by itself: NVMe/TCP, Fibre Channel and SAS. */
+import {bracketed} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {
@@ -91,7 +92,7 @@ function nvmeStorage(network: Network, disk: SharedDisk): readonly Commands[] {
 	const [portals, ...otherPortals] = new Set(
 		paths.map(own =>
 			own
-				.map(({target: {address}}) => (address.includes(':') ? `[${address}]` : address))
+				.map(({target: {address}}) => bracketed(address))
 				.sort()
 				.join(','),
 		),

@@ -252,12 +252,7 @@ function protocolAndPorts(
 					networks.some(subnet => isInSubnet(withoutPrefixLength(held), subnet)),
 				),
 		);
-	// All nodes share fabrics.cfg. It may have changes that are not applied yet, so a node's frr.conf comes first.
-	const fabrics = nodes
-		.flatMap(other => other.facts?.fabrics ?? [])
-		.filter(({value}) => serverNameOfHost(value.node) === node.name);
-	const described = configuration?.interfaces ?? fabrics.flatMap(({value}) => value.interfaces);
-	const from = (facts?.frr[0] ?? fabrics[0])?.from;
+	const {described, from} = routingFileOf(node, nodes);
 	const routingPorts = interfaces.flatMap(({name}) => {
 		const frrInterface = described.find(iface => iface.name === name);
 		const protocol = frrInterface?.protocol ?? (isOspf({name}) ? ('ospf' as const) : null);
@@ -280,6 +275,16 @@ function protocolAndPorts(
 	const devices = routes.filter(route => route.protocol === protocol).map(({device}) => device);
 	const ports = interfaces.map(({name}) => name).filter(name => devices.includes(name));
 	return {spoken: {protocol, timers: null}, ports};
+}
+
+/** All nodes share fabrics.cfg. It may have changes that are not applied yet, so a node's frr.conf comes first. */
+function routingFileOf({name, facts}: ImportedNode, nodes: readonly ImportedNode[]) {
+	const fabrics = nodes
+		.flatMap(other => other.facts?.fabrics ?? [])
+		.filter(({value}) => serverNameOfHost(value.node) === name);
+	const frr = facts?.frr[0];
+	const files = frr === undefined ? fabrics : [frr];
+	return {described: files.flatMap(({value}) => value.interfaces), from: files[0]?.from};
 }
 
 /**
