@@ -4,7 +4,7 @@ import type {Cable, Network} from '../../../model/network/network.types.ts';
 import {ringDetours} from '../../../model/network/queries/detours.ts';
 import {cableOf, lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
-import {ringPath, ringPaths} from '../../../model/network/queries/reach.ts';
+import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths, storageDetours} from '../../../model/workload/storage-paths.ts';
 import type {ProblemToRepair} from '../_problems.ts';
@@ -49,14 +49,3 @@ export function withSiblings(network: Network, cables: readonly Cable[]): readon
 
 export const lineNamed = (draft: DesignSpec, id: string): Partial<CableSpec & UplinkSpec> =>
 	draft.cables?.[id] ?? draft.uplinks?.[id] ?? {};
-
-/** The paths between two nodes, one for each corosync link that joins them. */
-export const ringPathsBetween = (
-	network: Network,
-	first: string,
-	second: string,
-): readonly Path[] =>
-	(network.cluster?.rings ?? []).flatMap(({addresses}) => {
-		const [from, to] = [first, second].map(node => addresses.find(({device}) => device === node));
-		return (from && to && from !== to ? ringPath(network, {from, to}) : null) ?? [];
-	});

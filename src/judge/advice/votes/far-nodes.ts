@@ -5,7 +5,6 @@ import {useQdevice} from '../../../model/edit/servers.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
 import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -14,11 +13,11 @@ import {isMet} from '../../checks/_requirements.ts';
 import {cableAdvice, copyingAdvice, slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import {asksToSurviveSite} from '../../checks/latency/_rented-apart.ts';
 import type {RepairKind} from '../_change.ts';
-import {cablesOn, ringPathsBetween, RTT_MS_MAX} from '../cabling/_lines.ts';
+import {cablesOn, RTT_MS_MAX} from '../cabling/_lines.ts';
 import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {findNodesToRentNearby} from './_rental-move.ts';
 import {COST_TIERS} from '../_purchase.ts';
-import {ringBudgets} from '../../checks/latency/_round-trips.ts';
+import {linkBudgets, ringBudgets} from '../../checks/latency/_round-trips.ts';
 
 /**
  * Takes a distant minority of nodes out of the cluster, because no line can shorten the distance. One of them can become the
@@ -138,9 +137,12 @@ function largestNearGroup(network: Network, needsCable: boolean): readonly strin
 		...idleLimitsOf(network.requirements).map(({value}) => value),
 	);
 	const isNear = (node: string, other: string): boolean => {
-		const paths = ringPathsBetween(network, node, other);
+		const pairs = (network.cluster?.rings ?? [])
+			.flatMap(ring => linkBudgets(network)(ring))
+			.filter(({from, to}) => [from, to].every(({device}) => device === node || device === other));
+		const paths = pairs.map(({path}) => path);
 		return (
-			paths.every(path => 2 * pathFigures(network, path).oneWayDelayMs < limitMs) &&
+			pairs.every(({rttMs}) => rttMs < limitMs) &&
 			!(needsCable && cablesOn(network, paths).some(cable => slowMediumOf(network, cable)))
 		);
 	};

@@ -32,12 +32,20 @@ export const fasterNetworks = memoize((network: Network) => {
 		});
 });
 
-/** The longest one-way delay from the first of these interfaces to the others, which is `Infinity` if one is out of reach. */
+/**
+ * The longest one-way delay between the first of these interfaces and the others, as the mean of both directions. It is `Infinity` if
+ * one is out of reach.
+ */
 export function delayMsOf(network: Network, [first, ...others]: readonly PortRef[]): number {
-	const delays = others.map(end => {
-		const address = portOf(network, end).addresses[0]?.address ?? '';
-		const path = first === undefined ? null : pathTo(network, {from: first.device, address});
+	const oneWayMs = (from: PortRef, to: PortRef): number => {
+		const address = portOf(network, to).addresses[0]?.address ?? '';
+		const path = pathTo(network, {from: from.device, address});
 		return path === null ? Infinity : pathFigures(network, path).oneWayDelayMs;
-	});
-	return maxOf(delays, 0);
+	};
+	return first === undefined
+		? 0
+		: maxOf(
+				others.map(end => (oneWayMs(first, end) + oneWayMs(end, first)) / 2),
+				0,
+			);
 }

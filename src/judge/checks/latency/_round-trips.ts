@@ -99,12 +99,12 @@ export const storageBudgets = memoize((network: Network): readonly (PairBudget &
 		}),
 );
 
-/** A detour has one direction, which stands for both. The other one is a detour of its own. */
 function detourRow(network: Network, detour: Detour): DetourBudget {
-	const {path, usual} = detour;
-	const row = rowOf(network, detour, path);
-	const before = appliedDelay(network, usual, usual);
-	const losesMore = pathFigures(network, path).lossRatio > pathFigures(network, usual).lossRatio;
+	const {path, back, usual} = detour;
+	const row = rowOf(network, detour, back);
+	const before = appliedDelay(network, usual.path, usual.back);
+	const losesMore =
+		pathFigures(network, path).lossRatio > pathFigures(network, usual.path).lossRatio;
 	return {...row, isWorse: row.rttMs > before.rttMs || row.rttMsMax > before.rttMsMax || losesMore};
 }
 

@@ -7,14 +7,16 @@ import {distinctFailures} from './distinct-failures.ts';
 import {pathTo} from './path.ts';
 import type {Path} from './path.types.ts';
 import {ringPath} from './reach.ts';
-import {removalOf} from './removal.ts';
+import {type Removal, removalOf} from './removal.ts';
 import type {StoragePath} from './storage-paths.ts';
 import {hitBy, type PathNeed, needsOfPath} from './path-needs.ts';
 
 export type Detour = StoragePath & {
 	readonly failure: FailureDomain;
-	/** The path before the failure. */
-	readonly usual: Path;
+	/** The path of the replies. */
+	readonly back: Path;
+	/** The two paths before the failure. */
+	readonly usual: {readonly path: Path; readonly back: Path};
 	/** How many interchangeable failures it stands for, its own included. */
 	readonly equivalentCount: number;
 };
@@ -40,15 +42,23 @@ export function ringDetours(network: Network, tried: FailureSelection = 'all'): 
 /** Returns corosync's detours for one failure of each interchangeable group. */
 export const distinctRingDetours = memoize((network: Network) => ringDetours(network, 'distinct'));
 
-/** Finds new paths for those that each failure touches. Pairs without any remaining path are left out. */
+/**
+ * Finds new paths for the pairs whose way there or back each failure touches. Pairs that lose either way are left out.
+ * Where no path leads back to the sender's own address, as behind NAT, the replies retrace the way there.
+ */
 export function detoursOf(
 	network: Network,
 	usualPaths: readonly StoragePath[],
 	tried: FailureSelection,
 ): readonly Detour[] {
+	const wayOf = (from: StackEnd, to: StackEnd, removal?: Removal): Path | null =>
+		pathTo(network, {from: from.device, address: to.address}, removal);
+	const pairs = usualPaths.map(way => ({way, usualBack: wayOf(way.to, way.from)}));
 	const needing = new Map<PathNeed, number[]>();
-	for (const [index, way] of usualPaths.entries()) {
-		for (const need of needsOfPath(network, way.path)) {
+	for (const [index, {way, usualBack}] of pairs.entries()) {
+		for (const need of [way.path, usualBack ?? way.path].flatMap(path => [
+			...needsOfPath(network, path),
+		])) {
 			// This appends to the list, or starts one.
 			if (needing.get(need)?.push(index) === undefined) {
 				needing.set(need, [index]);
@@ -62,20 +72,20 @@ export function detoursOf(
 	return failures.flatMap(([failure, equivalentCount]) => {
 		const removal = removalOf([failure]);
 		const touched = new Set([...hitBy(network, removal)].flatMap(need => needing.get(need) ?? []));
-		const hit = [...touched].sort((a, b) => a - b).flatMap(index => usualPaths[index] ?? []);
+		const hit = [...touched].sort((a, b) => a - b).flatMap(index => pairs[index] ?? []);
 		const hitCounts = new Map<DeviceId, number>();
-		for (const {device} of hit.flatMap(({from, to}) => [from, to])) {
+		for (const {device} of hit.flatMap(({way}) => [way.from, way.to])) {
 			hitCounts.set(device, (hitCounts.get(device) ?? 0) + 1);
 		}
 		const hitsOf = ({device}: StackEnd): number => hitCounts.get(device) ?? 0;
-		const wayOf = (from: StackEnd, to: StackEnd): Path | null =>
-			pathTo(network, {from: from.device, address: to.address}, removal);
-		return hit.flatMap(way => {
+		return hit.flatMap(({way, usualBack}) => {
 			const {from, to} = way;
 			// One search from a server that lost its only cable is cheaper than a search towards it from every other.
-			const isLost = hitsOf(to) > hitsOf(from) && wayOf(to, from) === null;
-			const path = isLost ? null : wayOf(from, to);
-			return path === null ? [] : [{...way, path, failure, usual: way.path, equivalentCount}];
+			const isLost = hitsOf(to) > hitsOf(from) && wayOf(to, from, removal) === null;
+			const path = isLost ? null : wayOf(from, to, removal);
+			const back = path === null || usualBack === null ? path : wayOf(to, from, removal);
+			const usual = {path: way.path, back: usualBack ?? way.path};
+			return path && back ? [{...way, path, back, failure, usual, equivalentCount}] : [];
 		});
 	});
 }
