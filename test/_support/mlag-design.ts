@@ -63,3 +63,29 @@ cables:
   c1..2: {ends: [o$n.eth0, sw$n]}
   peer: {ends: [sw1, sw2]}
 `;
+
+/** Two balancers share an address on their LACP bonds to an MLAG pair. `lb2` is the better holder. */
+export const balancersOnPair = (kind: 'keepalived' | 'ucarp', over = 'bond0'): string => `
+schemaVersion: 2
+name: balancers
+servers:
+  lb1..2:
+    interfaces:
+      eth0: {}
+      eth1: {}
+      bond0: {kind: bond, ports: [eth0, eth1], mode: 802.3ad, lacpRate: fast, address: 10.0.0.$n/24}
+      dmz: {kind: vlan, of: bond0, tag: 5, address: 10.5.0.$n/24}
+switches:
+  sw1..2: {mlag: core}
+cables:
+  lb1..2-a: {ends: [lb$n.eth0, sw1]}
+  lb1..2-b: {ends: [lb$n.eth1, sw2]}
+  peer: {ends: [sw1, sw2]}
+addresses:
+  vip:
+    kind: ${kind}
+    address: 10.${over === 'dmz' ? 5 : 0}.0.100/24
+    over: ${over}
+    holders: ${kind === 'ucarp' ? '{lb1: {advskew: 100}, lb2: {}}' : '{lb1: {priority: 100}, lb2: {priority: 150}}'}
+stack: {preset: none}
+`;

@@ -46,7 +46,7 @@ export type World = {
 	/** The counters that stop a simulation whose events multiply faster than its time advances. */
 	readonly pace: Pace;
 
-	/** Daemons that look at the links of their NICs; called when cables or power have changed. */
+	/** Daemons that look at the links of their NICs; called when cables, power or a bond's NICs have changed. */
 	readonly linkWatchers: Set<() => void>;
 };
 

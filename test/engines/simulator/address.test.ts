@@ -7,6 +7,7 @@ import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator, type Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {rankedHolders} from '../../../src/model/network/queries/address-holders.ts';
+import {balancersOnPair} from '../../_support/mlag-design.ts';
 import {addressDesign, workloadDesign} from '../../_support/workload-designs.ts';
 import {downtimeOf} from '../../../src/engines/outcome/harm/downtime.ts';
 import {longestMsOf} from '../../../src/engines/interface/spans.ts';
@@ -167,4 +168,25 @@ for (const {advskew, medianMs, longestMs} of UCARP_IN_THE_LAB_MS) {
 		t.true(Math.abs((times[20] ?? 0) - medianMs) < 500, times.join(' '));
 		t.true(Math.max(...times) > longestMs - 300, times.join(' '));
 	});
+}
+
+for (const kind of KINDS) {
+	for (const over of ['bond0', 'dmz']) {
+		test(`${kind} on ${over} notices that LACP has brought its link back`, async t => {
+			const network = loadNetwork(balancersOnPair(kind, over), 'test.yaml');
+			const sim = createSimulator({network, seed: 1, onProgress: () => undefined});
+			const holdersAfter = async (change: Promise<unknown>) => {
+				await change;
+				await sim.pass(30_000);
+				return holders(sim);
+			};
+			t.deepEqual(await holdersAfter(sim.up()), ['lb2']);
+			const switches = [power('sw1', 'kill'), power('sw2', 'kill')];
+			t.deepEqual(await holdersAfter(sim.apply('switches', switches)), []);
+			t.is((await holdersAfter(sim.heal('switches'))).length, 1);
+			t.deepEqual(await holdersAfter(sim.apply('lb2', [power('lb2', 'kill')])), ['lb1']);
+			await holdersAfter(sim.heal('lb2'));
+			t.deepEqual(await holdersAfter(sim.apply('lb1', [power('lb1', 'kill')])), ['lb2']);
+		});
+	}
 }

@@ -21,7 +21,11 @@ export function createSwitching(world: World): Switching {
 		ports: bridges.flatMap(node =>
 			node.ends.flatMap((members, number) => members.map(() => ({node, number}))),
 		),
-		bonds: createBonding(world, changed),
+		// LACP and a bond's delays change its link some time after the cables did.
+		bonds: createBonding(world, () => {
+			changed();
+			callLinkWatchers(world);
+		}),
 		bfd,
 		bfdPorts: new Map(bfd.flatMap(({nodes}) => nodes.map(node => [node.end.key, node]))),
 		neighbours: {turns: new Map(), routes: new Map()},
@@ -38,6 +42,10 @@ export function noticeLinks(world: World): void {
 	noticeStorm(world);
 	recordPorts(world);
 	noticeNeighbours(world);
+	callLinkWatchers(world);
+}
+
+function callLinkWatchers(world: World): void {
 	for (const look of world.linkWatchers) {
 		look();
 	}
