@@ -44,7 +44,7 @@ const MAY_IMPORT = {
 	draft: 'overlays design network edit workload',
 
 	interface: 'network workload',
-	simulator: 'overlays network cluster workload interface',
+	simulator: 'overlays network cluster workload interface outcome',
 	logs: 'overlays',
 	docker: 'files overlays network cluster workload interface logs',
 	faults: 'overlays network workload interface',

@@ -2,7 +2,6 @@
 import test from 'ava';
 import {liveLab} from '../../src/app/node.ts';
 import {listResetNodes} from '../../src/engines/outcome/harm/incidents.ts';
-import {situationAfter} from '../../src/engines/outcome/situation.ts';
 import {chaos} from '../_support/chaos.ts';
 import {noteIfInconclusive} from '../_support/inconclusive.ts';
 import {ISCSI_ERRORS, WATCHDOG_DESIGN} from '../_support/left-out-designs.ts';
@@ -24,21 +23,31 @@ test('without corosync’s switch, the armed node is reset and rejoins, as in th
 	t.true(result.scenarios[0]?.healed.every(({members}) => members.length === 3));
 });
 
-test('a server that is a guest stops with its host, and starts with it', async t => {
-	const {network, runs} = await chaos(
-		"steps: [{fault: node-kill, target: 'node:n1'}, {wait: 2s}]",
+test('a server that is a guest hangs and stops with its host, and then has to boot', async t => {
+	const {runs} = await chaos(
+		`steps:
+  - {fault: node-freeze, target: 'node:n1', id: hang}
+  - {wait: 2s}
+  - {heal: hang}
+  - {fault: node-kill, target: 'node:n1'}
+  - {wait: 2s}`,
 		{
-			design: `${withQdevice(2)}services: {vm: {server: n1, machine: witness}}\n`,
+			design: `${withQdevice(2)}services: {vm: {server: n1, machine: witness}}\ntimes: {guestBoot: 8s}\n`,
 			engine: liveLab,
 		},
 	);
-	const events = runs[0]?.events ?? [];
-	const powerOn = events.findLastIndex(event => event.kind === 'fault');
-	t.deepEqual([...situationAfter(network, events.slice(0, powerOn)).idle].map(String).sort(), [
-		'n1',
-		'witness',
-	]);
-	t.is(situationAfter(network, events).idle.size, 0);
+	const changesOf = (device: string) =>
+		(runs[0]?.events ?? [])
+			.filter(event => event.kind === 'device')
+			.filter(event => event.device === device);
+	const [ofHost, ofGuest] = [changesOf('n1').slice(-4), changesOf('witness').slice(-4)];
+	for (const changes of [ofHost, ofGuest]) {
+		t.deepEqual(
+			changes.map(({state}) => state),
+			['frozen', 'running', 'killed', 'running'],
+		);
+	}
+	t.true((ofGuest[3]?.atMs ?? 0) >= (ofHost[3]?.atMs ?? Infinity) + 8000);
 });
 
 test('a guest whose iSCSI writes would fail does not pass', async t => {

@@ -4,6 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {CorosyncFiles} from '../interface/corosync-files.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {EngineOptions, LabEngine} from '../interface/engine.types.ts';
+import {NO_EFFECTS} from '../interface/guest-servers.ts';
 import type {Happening} from '../interface/history.types.ts';
 import {EMULATED_WATCHDOG} from '../interface/stored-words.ts';
 import {attachTo, closeAttached} from './attached/attach.ts';
@@ -16,7 +17,7 @@ import {liveCorosyncFiles} from './corosync/corosync-files.ts';
 import {startLabCluster, stopLabCluster} from './corosync/corosync-process.ts';
 import {daemonsOf} from './daemons.ts';
 import {enact} from './effects.ts';
-import {followGuestMachines, stopGuestMachines} from './guest-machines.ts';
+import {followGuestMachines, type GuestEffects} from './guest-machines.ts';
 import {openLiveJournal, type LiveJournal} from './live-journal.ts';
 import {newRunId, ownerName} from './labels.ts';
 import {runningNode} from './lab.ts';
@@ -122,6 +123,7 @@ type Session = {
 	/** Whether the first scenario has been brought up. A daemon that ends after that is a result. */
 	isStarted: boolean;
 	lookAtWatchdogs: () => boolean;
+	lookAtGuests: () => GuestEffects;
 	/** The changes of faults that are under way. The lab's own, such as a reset, take turns with those that were asked for. */
 	askedChanges: Promise<unknown>;
 	ownChanges: Promise<unknown>;
@@ -139,6 +141,7 @@ function openSession(options: EngineOptions, run: string, journal: LiveJournal):
 		realTimeRefusal: null,
 		isStarted: false,
 		lookAtWatchdogs: () => false,
+		lookAtGuests: () => [],
 		askedChanges: Promise.resolve(),
 		ownChanges: Promise.resolve(),
 	};
@@ -194,16 +197,17 @@ function actOut(session: Session, lab: LiveLab): void {
 			options.onMissedReset?.(`A watchdog would have reset ${node}, which the lab leaves running.`);
 		}
 	});
-	const startable = followGuestMachines(lab, faults);
-	const start = (): void => startable().forEach(id => faults.delete(id));
+	session.lookAtGuests = followGuestMachines(lab);
 	const timer = setInterval(() => {
 		if (session.live === null) {
 			clearInterval(timer);
 			return;
 		}
 		session.lookAtWatchdogs();
-		if (startable().length > 0) {
-			changeByItself(session, start).catch(journal.fail);
+		if (
+			session.lookAtGuests().some(([id, effects]) => effects !== (faults.get(id) ?? NO_EFFECTS))
+		) {
+			changeByItself(session, () => undefined).catch(journal.fail);
 		}
 	}, ACT_OUT_MS).unref();
 }
@@ -243,7 +247,7 @@ async function changeFaults(session: Session, edit: () => void): Promise<void> {
 	const lab = liveLab(session);
 	const before = activeEffects(session);
 	edit();
-	stopGuestMachines(lab, session.faults);
+	session.lookAtGuests().forEach(([id, effects]) => session.faults.set(id, effects));
 	const after = activeEffects(session);
 	// A fault would silence a path that is still being checked.
 	await lab.pathsWork;

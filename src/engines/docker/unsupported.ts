@@ -113,7 +113,7 @@ export function listUnsupportedInAnyLab(network: Network): readonly Lack[] {
 		...unsupportedReplication(network),
 		...guestMachines(network).map(({machine}) => ({
 			what: `the moves and the disk of ${machine}`,
-			why: 'that server is a guest, and in the lab it only stops and starts with its own host.',
+			why: 'that server is a guest, and in the lab it only follows its own host.',
 			...SIMULATED,
 		})),
 	];

@@ -1,6 +1,7 @@
 /** Tracks guests that an admin shut down or migrated. A planned stop is not an outage. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {followGuestsByHand, type GuestsByHand, isAboutGuests} from '../guests-by-hand.ts';
+import {CONTAINER_RESTART_MS} from '../../interface/guests-by-hand.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder, type Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -11,9 +12,6 @@ export type Stay = Span & {
 	/** The span in which a container restarted to move here. */
 	readonly restart?: Span;
 };
-
-/** The assumed time for a container to stop and start. */
-export const CONTAINER_RESTART_MS = 10_000;
 
 /** The time that the HA manager gets to start a guest after a planned stop. A longer wait counts as an outage. */
 const START_MS_MAX = 60_000;

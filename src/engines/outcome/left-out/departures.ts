@@ -85,7 +85,7 @@ function numberedResets({events}: ScenarioRun) {
 	}));
 }
 
-/** The lab gives a server that is a guest power while its own host has some. It follows neither the HA manager nor the guest's disk. */
+/** In the lab, a server that is a guest follows its own host. It follows neither the HA manager nor the guest's disk. */
 function ofMachines({network, simulated: {events}}: Runs): readonly Departure[] {
 	const hasOtherCause = ({machine, server}: GuestMachine, index: number): boolean => {
 		const {idle, broken} = situationAfter(network, events.slice(0, index));

@@ -14,7 +14,7 @@ import {
 import {oneOrMany} from '../../../core/text.ts';
 import {runningGuest} from '../expectations/claims.ts';
 import {configTroubles, troubleWords} from '../expectations/config-answers.ts';
-import {CONTAINER_RESTART_MS} from '../harm/planned-outages.ts';
+import {CONTAINER_RESTART_MS} from '../../interface/guests-by-hand.ts';
 import {whyCutOff} from '../harm/reach.ts';
 import {brokenWords} from '../faults/fault-words.ts';
 import {type RunSituation, situationAfter} from '../situation.ts';

@@ -6,6 +6,7 @@ import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {type Removal, removal} from '../../../model/network/queries/removal.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveCable} from '../../interface/effective.ts';
+import {GUEST_BOOT} from '../../interface/guest-servers.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 
 export type Damage = {
@@ -15,9 +16,16 @@ export type Damage = {
 	readonly idle: ReadonlyMap<DeviceId, 'off' | 'frozen'>;
 	/** The switches that have announced for how long they keep their MLAG ports down after their boot. */
 	readonly mlagDelaysMs: ReadonlyMap<string, number>;
+	/** The servers that are guests and have begun to boot, each with the time at which it will have done so. */
+	readonly bootEndsMs: ReadonlyMap<string, number>;
 };
 
-export const NO_DAMAGE: Damage = {faults: new Map(), idle: new Map(), mlagDelaysMs: new Map()};
+export const NO_DAMAGE: Damage = {
+	faults: new Map(),
+	idle: new Map(),
+	mlagDelaysMs: new Map(),
+	bootEndsMs: new Map(),
+};
 
 /** Returns the same object if the event changes nothing. */
 export function damageAfter(damage: Damage, event: HistoryEvent): Damage {
@@ -31,6 +39,8 @@ export function damageAfter(damage: Damage, event: HistoryEvent): Damage {
 			...damage,
 			idle: replaced(damage.idle, event.device, state),
 			mlagDelaysMs: replaced(damage.mlagDelaysMs, event.device, null),
+			bootEndsMs:
+				state === null ? replaced(damage.bootEndsMs, event.device, null) : damage.bootEndsMs,
 		};
 	}
 	if (event.kind === 'note' && event.topic === 'mlag-delay') {
@@ -39,6 +49,11 @@ export function damageAfter(damage: Damage, event: HistoryEvent): Damage {
 			...damage,
 			mlagDelaysMs: replaced(damage.mlagDelaysMs, String(device), Number(delayMs)),
 		};
+	}
+	if (event.kind === 'note' && event.topic === GUEST_BOOT) {
+		const {device, delayMs} = event.values;
+		const endMs = event.atMs + Number(delayMs);
+		return {...damage, bootEndsMs: replaced(damage.bootEndsMs, String(device), endMs)};
 	}
 	return damage;
 }

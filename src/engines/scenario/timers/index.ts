@@ -18,6 +18,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {bondTimer} from './bonds.ts';
 import {damageAfter, NO_DAMAGE} from './damage.ts';
+import {guestBootTimer} from './guest-boots.ts';
 import {multicastGroupTimer} from './multicast-groups.ts';
 import {followQuorumLosses} from './quorum-losses.ts';
 import {routeTimer} from './routes.ts';
@@ -34,6 +35,7 @@ const TIMERS: readonly Timer[] = [
 	routeTimer,
 	tunnelTimer,
 	watchdogTimer,
+	guestBootTimer,
 ];
 
 /**

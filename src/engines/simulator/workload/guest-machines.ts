@@ -1,17 +1,16 @@
-/** A machine that is a guest has power while some host runs that guest and reaches its disk. */
+/** Says where the guests that are servers run, and whether they reach their disks. It reads the same situation as a run's report. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {effectiveDevice} from '../../interface/effective.ts';
-import {followWorkload} from '../../interface/workload-state.ts';
 import {
-	type GuestMachine,
-	guestMachines,
-	needsQuorumToStart,
-} from '../../../model/workload/guest-machines.ts';
+	followGuestServer,
+	type GuestPlace,
+	type GuestServer,
+	NO_EFFECTS,
+} from '../../interface/guest-servers.ts';
+import {followSituation, type RunSituation} from '../../outcome/situation.ts';
+import {guestMachines, needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
+import {applyEffects} from '../effects.ts';
 import type {Ha} from '../ha/ha.types.ts';
 import {isRunning} from '../ha/services.ts';
-import {bootHost, killHost} from '../hosts/power.ts';
-import {setLines} from '../net/fabric.ts';
-import {noticeLinks} from '../switching/switching.ts';
 import {activeEffects, after, type World} from '../world.ts';
 import {timeMs} from '../../../model/network/times.ts';
 
@@ -24,11 +23,11 @@ type Context = {
 	readonly beforePowerChanges: () => void;
 };
 
-type Machine = {
-	readonly guest: GuestMachine;
-	isOn: boolean;
+type Machine = GuestServer & {
 	/** Whether the guest has run on its own node since before the simulation, and no HA manager has taken it over yet. */
 	isInherited: boolean;
+	/** Whether the guest has its disk, or has not yet waited too long for it. */
+	hasDisk: boolean;
 	/** When the guest's node could last use its disk, or `null` while storage is still starting. */
 	diskSeenMs: number | null;
 };
@@ -39,32 +38,23 @@ export type GuestMachines = {
 };
 
 export function addGuestMachines(context: Context): GuestMachines {
-	const {world} = context;
-	const machines = guestMachines(world.network).map((guest): Machine => ({
-		guest,
-		isOn: true,
+	const {world, beforePowerChanges} = context;
+	const {network, journal} = world;
+	const machines = guestMachines(network).map((guest): Machine => ({
+		...followGuestServer(network, guest, {nowMs: () => world.nowMs, record: journal.record}),
 		isInherited: true,
+		hasDisk: true,
 		diskSeenMs: null,
 	}));
-	const workload = followWorkload();
-	const hasDisk = ({storage}: GuestMachine, host: DeviceId): boolean => {
-		const views = workload.read(world.journal.history()).stores.get(storage);
-		// A client that reports nothing itself, as with Ceph, has the store while any running server does.
-		const asked = views?.has(host) === true ? [host] : [...(views?.keys() ?? [])];
-		return asked.some(node => isPowered(world, node) && views?.get(node)?.state === 'available');
-	};
+	const situation = followSituation(network);
 	const update = (): void => {
 		for (const machine of machines) {
-			const {guest} = machine;
-			const host = hostOf(context, machine);
-			const isDiskThere = host !== undefined && (guest.storage === 'local' || hasDisk(guest, host));
-			machine.diskSeenMs = isDiskThere ? world.nowMs : machine.diskSeenMs;
-			// A guest rides out a storage failover within its disk timeout, and hangs after a longer one.
-			const ridesOut =
-				world.nowMs - (machine.diskSeenMs ?? world.nowMs) <
-				timeMs(world.network, 'guest-disk-timeout');
-			machine.isOn = isDiskThere || (host !== undefined && machine.isOn && ridesOut);
-			setPower(context, machine);
+			const place = placeOf(context, machine, situation.read(journal.history()));
+			const effects = machine.effectsAt(place, activeEffects(world));
+			if (effects !== (world.effects.get(machine.faultId) ?? NO_EFFECTS)) {
+				beforePowerChanges();
+				applyEffects(world, machine.faultId, effects);
+			}
 		}
 	};
 	const poll = (): void => {
@@ -80,8 +70,10 @@ export function addGuestMachines(context: Context): GuestMachines {
 	return {
 		begin(how) {
 			for (const machine of machines) {
-				machine.isOn = how === 'warm' || !needsQuorumToStart(world.network, machine.guest);
+				const isOn = how === 'warm' || !needsQuorumToStart(network, machine.guest);
+				machine.begin(isOn);
 				machine.isInherited = true;
+				machine.hasDisk = isOn;
 				machine.diskSeenMs = null;
 			}
 			update();
@@ -89,37 +81,51 @@ export function addGuestMachines(context: Context): GuestMachines {
 	};
 }
 
-/** Returns the server that runs the guest, or would start it now. */
-function hostOf({world, ha, isQuorate}: Context, machine: Machine): DeviceId | undefined {
-	const {guest} = machine;
-	const moved = activeEffects(world)
-		.filter(effect => effect.kind === 'guests-moved')
-		.findLast(({guests}) => guests.includes(guest.name));
-	const server = moved?.to ?? guest.server;
-	const home = isPowered(world, server) ? server : undefined;
-	if (ha?.designed.has(guest.name) !== true) {
-		const mayStart = !needsQuorumToStart(world.network, guest) || isQuorate(server);
-		return machine.isOn || mayStart ? home : undefined;
+function placeOf(context: Context, machine: Machine, now: RunSituation): GuestPlace | null {
+	const {world} = context;
+	const host = hostOf(context, machine, now);
+	if (host === undefined) {
+		machine.hasDisk = false;
+		return null;
 	}
-	const host = guest.group.find(on => isRunning({ha, guest: guest.name, on}));
-	machine.isInherited &&= host === undefined && machine.isOn;
-	return machine.isInherited ? home : host;
+	const {name, storage} = machine.guest;
+	const views = now.workload.stores.get(storage);
+	// A client that reports nothing itself, as with Ceph, has the store while any running server does.
+	const asked = views?.has(host) === true ? [host] : [...(views?.keys() ?? [])];
+	const isDiskThere =
+		storage === 'local' ||
+		asked.some(node => isPowered(world, node) && views?.get(node)?.state === 'available');
+	machine.diskSeenMs = isDiskThere ? world.nowMs : machine.diskSeenMs;
+	// A guest rides out a storage failover within its disk timeout, and hangs after a longer one.
+	const ridesOut =
+		world.nowMs - (machine.diskSeenMs ?? world.nowMs) < timeMs(world.network, 'guest-disk-timeout');
+	machine.hasDisk = !now.failedWrites.has(name) && (isDiskThere || (machine.hasDisk && ridesOut));
+	const state = isFrozen(world, host) ? 'frozen' : 'running';
+	return {host, state: machine.hasDisk ? state : 'diskless'};
 }
 
-/** Switches a machine on or off with its guest. A fault on the machine itself keeps it off. */
-function setPower({world, beforePowerChanges}: Context, {guest, isOn}: Machine): void {
-	const host = world.hosts.get(guest.machine);
-	if (host === undefined || host.device.powered === isOn) {
-		return;
+/** Returns the server that runs the guest, or would start it now. */
+function hostOf(
+	{world, ha, isQuorate}: Context,
+	machine: Machine,
+	{byHand, awaitingQuorum}: RunSituation,
+): DeviceId | undefined {
+	const {guest} = machine;
+	const server = byHand.hosts.get(guest.name) ?? guest.server;
+	const home = isPowered(world, server) ? server : undefined;
+	if (ha?.designed.has(guest.name) !== true) {
+		const mayStart =
+			!needsQuorumToStart(world.network, guest) ||
+			(isQuorate(server) && !awaitingQuorum.has(server));
+		return machine.isStarted() || mayStart ? home : undefined;
 	}
-	if (isOn && effectiveDevice(guest.machine, activeEffects(world)) !== 'running') {
-		return;
-	}
-	beforePowerChanges();
-	(isOn ? bootHost : killHost)(world, host);
-	setLines(world.fabric, activeEffects(world), world.nowMs);
-	noticeLinks(world);
+	const hosts = guest.group.filter(on => isRunning({ha, guest: guest.name, on}));
+	const host = hosts.find(on => !isFrozen(world, on)) ?? hosts[0];
+	machine.isInherited &&= host === undefined && machine.isStarted();
+	return machine.isInherited ? home : host;
 }
 
 const isPowered = ({hosts}: World, server: DeviceId): boolean =>
 	hosts.get(server)?.device.powered === true;
+
+const isFrozen = ({hosts}: World, server: DeviceId): boolean => hosts.get(server)?.frozen === true;
