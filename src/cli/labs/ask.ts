@@ -3,7 +3,7 @@ import {usage} from '../../core/errors.ts';
 import {askKeeper} from '../../engines/docker/mailbox.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {type KeeperAnswer, type KeeperService, unwrapOutcome} from './keeper-messages.ts';
-import {chosenLab, openLabs} from './labs.ts';
+import {chosenLab, keptLabs, openLabs} from './labs.ts';
 
 type Answer<Kind extends keyof KeeperService> = Awaited<ReturnType<KeeperService[Kind]>>;
 
@@ -17,8 +17,7 @@ export async function askLab<Kind extends keyof KeeperService>(
 	argument: Parameters<KeeperService[Kind]>[0],
 ): Promise<Answer<Kind>> {
 	const {client, labs} = await openLabs();
-	// A `detached` lab is one of `up`, which a background process, its keeper, holds.
-	const kept = labs.filter(({state}) => state === 'detached');
+	const kept = keptLabs(labs);
 	const lab = chosenLab(run === undefined ? kept : labs, run);
 	if (!kept.includes(lab)) {
 		const message = `The lab ${lab.run} belongs to a proof or a test.`;

@@ -54,7 +54,9 @@ async function chosenLabs(
 		({state}) => state === 'detached' || (state === 'owned' && force === true),
 	);
 	if (names.length === 0) {
-		return all === true || free.length === 0 ? free : [chosenLab(free, undefined)];
+		return all === true || free.length === 0
+			? free
+			: [chosenLab(free, undefined, 'as an argument')];
 	}
 	const named = names.map(name => chosenLab(labs, name));
 	const inUse = named.find(lab => lab.state === 'owned' && force !== true);

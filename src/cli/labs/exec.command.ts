@@ -16,10 +16,10 @@ export const execCommand: CliCommand = program => {
 		.option('--run <run>', 'the lab, if there are several')
 		.addHelpText('after', EXAMPLES)
 		.run(async (name: string, words: readonly string[], {run}: {run?: string}) => {
-			const {chosenDevice, chosenLab, openLabs} = await import('./labs.ts');
+			const {chosenDevice, labToEnter, openLabs} = await import('./labs.ts');
 			const {attach} = await import('./attach.ts');
 			const {client, labs} = await openLabs();
-			const device = chosenDevice(chosenLab(labs, run), name);
+			const device = chosenDevice(labToEnter(labs, run), name);
 			if (device.state !== 'running') {
 				throw unavailable('device-not-running', `The device \`${name}\` is ${device.state}.`, {
 					remedy: 'Start the device first.',

@@ -16,8 +16,22 @@ export async function openLabs(listing: Listing = {}): Promise<OpenLabs> {
 	return {client, labs: await listLabs(client, listing)};
 }
 
-/** The lab that was named, or the only one there is. */
-export function chosenLab(labs: readonly LabInfo[], run: string | undefined): LabInfo {
+/** The labs of `up`, each of which a background process, its keeper, holds. */
+export const keptLabs = (labs: readonly LabInfo[]): readonly LabInfo[] =>
+	labs.filter(({state}) => state === 'detached');
+
+/** The lab that was named, or else the only one of `up`. Without any of those, it is the only one there is. */
+export function labToEnter(labs: readonly LabInfo[], run: string | undefined): LabInfo {
+	const kept = keptLabs(labs);
+	return chosenLab(run === undefined && kept.length > 0 ? kept : labs, run);
+}
+
+/** The lab that was named, or the only one there is. `how` says how this command names one. */
+export function chosenLab(
+	labs: readonly LabInfo[],
+	run: string | undefined,
+	how = 'with `--run`',
+): LabInfo {
 	const known = labs.map(lab => lab.run);
 	if (run === undefined) {
 		const [only] = labs;
@@ -30,7 +44,7 @@ export function chosenLab(labs: readonly LabInfo[], run: string | undefined): La
 			throw usage(
 				'which-lab',
 				'More than one lab is running.',
-				`Name one of them: ${known.join(', ')}.`,
+				`Name one of them ${how}: ${known.join(', ')}.`,
 			);
 		}
 		return only;

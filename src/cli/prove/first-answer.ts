@@ -52,9 +52,12 @@ export function printConfirmation(
 	terminal: Pick<Terminal, 'err'>,
 ): void {
 	if (live.outcome !== undefined) {
-		const isMixed = live.scenarios.some(({evidence}) => evidence === 'simulated');
-		const where = isMixed ? 'Partly in the lab' : 'In the lab';
-		terminal.err(`Simulated: ${formatAnswerLine(simulated)}. ${where}: ${formatAnswerLine(live)}.`);
+		const ran = live.scenarios.filter(({status}) => status !== 'not-applicable');
+		const inLab = ran.filter(({evidence}) => evidence === 'measured');
+		const where = inLab.length < ran.length ? 'Partly in the lab' : 'In the lab';
+		const ofLab =
+			inLab.length === 0 ? 'The lab ran none of it' : `${where}: ${formatAnswerLine(live)}`;
+		terminal.err(`Simulated: ${formatAnswerLine(simulated)}. ${ofLab}.`);
 		return;
 	}
 	const changes = live.checks.flatMap(({id, status}) => {
