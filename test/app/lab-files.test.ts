@@ -18,6 +18,9 @@ import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {tunnelDaemon} from '../../src/model/overlays/index.ts';
 import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
+import {WATCHDOG_DESIGN} from '../_support/left-out-designs.ts';
+import {labLike} from '../_support/lab-like.ts';
+import {chaos} from '../_support/chaos.ts';
 import {shippedNetwork, shippedText} from '../_support/networks.ts';
 import {sampleSecrets} from '../_support/overlays.ts';
 import {ownCopyOf} from '../_support/own-scenarios.ts';
@@ -194,4 +197,20 @@ test('the estimate is the scenarios’ own time and the start of a lab, and each
 	t.true(estimateMs > scenariosMs && estimateMs < scenariosMs + 15_000, `${estimateMs} ms`);
 	t.true(waits.some(text => /^waiting until nothing has changed for \d+ s$/.test(text)));
 	t.true(waits.some(text => text.endsWith('for all nodes to join')));
+});
+
+test('the estimate counts the boot of a node that the watchdog resets', async t => {
+	const estimateMs = async (boot: string, frozen: string): Promise<number> => {
+		let totalMs = 0;
+		await chaos(`steps: [{fault: node-freeze, target: 'node:pve1', for: ${frozen}}]`, {
+			design: WATCHDOG_DESIGN.replace('serverBoot: 25s', `serverBoot: ${boot}`),
+			engine: labLike,
+			onEstimate: durationMs => (totalMs = durationMs),
+		});
+		return totalMs;
+	};
+	const addedMs = async (frozen: string): Promise<number> =>
+		(await estimateMs('4min', frozen)) - (await estimateMs('1min', frozen));
+	t.true(Math.abs((await addedMs('15s')) - 180_000) < 10_000);
+	t.is(await addedMs('2s'), 0);
 });

@@ -5,11 +5,14 @@
 import {ifRefused} from '../../core/errors.ts';
 import {maxOf, sum} from '../../core/lists.ts';
 import {labNetwork} from '../../engines/docker/lab-network.ts';
+import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
+import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {runScenarios} from '../../engines/scenario/runner.ts';
-import {createSimulator} from '../../engines/simulator/simulator.ts';
+import {createSimulator, type Simulator} from '../../engines/simulator/simulator.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {ExpectedTimes} from './lab-progress.ts';
 import {labCountFor, runsAlone} from './labs.ts';
@@ -56,10 +59,9 @@ export async function estimateLive(request: Request): Promise<LiveEstimate | nul
 }
 
 async function rehearse({network, plans, seed}: Request): Promise<ReadonlyMap<string, number>> {
-	const inLab = withoutProxmoxHa(labNetwork(network));
+	const inLab = labNetwork(network);
 	const simulator = createSimulator({network: inLab, seed, onProgress: () => undefined});
-	// The simulator poses as a live lab, because the runner waits longer in simulated time, which costs nothing.
-	const engine = {...simulator, kind: 'docker'} as const;
+	const engine = posingAsLab(simulator, inLab);
 	await engine.up();
 	const runs = await runScenarios(plans, {engine, network: inLab});
 	return new Map(
@@ -70,10 +72,23 @@ async function rehearse({network, plans, seed}: Request): Promise<ReadonlyMap<st
 	);
 }
 
-function withoutProxmoxHa(network: Network): Network {
-	if (network.cluster === null || haManagerOf(network) === 'pacemaker') {
-		return network;
-	}
-	const guests = network.workload.services.map(guest => ({...guest, highlyAvailable: false}));
-	return {...network, workload: {...network.workload, services: guests}};
+/**
+ * The runner waits longer in simulated time, which costs nothing, so the simulator poses as a live lab. That has no HA manager of
+ * Proxmox VE whose guests would be awaited, but it does reset nodes and wait for their boot.
+ */
+function posingAsLab(simulator: Simulator, network: Network): Engine {
+	const beliefs = followBeliefs(memberIds(network));
+	const isResetComing = (): boolean =>
+		[...simulator.resetsDueMs().keys()].some(
+			node => !isQuorate(beliefs.read(simulator.history()).get(node)),
+		);
+	return {
+		...simulator,
+		kind: 'docker',
+		...(haManagerOf(network) === 'pve-ha-manager' && {
+			daemons: device => simulator.daemons(device).filter(daemon => daemon !== 'pve-ha-manager'),
+			isHaAtWork: () => false,
+			...(movedGuests(network).length > 0 && {isResetComing}),
+		}),
+	};
 }
