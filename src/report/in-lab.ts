@@ -1,4 +1,5 @@
 /** The lab's own results, under the answers in the terminal and on page 1. */
+import {joined} from '../core/text.ts';
 import type {LabRow} from '../judge/scoring/in-lab/schema.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {facts, section} from './document/blocks.ts';
@@ -15,9 +16,12 @@ const LABELS: Readonly<Record<LabRow['id'], string>> = {
 };
 
 /** The section has no content unless a lab ran the default suite. */
-export const inLabSection = ({inLab = []}: Result): SectionBlock => ({
+export const inLabSection = ({
+	inLab = [],
+	engine: {daemons = ['corosync']},
+}: Result): SectionBlock => ({
 	...section(
-		'In the lab: the real corosync on emulated cables',
+		`In the lab: the real ${joined(daemons)} on emulated cables`,
 		facts(inLab.map(({id, text}) => ({label: LABELS[id], text}))),
 	),
 	id: 'in-lab',

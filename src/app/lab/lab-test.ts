@@ -19,6 +19,7 @@ import {warn} from '../arguments.ts';
 import type {Design} from '../design/design.ts';
 import {checkedByReplay} from '../prove/compare-runs.ts';
 import {conclude} from '../prove/conclude.ts';
+import {realDaemons} from '../prove/real-daemons.ts';
 import {shellLine} from '../shell-line.ts';
 
 export type LabTest = {
@@ -190,7 +191,13 @@ export function reportInputOf(test: LabTest, run: ScenarioRun): ReportInput {
 	return conclude({
 		design,
 		runs: [run],
-		engine: {kind, evidence, versions, notes: [OWN_ASSERTIONS, ...notes]},
+		engine: {
+			kind,
+			evidence,
+			versions,
+			notes: [OWN_ASSERTIONS, ...notes],
+			...realDaemons(engine, design.network, [run]),
+		},
 		named: true,
 		seed,
 		startedAtMs,

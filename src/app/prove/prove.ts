@@ -26,6 +26,7 @@ import {estimateLive} from './live-estimate.ts';
 import {measureAgain, type MeasuredAgain} from './measure-again.ts';
 import {namedScenarios, type ScenarioSource} from './named-scenarios.ts';
 import {designFor} from './patched-design.ts';
+import {realDaemons} from './real-daemons.ts';
 import type {Broken, PlannedWork} from './run-planned.ts';
 import {shellLine} from '../shell-line.ts';
 import {simulate} from './simulate.ts';
@@ -155,6 +156,7 @@ export async function proveWith(
 			evidence: ran.evidence,
 			versions: {...options.versions, ...ran.versions},
 			notes: [...notes, ...(engine.notes?.() ?? []), ...ran.notes],
+			...realDaemons(engine, network, ran.runs),
 			...(kind === 'docker' && {leftOut, methodNotes: methodNotes.concat(ran.methodNotes ?? [])}),
 		},
 		...(scenarios !== undefined && {named: true}),

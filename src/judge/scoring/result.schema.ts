@@ -152,6 +152,10 @@ export const resultSchema = z
 			evidence: evidenceSchema,
 			versions: z.record(z.string(), z.string()),
 			notes: z.array(z.string()).describe('What a reader of the figures must know.'),
+			daemons: z
+				.array(z.string())
+				.describe('The real daemons that a live lab ran, if it ran any scenario.')
+				.optional(),
 			methodNotes: z
 				.array(z.string())
 				.describe('Those of `notes` that say how the live lab works, and warn of nothing.')

@@ -1,6 +1,6 @@
 /** What every format says of a run's tests, so that an outcome reads the same everywhere. */
 
-import {counted, oneOrMany} from '../../core/text.ts';
+import {counted, joined, oneOrMany} from '../../core/text.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import {testTimeText} from '../../engines/outcome/faults/fault-words.ts';
 import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
@@ -11,6 +11,7 @@ import {
 	REQUIREMENTS_KEY,
 	type TestResult,
 } from '../../judge/scoring/tests/schema.ts';
+import {worstHarm} from '../../judge/scoring/tests/worst-harm.ts';
 import {EVIDENCE_WORDS} from '../words.ts';
 import type {Tone} from '../summary/answer.types.ts';
 
@@ -38,7 +39,8 @@ export function summariseTests(result: Result): TestHeadline {
 	const outcome = testOutcomeOf(result) ?? overallOutcome(tests);
 	const harm = tests.flatMap(test => test.harm);
 	const {word, tone} = testMarkOf({outcome, harm});
-	const but = outcome === 'passed' && harm[0] !== undefined ? `, but ${harm[0].text}` : '';
+	const worst = worstHarm(harm);
+	const but = outcome === 'passed' && worst !== undefined ? `, but ${worst.text}` : '';
 	const hasUnwatched = outcome === 'passed' && tests.some(({unwatched}) => unwatched !== null);
 	const unwatchedNote = hasUnwatched ? '; not all harm could be seen' : '';
 	const split = tests.some(hasSplitBrain) ? 'split brain: ' : '';
@@ -83,15 +85,19 @@ function summaryOf(tests: readonly TestResult[]): string {
 	].join(', ');
 }
 
-/** `2 scenarios in 6 runs, simulated`. */
+/** `2 scenarios in 6 runs, simulated`, or `1 scenario, partly in the lab with the real corosync and Ceph`. */
 export function extentText(result: Result): string {
 	const tests = testsOf(result).filter(({outcome}) => outcome !== 'skipped');
 	const ran = result.scenarios.filter(({status}) => status !== 'not-applicable');
 	const runs = ran.filter(run => !isFillIn(run)).length;
 	const [evidence = result.engine.evidence, other] = new Set(ran.map(run => run.evidence));
 	const how = other === undefined ? EVIDENCE_WORDS[evidence] : 'partly in the lab';
+	const {daemons} = result.engine;
+	const withDaemons = daemons === undefined ? '' : ` with the real ${joined(daemons)}`;
 	const inRuns = runs === tests.length ? '' : ` in ${counted(runs, 'run')}`;
-	return runs === 0 ? 'no scenario ran' : `${counted(tests.length, 'scenario')}${inRuns}, ${how}`;
+	return runs === 0
+		? 'no scenario ran'
+		: `${counted(tests.length, 'scenario')}${inRuns}, ${how}${withDaemons}`;
 }
 
 const ORDER = ['fail', 'unknown', 'risk', 'pass', null];

@@ -49,7 +49,7 @@ test('a pass names the harm that no expectation mentions, and fails on it when a
 	const body = `${TWO_DOWN}\nexpect: {quorate: others, within: 15s}`;
 	const passed = await tested(body);
 	t.is(passed.outcome, 'passed');
-	t.deepEqual(passed.harm[0], {kind: 'guests', text: 'all 20 guests were down until the repair'});
+	t.like(passed.harm[0], {kind: 'guests', text: 'all 20 guests were down until the repair'});
 	const {result} = await chaos(`${body}\nfailOnHarm: true`);
 	t.is(result.outcome, 'failed');
 	t.is(pipelineOf(result).exitCode, 1);
@@ -180,7 +180,7 @@ test('guests that run behind a dead switch are out of their users’ reach', asy
 	]);
 	const {harm} = await tested(`${down}\nexpect: {services: running}`);
 	t.deepEqual(harm, [
-		{kind: 'users', text: 'users could not reach all 20 guests while office was down'},
+		{kind: 'users', text: 'users could not reach all 20 guests while office was down', size: 20},
 	]);
 	const cut = `steps: [{fault: cable-cut, target: 'cable:office1'}]`;
 	const some = await tested(`${cut}\nexpect: {users: {vm1: cut-off, vm2..5: reached}}`);

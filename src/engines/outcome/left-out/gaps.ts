@@ -72,7 +72,7 @@ export const needsHaManager = (network: Network, claim: Claim): boolean =>
 export const lacksHaManager = (network: Network, run: ScenarioRun): boolean =>
 	movedGuests(network).length > 0 && !recordsGuests(run);
 
-const emulatesWatchdog = ({events}: ScenarioRun): boolean =>
+export const emulatesWatchdog = ({events}: ScenarioRun): boolean =>
 	events.some(event => event.kind === 'note' && event.topic === EMULATED_WATCHDOG);
 
 export const reportedStores = memoize(

@@ -7,6 +7,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts';
 import {versionNote} from '../../../engines/outcome/expectations/version-note.ts';
 import {faultLinesOf} from '../../../engines/outcome/faults/fault-lines.ts';
+import {emulatesWatchdog} from '../../../engines/outcome/left-out/gaps.ts';
 import {describeRunStory} from '../../../engines/outcome/story/story.ts';
 import {SPLIT_BRAIN_KEY} from '../../../engines/outcome/harm/split-brains.ts';
 import {CHECKS} from '../../checks/index.ts';
@@ -17,6 +18,7 @@ import {explainTestRun} from './explained.ts';
 import {overallOutcome, worstOutcome} from './outcome.ts';
 import {STORAGE_SETTINGS_KEY} from './premises.ts';
 import type {ClaimResult, TestResult} from './schema.ts';
+import {worseHarmFirst, worstHarm} from './worst-harm.ts';
 
 /** Returns nothing if no scenario was a test. There is no overall `outcome` if other scenarios ran as well, because the verdict then decides. */
 export function judgeTests(
@@ -49,12 +51,13 @@ export const worstRun = (
 	worstOf([assessRun(network, first), ...others.map(run => assessRun(network, run))]).run;
 
 function worstOf(all: readonly [AssessedRun, ...AssessedRun[]]): AssessedRun {
-	const countHarmIfPassed = (assessed: AssessedRun): number =>
-		judgeRunOutcome(assessed) === 'passed' ? assessed.harm.length : 0;
+	const harmIfPassed = (assessed: AssessedRun): AssessedRun['harm'] =>
+		judgeRunOutcome(assessed) === 'passed' ? assessed.harm : [];
 	const [worst = all[0]] = all.toSorted(
 		(a, b) =>
 			OUTCOME_RANKS[judgeRunOutcome(b)] - OUTCOME_RANKS[judgeRunOutcome(a)] ||
-			countHarmIfPassed(b) - countHarmIfPassed(a) ||
+			worseHarmFirst(worstHarm(harmIfPassed(a)), worstHarm(harmIfPassed(b))) ||
+			harmIfPassed(b).length - harmIfPassed(a).length ||
 			limitUsed(b) - limitUsed(a),
 	);
 	return worst;
@@ -206,7 +209,8 @@ function claimsOf(all: readonly AssessedRun[]): readonly ClaimResult[] {
 			unknown: `in ${count} of ${times}`,
 			'not-applicable': '',
 		}[status];
-		const found = claimRows.length === 1 || tally === '' ? row.found : `${row.found} (${tally})`;
+		const seen = markIfEmulated(run, key, row.found);
+		const found = claimRows.length === 1 || tally === '' ? seen : `${seen} (${tally})`;
 		const command = status === 'pass' ? undefined : row.worst?.command;
 		const note = cannotFail && {cannotFail};
 		return {
@@ -224,6 +228,10 @@ function claimsOf(all: readonly AssessedRun[]): readonly ClaimResult[] {
 	});
 }
 
+/** A lab has no real watchdog of Proxmox VE, so whatever it says of a reset rests on an emulated one. */
+const markIfEmulated = (run: ScenarioRun, subject: string, text: string): string =>
+	subject === 'reset' && emulatesWatchdog(run) ? `${text} (emulated)` : text;
+
 type RowOfRun = {readonly row: ClaimRow; readonly run: ScenarioRun};
 
 /** If the lab has judged one part of a claim and the simulator the rest, returns the rows of one engine: the lab's only if they are worse. */
@@ -236,20 +244,25 @@ function pickDecidingEngine(
 	return byEngine.toReversed().sort((a, b) => rankOf(b) - rankOf(a))[0] ?? rows;
 }
 
-/** Returns each kind of harm as it appears in the run where it lasted longest. */
+/** Returns each kind of harm as it appears in the run where it was largest, the most severe kind first. */
 function listWorstHarms(all: readonly AssessedRun[]): TestResult['harm'] {
 	const found = all.flatMap(({run, harm}) =>
 		[...groupBy(harm, ({kind}) => kind)].map(([kind, harms]) => ({run, kind, harms})),
 	);
-	return [...groupBy(found, ({kind}) => kind)].flatMap(([kind, ofBothEngines]) => {
-		const [{run, harms} = ofBothEngines[0]] = ofBothEngines.toSorted(
-			(a, b) => (b.harms[0].size ?? 0) - (a.harms[0].size ?? 0),
-		);
+	const worstFirst = found.toSorted((a, b) =>
+		worseHarmFirst(worstHarm(a.harms), worstHarm(b.harms)),
+	);
+	return [...groupBy(worstFirst, ({kind}) => kind)].flatMap(([kind, ofBothEngines]) => {
+		const [{run, harms}] = ofBothEngines;
 		const runs = ofBothEngines.filter(entry => isFillIn(entry.run) === isFillIn(run));
 		const count = all.filter(assessed => isFillIn(assessed.run) === isFillIn(run)).length;
 		const tally =
 			count === 1 ? '' : ` (${labelOf(run)}; such harm in ${runs.length} of ${count} runs)`;
-		return harms.map(({text}) => ({kind, text: text + tally}));
+		return harms.map(({text, size}) => ({
+			kind,
+			text: markIfEmulated(run, kind, text) + tally,
+			...(size !== undefined && {size}),
+		}));
 	});
 }
 

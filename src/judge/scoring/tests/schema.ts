@@ -48,6 +48,10 @@ const harmSchema = z.object({
 		'latency',
 	]),
 	text: z.string(),
+	size: z
+		.number()
+		.optional()
+		.describe('Ranks harm of one kind, in a unit that depends on the kind.'),
 });
 
 const faultSchema = z.object({
