@@ -28,7 +28,7 @@ test('the worst harm of any run leads, although the first run has only a milder 
 	const body = `steps: [{fault: node-freeze, target: 'each:node', for: 5min}]
 expectAfterRepair: {quorate: members}`;
 	const {result} = await chaos(body, {design});
-	const [{harm = [], worstRun = ''} = {}] = result.tests ?? [];
+	const {harm, worstRun} = result.tests?.[0] ?? {harm: [], worstRun: ''};
 	t.deepEqual([...new Set(harm.map(({kind}) => kind))], ['data', 'guests', 'reset']);
 	t.regex(worstRun, /pve3/);
 });

@@ -46,36 +46,35 @@ export function followGuestServer(
 	guest: GuestMachine,
 	{nowMs, record}: Journal,
 ): GuestServer {
-	const {name, machine, server} = guest;
-	const {off, shutDown, frozen} = effectsOn(network, machine);
-	const home: GuestPlace = {host: server, state: 'running'};
+	const {off, shutDown, frozen} = effectsOn(network, guest.machine);
+	const home: GuestPlace = {host: guest.server, state: 'running'};
 	let last: GuestPlace | null = home;
 	let effects = NO_EFFECTS;
 	let [lookedMs, bootLeftMs] = [0, 0];
+	/** A boot advances only while the guest runs, and is noted whenever it begins or goes on. */
+	const followBoot = (place: GuestPlace): void => {
+		const wasRunning = last?.state === 'running';
+		const isNew = place.host !== last?.host;
+		const spentMs = wasRunning ? nowMs() - lookedMs : 0;
+		bootLeftMs = Math.max(bootLeftMs - spentMs, isNew ? startMs(network, guest, last) : 0);
+		if (place.state === 'running' && bootLeftMs > 0 && (isNew || !wasRunning)) {
+			record(bootNote(guest, bootLeftMs));
+		}
+	};
 	return {
 		guest,
-		faultId: `guest ${name}`,
+		faultId: `guest ${guest.name}`,
 		isStarted: () => last !== null,
 		effectsAt(offered, active) {
-			const isShutDown = stoppedGuests(active).has(name);
+			const isShutDown = stoppedGuests(active).has(guest.name);
 			const place = isShutDown ? null : offered;
-			const spentMs = last?.state === 'running' ? nowMs() - lookedMs : 0;
-			const isNew = place?.host !== last?.host;
-			const neededMs = isNew && place !== null ? startMs(network, guest, last) : 0;
-			bootLeftMs = Math.max(bootLeftMs - spentMs, neededMs);
-			if (place?.state === 'running' && bootLeftMs > 0 && (isNew || last?.state !== 'running')) {
-				record({
-					kind: 'note',
-					topic: GUEST_BOOT,
-					text: `${machine} is the guest ${name}, which boots for ${formatDurationMs(bootLeftMs)}.`,
-					values: {device: machine, delayMs: bootLeftMs},
-				});
+			if (place !== null) {
+				followBoot(place);
 			}
 			[last, lookedMs] = [place, nowMs()];
-			const isOff = effects === off || effects === shutDown;
 			if (place?.state === 'running' && bootLeftMs === 0) {
 				effects = NO_EFFECTS;
-			} else if (!isOff) {
+			} else if (![off, shutDown].includes(effects)) {
 				effects = place?.state === 'frozen' ? frozen : isShutDown ? shutDown : off;
 			}
 			return effects;
@@ -85,6 +84,13 @@ export function followGuestServer(
 		},
 	};
 }
+
+const bootNote = ({name, machine}: GuestMachine, delayMs: number): Happening => ({
+	kind: 'note',
+	topic: GUEST_BOOT,
+	text: `${machine} is the guest ${name}, which boots for ${formatDurationMs(delayMs)}.`,
+	values: {device: machine, delayMs},
+});
 
 /** How long a guest takes to serve on a new host. Only a live migration takes no time, and Pacemaker makes none. */
 function startMs(network: Network, {kind}: GuestMachine, from: GuestPlace | null): number {

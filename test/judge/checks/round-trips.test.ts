@@ -17,15 +17,10 @@ type Line = {
 	readonly delaysMs: readonly [number, number];
 };
 
-const line = (
-	name: string,
-	ends: Line['ends'],
-	delaysMs: Line['delaysMs'],
-	rate = '10Gbit',
-): Line => ({
+const line = (name: string, ends: Line['ends'], delaysMs: Line['delaysMs']): Line => ({
 	name,
 	ends,
-	rate,
+	rate: name.startsWith('spare') ? '1Gbit' : '10Gbit',
 	delaysMs,
 });
 
@@ -34,7 +29,7 @@ const linesOf = (spareMs: (room: number) => Line['delaysMs']): readonly Line[] =
 	...[1, 2, 3, 4].map(room => line(`lan${room}`, [`n${room}.eth0`, `room${room}`], [0.01, 0.01])),
 	...[2, 3, 4].flatMap(room => [
 		line(`fibre${room}`, ['room1', `room${room}`], [0.02, 0.02]),
-		line(`spare${room}`, ['room1', `room${room}`], spareMs(room), '1Gbit'),
+		line(`spare${room}`, ['room1', `room${room}`], spareMs(room)),
 	]),
 ];
 

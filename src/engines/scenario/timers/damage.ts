@@ -43,19 +43,22 @@ export function damageAfter(damage: Damage, event: HistoryEvent): Damage {
 				state === null ? replaced(damage.bootEndsMs, event.device, null) : damage.bootEndsMs,
 		};
 	}
-	if (event.kind === 'note' && event.topic === 'mlag-delay') {
-		const {device, delayMs} = event.values;
+	return event.kind === 'note' ? damageAfterNote(damage, event) : damage;
+}
+
+function damageAfterNote(
+	damage: Damage,
+	{topic, atMs, values: {device, delayMs}}: Extract<HistoryEvent, {kind: 'note'}>,
+): Damage {
+	if (topic === 'mlag-delay') {
 		return {
 			...damage,
 			mlagDelaysMs: replaced(damage.mlagDelaysMs, String(device), Number(delayMs)),
 		};
 	}
-	if (event.kind === 'note' && event.topic === GUEST_BOOT) {
-		const {device, delayMs} = event.values;
-		const endMs = event.atMs + Number(delayMs);
-		return {...damage, bootEndsMs: replaced(damage.bootEndsMs, String(device), endMs)};
-	}
-	return damage;
+	return topic === GUEST_BOOT
+		? {...damage, bootEndsMs: replaced(damage.bootEndsMs, String(device), atMs + Number(delayMs))}
+		: damage;
 }
 
 function replaced<Key, Value>(

@@ -6,6 +6,7 @@ import {
 	type GuestServer,
 	NO_EFFECTS,
 } from '../../interface/guest-servers.ts';
+import type {StoreView} from '../../interface/workload-state.ts';
 import {followSituation, type RunSituation} from '../../outcome/situation.ts';
 import {guestMachines, needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
 import {applyEffects} from '../effects.ts';
@@ -89,12 +90,8 @@ function placeOf(context: Context, machine: Machine, now: RunSituation): GuestPl
 		return null;
 	}
 	const {name, storage} = machine.guest;
-	const views = now.workload.stores.get(storage);
-	// A client that reports nothing itself, as with Ceph, has the store while any running server does.
-	const asked = views?.has(host) === true ? [host] : [...(views?.keys() ?? [])];
 	const isDiskThere =
-		storage === 'local' ||
-		asked.some(node => isPowered(world, node) && views?.get(node)?.state === 'available');
+		storage === 'local' || reachesStore(world, host, now.workload.stores.get(storage));
 	machine.diskSeenMs = isDiskThere ? world.nowMs : machine.diskSeenMs;
 	// A guest rides out a storage failover within its disk timeout, and hangs after a longer one.
 	const ridesOut =
@@ -104,22 +101,39 @@ function placeOf(context: Context, machine: Machine, now: RunSituation): GuestPl
 	return {host, state: machine.hasDisk ? state : 'diskless'};
 }
 
+/** A client that reports nothing itself has the store while any running server does. */
+function reachesStore(
+	world: World,
+	host: DeviceId,
+	views: ReadonlyMap<DeviceId, StoreView> = new Map(),
+): boolean {
+	const asked = views.has(host) ? [host] : [...views.keys()];
+	return asked.some(node => isPowered(world, node) && views.get(node)?.state === 'available');
+}
+
 /** Returns the server that runs the guest, or would start it now. */
-function hostOf(
-	{world, ha, isQuorate}: Context,
-	machine: Machine,
-	{byHand, awaitingQuorum}: RunSituation,
-): DeviceId | undefined {
+function hostOf(context: Context, machine: Machine, now: RunSituation): DeviceId | undefined {
+	const {world, ha} = context;
 	const {guest} = machine;
-	const server = byHand.hosts.get(guest.name) ?? guest.server;
+	const server = now.byHand.hosts.get(guest.name) ?? guest.server;
 	const home = isPowered(world, server) ? server : undefined;
-	if (ha?.designed.has(guest.name) !== true) {
-		const mayStart =
-			!needsQuorumToStart(world.network, guest) ||
-			(isQuorate(server) && !awaitingQuorum.has(server));
-		return machine.isStarted() || mayStart ? home : undefined;
+	if (ha?.designed.has(guest.name) === true) {
+		return managedHostOf({world, ha}, machine, home);
 	}
-	const hosts = guest.group.filter(on => isRunning({ha, guest: guest.name, on}));
+	const hasQuorum = context.isQuorate(server) && !now.awaitingQuorum.has(server);
+	return machine.isStarted() || hasQuorum || !needsQuorumToStart(world.network, guest)
+		? home
+		: undefined;
+}
+
+/** A copy on a frozen node counts only if there is no other. */
+function managedHostOf(
+	{world, ha}: {readonly world: World; readonly ha: Ha},
+	machine: Machine,
+	home: DeviceId | undefined,
+): DeviceId | undefined {
+	const {name, group} = machine.guest;
+	const hosts = group.filter(on => isRunning({ha, guest: name, on}));
 	const host = hosts.find(on => !isFrozen(world, on)) ?? hosts[0];
 	machine.isInherited &&= host === undefined && machine.isStarted();
 	return machine.isInherited ? home : host;
