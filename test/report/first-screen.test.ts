@@ -59,7 +59,7 @@ test('nothing is settled while a blocker has only free recommended steps', t => 
 		need: 'recommended' as const,
 		isFree: true,
 	}));
-	t.is(shownSteps({...rest, nextSteps}).closing, null);
+	t.deepEqual(shownSteps({...rest, nextSteps}).closing, []);
 });
 
 test('a risk that a step removes on the way is reported beneath that step', t => {

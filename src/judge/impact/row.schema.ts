@@ -158,6 +158,14 @@ const silentSchema = z.object({
 		unreachable: guestCount.describe('They run, but their users do not reach them.'),
 		restarted: guestCount,
 	}),
+	members: z
+		.object({
+			stopped: z.array(shareSchema),
+			unreachable: z.array(shareSchema),
+			restarted: z.array(shareSchema),
+		})
+		.describe('The guests behind these counts, each with its cause.')
+		.optional(),
 	pause: z
 		.object({
 			guests: guestCount,

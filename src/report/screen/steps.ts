@@ -10,7 +10,8 @@ export function stepLines(result: Result, screen: Screen): Lines {
 	const {needed, outcome, recommended, closing, limits} = shownSteps(result);
 	const under = (heading: string, lines: Lines): Lines =>
 		lines.length === 0 ? [] : [screen.paint.bold(heading), ...lines];
-	return [
+	const ending = [...closing, ...limits];
+	const steps = [
 		...under('Needed', [
 			...needed.flatMap(step => linesOf(step, screen)),
 			...outcome.flatMap(text => hanging(needed.length === 0 ? '' : INDENT, text, screen)),
@@ -20,13 +21,11 @@ export function stepLines(result: Result, screen: Screen): Lines {
 			'Recommended',
 			recommended.flatMap(step => linesOf(step, screen)),
 		),
-		...(closing === null ? [] : hanging('', closing, screen)),
-		...(limits.length > 0 &&
-		closing === null &&
-		needed.length + outcome.length + recommended.length > 0
-			? ['']
-			: []),
-		...limits.flatMap(text => hanging('', text, screen)),
+	];
+	return [
+		...steps,
+		...(steps.length > 0 && ending.length > 0 ? [''] : []),
+		...ending.flatMap(text => hanging('', text, screen)),
 	];
 }
 

@@ -25,7 +25,7 @@ import {isInTable} from '../summary/risks.ts';
 import {runOfFailures} from '../summary/scenarios.ts';
 import {type ShortLine, shortTable} from '../summary/short-table.ts';
 import {silentRemedyText} from '../summary/steps.ts';
-import {describeScoreCost, findingDetails} from './findings.ts';
+import {describeScoreCost, findingDetails, withPoints} from './findings.ts';
 
 const FLOODED = 'A loop floods the network before anything fails, so no failure is listed.';
 
@@ -132,7 +132,9 @@ function explainFinding(finding: Finding, {rows}: ShortLine, {result, runs}: Sou
 	].filter(Boolean);
 	const points = describeScoreCost(finding, result);
 	return [
-		{...aside([...why, points].join(' ').trim()), ...(why.length > 0 && {label: 'Why'})},
+		why.length === 0
+			? {...aside(points), label: 'Score'}
+			: {...aside(withPoints(why.join(' '), points)), label: 'Why'},
 		...findingDetails(finding, result, runs),
 	];
 }

@@ -68,15 +68,16 @@ function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioR
 	const item = findingItem(finding, result.assumed);
 	return {
 		...item,
-		text: [item.text, describeScoreCost(finding, result)].filter(Boolean).join(' '),
+		text: withPoints(item.text, describeScoreCost(finding, result)),
 		details: findingDetails(finding, result, runs),
 	};
 }
 
-export function describeScoreCost(finding: Finding, result: Result): string | null {
-	const cost = shownScore(result) === null ? null : scoreCostText(finding, result);
-	return cost === null ? null : `(${cost})`;
-}
+export const describeScoreCost = (finding: Finding, result: Result): string | null =>
+	shownScore(result) === null ? null : scoreCostText(finding, result);
+
+export const withPoints = (words: string, points: string | null): string =>
+	points === null ? words : `${words} (${points})`;
 
 /** What stands beneath a finding: its remedy, the way to accept it, and its logs. */
 export function findingDetails(

@@ -26,8 +26,7 @@ function blocksOf(
 	return [
 		section('Needed', listOf(needed.map(worded)), ...[...outcome, wayOut].map(text)),
 		section('Recommended', listOf(recommended.map(worded))),
-		text(closing),
-		...limits.map(text),
+		...[...closing, ...limits].map(text),
 	];
 }
 

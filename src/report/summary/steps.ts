@@ -43,7 +43,7 @@ export type ShownSteps = {
 	readonly outcome: readonly string[];
 	readonly recommended: readonly ShownStep[];
 	/** Says that the failures in the verdict need no purchase, and what a witness or a remedy for silent failures would add. */
-	readonly closing: string | null;
+	readonly closing: readonly string[];
 	/** An unsupported release, and what was not judged. */
 	readonly limits: readonly string[];
 };
@@ -91,9 +91,9 @@ export function shownSteps(result: Result): ShownSteps {
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
-		closing:
-			[purchaseNote, witnessText(result), silentRemedyText(result)].filter(Boolean).join(' ') ||
-			null,
+		closing: [purchaseNote, witnessText(result), silentRemedyText(result)].filter(
+			text => typeof text === 'string',
+		),
 		limits: result.named === true ? [] : describeLimits(result),
 	};
 }
@@ -143,14 +143,17 @@ export function silentRemedyText(result: Result, isForAnyCost = false): string |
 
 /** A missing answer can still call for a purchase, so only a result with every answer rules that out. */
 function closingText(result: Result, risksLeft: readonly Finding[]): string | null {
-	if (hasUnknownAnswer(result)) {
-		const awaitsOnlyRun = foundNoFlaw(result) && !result.findings.some(isGap);
-		return awaitsOnlyRun ? 'By the forecast, the failures in the verdict need no purchase.' : null;
+	const isOpen = hasUnknownAnswer(result);
+	const awaitsOnlyRun = foundNoFlaw(result) && !result.findings.some(isGap);
+	if (isOpen && !awaitsOnlyRun) {
+		return null;
 	}
-	const noPurchase = 'The failures in the verdict need no purchase.';
-	return risksLeft.length === 0
-		? noPurchase
-		: `${noPurchase} Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}.`;
+	// Whoever does not accept a risk may have to buy something against it.
+	const [decision, which] =
+		risksLeft.length === 0
+			? ['', 'failures']
+			: [`Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}. `, 'other failures'];
+	return `${decision}${isOpen ? 'By the forecast, the' : 'The'} ${which} in the verdict need no purchase.`;
 }
 
 /** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */

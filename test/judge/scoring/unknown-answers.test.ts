@@ -49,7 +49,7 @@ test('only a proof with every answer is plainly ready, and rules out a purchase 
 	const outcomeOf = async (text: string) => {
 		const {result} = await prove(text);
 		const exitCodes = [false, true].map(strict => exitCodeOf(result.verdict, {strict}));
-		return [result.verdict, exitCodes, shownSteps(result).closing];
+		return [result.verdict, exitCodes, shownSteps(result).closing[0] ?? null];
 	};
 	t.deepEqual(await outcomeOf(design({})), [
 		'ready',

@@ -58,7 +58,7 @@ function fitsSubject(words: string, hit: readonly (readonly Touched[])[], all: r
 		count === Math.max(...counts) &&
 		(count === 1 || words.startsWith('up to') || counts.every(other => other === count)) &&
 		(named.length === 0
-			? union.size > 4 || count === all.length
+			? union.size > 4 || (count > 1 && union.size === all.length)
 			: named.length === union.size && named.every(name => union.has(name)))
 	);
 }

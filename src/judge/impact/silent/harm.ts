@@ -12,10 +12,14 @@ import type {SilentCost} from './silent.types.ts';
 
 export type SilentHarm = Pick<
 	SilentCost,
-	'quorum' | 'nodesCutOff' | 'guests' | 'pause' | 'stopsStorage' | 'damage' | 'evidence'
+	'quorum' | 'nodesCutOff' | 'guests' | 'members' | 'pause' | 'stopsStorage' | 'damage' | 'evidence'
 >;
 
 const sizeOf = (group: GuestGroup | null): number => group?.count ?? 0;
+
+/** No requirement judges a silent failure. */
+const membersOf = (group: GuestGroup | null) =>
+	(group?.members ?? []).map(({violates: _, ...share}) => share);
 
 export function readHarm(row: Row, nodesCutOff: number): SilentHarm {
 	const effect = readEffect(row);
@@ -27,6 +31,11 @@ export function readHarm(row: Row, nodesCutOff: number): SilentHarm {
 			stopped: sizeOf(guests.stopped),
 			unreachable: sizeOf(guests.unreachable),
 			restarted: sizeOf(guests.restarted),
+		},
+		members: {
+			stopped: membersOf(guests.stopped),
+			unreachable: membersOf(guests.unreachable),
+			restarted: membersOf(guests.restarted),
 		},
 		pause: readLongPause(row),
 		// A row is survived if the store is lost only on nodes whose guests do not use it.

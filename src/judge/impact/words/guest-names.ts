@@ -39,9 +39,11 @@ export function nameGuests(count: Count): string | null {
 	return part + joined(ranges.length === 1 ? ranges : names);
 }
 
-/** “All 5” says more than five names, and “2” as much as “2 of” all guests. */
-const areWorthNaming = ({length}: readonly string[], {most, total}: Count): boolean =>
-	length > 0 && (total <= 1 || (most !== total && (length <= NAMES_MAX || length !== total)));
+/** “All 5” says more than five names, and “2” as much as “2 of” a list of all guests. */
+function areWorthNaming({length}: readonly string[], {most, total}: Count): boolean {
+	const isOneOfFew = most === 1 && length <= NAMES_MAX;
+	return length > 0 && (isOneOfFew || length !== total);
+}
 
 export const describeGuests = (count: Count): string =>
 	nameGuests(count) ?? countGuests(count, count.total, 'short');

@@ -161,7 +161,7 @@ export function listLostGuests(rows: readonly Row[], total: number): readonly Lo
 		if (combined === null) {
 			return [];
 		}
-		const causes = listGuestCauses(rows, groupOf).filter(cause => cause !== 'runs-twice');
+		const causes = listGuestCauses(rows, groupOf);
 		const isLeftDown = causes.length > 0 && causes.every(cause => LEFT_DOWN.has(cause));
 		const outcome = combined === stopped ? (isLeftDown ? 'stay down' : 'stop') : 'unreachable';
 		const form = {stop: FORMS.stop, 'stay down': FORMS.stayDown, unreachable: FORMS.unreachable};

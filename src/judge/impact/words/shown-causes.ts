@@ -8,7 +8,13 @@ import {CAUSES, type ShownCause} from './form-values.ts';
 const isShownCause = (cause: string | undefined): cause is ShownCause =>
 	cause !== undefined && cause in CAUSES;
 
-/** The causes of a group of guests in these failures. Unless each of its guests has one that is shown, none is, since the others would seem to share it. */
+/** Unless each guest of a group has a cause that is shown, none is, since the others would seem to share it. */
+export const keepShownCauses = (causes: readonly (string | undefined)[]): readonly ShownCause[] =>
+	causes.every(isShownCause)
+		? [...new Set(causes)].filter(cause => cause !== 'runs-twice').sort()
+		: [];
+
+/** The causes of a group of guests in these failures. */
 export function listGuestCauses(
 	rows: readonly Row[],
 	groupOf: (effect: FailureEffect) => GuestGroup | null,
@@ -18,7 +24,7 @@ export function listGuestCauses(
 		const stored = group?.members.flatMap(({cause}) => cause ?? []) ?? [];
 		return group === null || stored.length > 0 ? stored : listOlderCauses(row, group);
 	});
-	return causes.every(isShownCause) ? [...new Set(causes)].sort() : [];
+	return keepShownCauses(causes);
 }
 
 /** The cause of a failure's harm as a whole, for what is not a lost guest: damaged data, stopped storage, or a restart that is too slow. */

@@ -6,8 +6,9 @@ import {compareHarm} from '../silent/harm.ts';
 import type {SilentCost} from '../silent/silent.types.ts';
 import {failuresPhrase, kindName, partName} from './failure-names.ts';
 import {FORMS, type FormText} from './forms.ts';
-import type {Count} from './guest-names.ts';
+import {type Count, listNames} from './guest-names.ts';
 import {rolePhrase} from './role-names.ts';
+import {keepShownCauses} from './shown-causes.ts';
 import type {EffectColumn, ShortCell} from './short-cells.ts';
 
 type SilentRow = Row & {readonly silent: SilentCost};
@@ -74,7 +75,22 @@ export function silentWorkloadCell(group: SilentGroup, column: EffectColumn): Sh
 		return most === 0 ? null : {most, isSame, total: column.guests};
 	};
 	const [stopped, unreachable, restarted] = (['stopped', 'unreachable', 'restarted'] as const).map(
-		key => countOf(({guests}) => guests[key]),
+		key => {
+			const count = countOf(({guests}) => guests[key]);
+			// Which guests chance picks is not known, and a count without names is that of an earlier release.
+			const isNamed = costs.every(
+				({guests, members}) => listNames(members?.[key]).length === guests[key],
+			);
+			const members =
+				isNamed && !dependsOnChance ? costs.flatMap(cost => cost.members?.[key] ?? []) : [];
+			return (
+				count && {
+					count: {...count, members},
+					causes: keepShownCauses(members.map(({cause}) => cause)),
+					dependsOnChance,
+				}
+			);
+		},
 	);
 	const paused = countOf(({pause}) => pause?.guests ?? 0);
 	const lengthOf = ({pause}: SilentCost): number => pause?.lastsMs ?? 0;
@@ -83,10 +99,9 @@ export function silentWorkloadCell(group: SilentGroup, column: EffectColumn): Sh
 	const {damage} = group[0].silent;
 	const effects = [
 		damage && FORMS.dataAtRisk({causes: damage === 'other' ? [] : [damage]}),
-		stopped && FORMS.stop({count: stopped, dependsOnChance}),
-		unreachable && FORMS.unreachable({count: unreachable, dependsOnChance}),
-		restarted &&
-			FORMS.interrupted({count: restarted, dependsOnChance, lastsMs: null, restarts: true}),
+		stopped && FORMS.stop(stopped),
+		unreachable && FORMS.unreachable(unreachable),
+		restarted && FORMS.interrupted({...restarted, lastsMs: null, restarts: true}),
 		paused && FORMS.interrupted({count: paused, dependsOnChance, ...pause}),
 	].flatMap(text => text ?? []);
 	return effects.length > 0 ? effects : [describeWithoutGuests(group[0].silent, column)];

@@ -28,8 +28,7 @@ function Steps({needed, outcome, recommended, closing, limits}: ShownSteps) {
 			))}
 			{recommended.length > 0 && <h2>Recommended</h2>}
 			<NumberedSteps steps={recommended} />
-			{closing !== null && <p>{closing}</p>}
-			{limits.map(text => (
+			{[...closing, ...limits].map(text => (
 				<Paragraph key={text} text={text} />
 			))}
 		</section>

@@ -84,7 +84,7 @@ for (const [name, text] of Object.entries(MISSES)) {
 			const result = resultOf(version, text);
 			const miss = result.findings.find(({missesTwoMs}) => missesTwoMs === true);
 			const step = result.nextSteps.find(({findings}) => findings.includes(miss?.id ?? ''));
-			t.is(shownSteps(result).closing, null);
+			t.deepEqual(shownSteps(result).closing, []);
 			if (step?.kind === 'repair') {
 				const design = openDesign(inVersion(version, text));
 				const {text: repaired} = applyEdit(design, {kind: 'repair', ids: miss?.repair ?? []});
@@ -138,7 +138,7 @@ test('a design that typically misses scores below 80 before its ping and after i
 		const {result} = await prove(inVersion(1, rented('Nuremberg', {more})));
 		t.is(result.verdict, 'ready-with-risks');
 		t.true(result.score >= 70 && result.score < 79.5, `${result.score}`);
-		t.is(shownSteps(result).closing, null);
+		t.deepEqual(shownSteps(result).closing, []);
 		t.true(result.nextSteps.some(({text}) => /rent n3/i.test(text)));
 	}
 });

@@ -183,8 +183,8 @@ test('the screen says where to stop', t => {
 	]);
 	t.notRegex(screenOf(owner('h09')), /need no purchase/);
 	const risky = screenOf(shippedText('gallery/two-rooms'));
-	tells(t, risky, ['By the forecast, the failures in the verdict need no purchase.']);
-	t.notRegex(risky, /The failures in the verdict/);
+	tells(t, risky, ['By the forecast, the other failures in the verdict need no purchase.']);
+	t.notRegex(risky, /The (other )?failures in the verdict/);
 	t.notRegex(screenOf(owner('r05')), /need no purchase|no fatal flaw/);
 });
 

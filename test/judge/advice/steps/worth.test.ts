@@ -130,14 +130,14 @@ for (const nodes of [2, 3]) {
 			),
 			['witness'],
 		);
-		t.is(shownSteps(result).closing, null);
+		t.deepEqual(shownSteps(result).closing, []);
 	});
 }
 
 test('two even sites hear of the witness where no step adds it', t => {
 	const {result} = check(twoSites(2, 'requirements: {purpose: company-ha}'));
 	t.false(result.nextSteps.some(({change}) => change === 'witness'));
-	tells(t, shownSteps(result).closing ?? '', ['witness']);
+	tells(t, shownSteps(result).closing.join(' '), ['witness']);
 });
 
 test('a fibre that is too long for light has to be shorter, not faster', t => {
