@@ -22,6 +22,7 @@ const INTRODUCTION = `# Assumptions
 If a design does not state a figure, such as a delay or a boot time, Ringproof uses the typical value below. It then forecasts the design again with each
 value marked _both ends_ at the unfavourable end of its range. If an answer changes, you get a finding to decide. It names the value at which the answer
 changes. If you demanded that limit, the verdict is inconclusive. Write the real value into the design, and the guess is gone.
+The [order in which guests restart](guests.md#where-a-guest-restarts) (\`guest-order\`) is tried in the same way.
 
 This page is generated from \`src/model/network/assumptions.ts\` and \`src/model/network/delays/table.ts\` by \`npm run generate\`.
 `;

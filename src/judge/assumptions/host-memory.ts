@@ -5,7 +5,6 @@ import {maxOf} from '../../core/lists.ts';
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../../model/network/assumptions.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Network, Server} from '../../model/network/network.types.ts';
-import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
 import {
 	formatGiB,
 	freeMemoryBytes,
@@ -152,18 +151,26 @@ function highestBytes(network: Network, {id, resources}: Server): number {
 	return range[1] + (hasZfs ? cacheBytes : 0) + monitorBytes + overshootBytes;
 }
 
-/** Returns the sets of servers with guests that fail together, except sites whose loss is accepted. */
-function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
+/**
+ * Returns the sets of servers with guests that fail together, except sites whose loss is accepted. No server stands for a similar one,
+ * because the numbers of its guests decide where they go.
+ */
+export function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
 	const homes = new Set(network.workload.services.map(({server}) => server));
 	const isSiteAccepted = network.requirements.survival.survive.site === 'accept';
-	return interchangeableDomains(network)
-		.flatMap(group => group.slice(0, 1))
+	const losses = network.failureDomains
 		.filter(
 			({kind, devices}) =>
 				devices.some(id => homes.has(id)) && !(kind === 'site' && isSiteAccepted),
 		)
 		.map(({devices}) => devices);
+	return [...new Map(losses.map(devices => [devices.join(), devices])).values()];
 }
+
+export const lacksMemoryWithout = (network: Network, lost: readonly DeviceId[]): boolean =>
+	[...fatesWithout(network, lost).values()].some(({target}) =>
+		['too-large', 'no-memory'].includes(target.kind),
+	);
 
 /**
  * Counts overcommitted servers, and losses after which a guest finds no memory. This uses only placement, which is
@@ -171,11 +178,7 @@ function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
  */
 function countShortages(network: Network, losses: readonly (readonly DeviceId[])[]): number {
 	const overcommitted = network.devices.filter(({id}) => freeMemoryBytes(network, id) < 0);
-	const withoutMemory = losses.filter(lost =>
-		[...fatesWithout(network, lost).values()].some(({target}) =>
-			['too-large', 'no-memory'].includes(target.kind),
-		),
-	);
+	const withoutMemory = losses.filter(lost => lacksMemoryWithout(network, lost));
 	return overcommitted.length + withoutMemory.length;
 }
 

@@ -15,6 +15,7 @@ import {roundTripInUse} from '../../model/workload/traffic/round-trips.ts';
 import type {Assumed, AssumptionThreshold} from './assumed.schema.ts';
 import {findCableRateThreshold} from './cables.ts';
 import {type DelayAssumptionId, delayText, findDelayThreshold} from './delays.ts';
+import {findGuestOrderThreshold} from './guest-order.ts';
 import {
 	guessedHosts,
 	guessesOsdMemory,
@@ -54,7 +55,9 @@ const delayUse = (id: DelayAssumptionId): AssumptionUse => ({
 	findThreshold: network => findDelayThreshold(network, id),
 });
 
-export const ASSUMPTION_USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionUse>> = {
+export const ASSUMPTION_USES: Readonly<
+	Record<AssumptionId | DelayAssumptionId | 'guest-order', AssumptionUse>
+> = {
 	'switch-buffer': {
 		text: network =>
 			waitsIn(network, 'switch-buffer')
@@ -96,6 +99,8 @@ export const ASSUMPTION_USES: Readonly<Record<AssumptionId | DelayAssumptionId, 
 				: null,
 		findThreshold: findOsdMemoryThreshold,
 	},
+	// The assumed order is only listed where another one changes an answer.
+	'guest-order': {text: () => null, findThreshold: findGuestOrderThreshold},
 	'guest-traffic': {
 		text: network =>
 			roundTripInUse(network)?.load.kind === 'guests' && network.traffic.guestLimitBps === null

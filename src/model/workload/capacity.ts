@@ -2,11 +2,13 @@
  * Calculates whether guests fit. Memory is a limit, processors may be overcommitted, and a figure that the design
  * leaves out is unknown.
  */
+import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES} from '../network/assumptions.ts';
 import type {Network} from '../network/network.types.ts';
+import type {Guest} from '../network/workload.types.ts';
 import {fullCopiesOf, sharedStores} from './storage/index.ts';
 
 export type ServerMemory = {
@@ -50,6 +52,31 @@ export function freeMemoryBytes(network: Network, server: DeviceId): number {
 	return memory === undefined
 		? Infinity
 		: memory.totalBytes - memory.reservedBytes - memory.guestBytes;
+}
+
+export type MemoryLoad = {
+	/** What the host, its storage daemons and its guests need. */
+	readonly bytes: number;
+	/** What is left of the server's memory. It is negative if the server is overfilled. */
+	readonly freeBytes: number;
+	/** The guests that have come from other servers. */
+	readonly arrived: readonly Guest[];
+};
+
+/** The load of each server that states its memory, with the guests at these hosts. A guest without a host does not run. */
+export function memoryLoads(
+	network: Network,
+	hostOf: (guest: Guest) => string | undefined,
+): ReadonlyMap<DeviceId, MemoryLoad> {
+	const byHost = groupBy(network.workload.services, hostOf);
+	return new Map(
+		[...serverMemory(network)].map(([host, {totalBytes, reservedBytes}]) => {
+			const guests: readonly Guest[] = byHost.get(host) ?? [];
+			const bytes = reservedBytes + sum(guests.map(({memoryBytes}) => memoryBytes));
+			const arrived = guests.filter(({server}) => server !== host);
+			return [host, {bytes, freeBytes: totalBytes - bytes, arrived}];
+		}),
+	);
 }
 
 export type DiskUsage = {

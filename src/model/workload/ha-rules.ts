@@ -8,33 +8,40 @@ import {haManagerOf, movedGuests, reachableHosts} from '../network/queries/moved
 import type {Guest} from '../network/workload.types.ts';
 import {freeMemoryBytes, serverMemory} from './capacity.ts';
 import {cpuFit} from './cpus.ts';
+import {resourceId} from './guest-ids.ts';
 import {findStore} from './storage/index.ts';
 
 export type HaGuest = HaService<DeviceId> & {readonly guest: Guest};
 
 /**
- * Returns the HA guests in the order of recovery. Proxmox VE goes by VMID and breaks ties between nodes by name. A
- * verdict should rest on neither, so the unlucky choice is assumed: the largest guest first, and of equal nodes the
- * one that is least able to run it.
+ * Returns the HA guests in the order of recovery, each with its nodes in the order that breaks ties. Proxmox VE goes by
+ * the ids of guests and the names of nodes, both as text. Pacemaker's order is not modelled: the largest guest is taken
+ * first, and of equal nodes the one that is least able to run it. `other-orders.ts` tries the orders that are not assumed.
  */
 export const haGuests = memoize((network: Network): readonly HaGuest[] => {
 	const sets = togetherSets(network);
 	const namesWith = (name: string): readonly string[] =>
 		sets.get(name)?.map(guest => guest.name) ?? [];
 	const triesLowerTiers = haManagerOf(network) === 'pacemaker';
-	const byFreeMemory = network.devices
+	const {services} = network.workload;
+	const leastFree = (a: DeviceId, b: DeviceId): number =>
+		triesLowerTiers ? compare(freeMemoryBytes(network, a), freeMemoryBytes(network, b)) : 0;
+	const inOrder = network.devices
 		.map(({id}) => id)
-		.sort(
-			(a, b) => compare(freeMemoryBytes(network, a), freeMemoryBytes(network, b)) || compare(a, b),
-		);
+		.sort((a, b) => leastFree(a, b) || compare(a, b));
+	// A guest that lands beside no replica is stuck, and one more guest anywhere can turn a tie. So no tie counts in its favour.
+	const isUnlucky = (guest: Guest, node: DeviceId): boolean =>
+		triesLowerTiers
+			? startObstacle(network, guest, node) !== null
+			: guest.storage === 'local' && lacksDisk(network, guest, node);
 	return movedGuests(network)
 		.map((guest): HaGuest => {
 			const {name, server: home} = guest;
 			const set = sets.get(name) ?? [guest];
 			const tiers = sharedTiers(guest, set).map(tier => {
 				const allowed = new Set(tier);
-				const nodes = byFreeMemory.filter(node => allowed.has(node));
-				const unfit = nodes.filter(node => startObstacle(network, guest, node) !== null);
+				const nodes = inOrder.filter(node => allowed.has(node));
+				const unfit = nodes.filter(node => isUnlucky(guest, node));
 				return [...new Set([...unfit, ...nodes])];
 			});
 			// Between nodes of one priority, Proxmox VE's flag only brings a guest back after maintenance. It is on by default.
@@ -59,7 +66,11 @@ export const haGuests = memoize((network: Network): readonly HaGuest[] => {
 				].filter(other => sets.get(other) !== set),
 			};
 		})
-		.sort((a, b) => largestFirst(a.guest, b.guest));
+		.sort(({guest: a}, {guest: b}) =>
+			triesLowerTiers
+				? largestFirst(a, b)
+				: compare(resourceId(services, a), resourceId(services, b)),
+		);
 });
 
 /** Sorts guests by memory. Among equals, the one with more allowed nodes comes first, because it may take another's only node. */

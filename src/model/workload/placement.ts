@@ -11,9 +11,10 @@ import type {Network} from '../network/network.types.ts';
 import {reachableHosts, restartedGuests} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';
 import {memberIds} from '../network/queries/lookup.ts';
-import {freeMemoryBytes} from './capacity.ts';
+import {freeMemoryBytes, type MemoryLoad, memoryLoads} from './capacity.ts';
 import {cpuFit} from './cpus.ts';
-import {type HaGuest, haGuests, largestFirst, startObstacle, unmanagedLoad} from './ha-rules.ts';
+import {type HaGuest, haGuests, largestFirst, startObstacle} from './ha-rules.ts';
+import {haGuestsByName, trackMoves} from './ha-view.ts';
 import type {PlacementState, Fate, PlacementRefusal, PlacementTarget} from './placement.types.ts';
 import {findStore} from './storage/index.ts';
 import {copyKey} from './storage/kind.ts';
@@ -54,6 +55,18 @@ export const fatesWithout = (network: Network, lost: readonly DeviceId[]) =>
 		canUse: (store, server) => findStore(network, store)?.clients?.includes(server) ?? true,
 	});
 
+/** The memory that each server needs once the guests are where their fates send them, whether they fit there or not. */
+export const loadsAfter = (
+	network: Network,
+	fates: ReadonlyMap<Guest, Fate>,
+): ReadonlyMap<DeviceId, MemoryLoad> =>
+	memoryLoads(network, guest => {
+		const target = fates.get(guest)?.target;
+		return target?.kind === 'node' || target?.kind === 'no-memory' || target?.kind === 'too-large'
+			? target.node
+			: guest.server;
+	});
+
 /** Whether the guest runs once the cluster has done what it does by itself. */
 export function isRunningAfter(fate: Fate | undefined): boolean {
 	return fate === undefined || (fate.kind === 'failover' && fate.target.kind === 'node');
@@ -73,13 +86,8 @@ type Context = {
 
 const indexOf = memoize((network: Network) => {
 	const {services} = network.workload;
-	const counts = new Map(unmanagedLoad(network));
-	for (const {home} of haGuests(network)) {
-		counts.set(home, (counts.get(home) ?? 0) + 1);
-	}
 	return {
-		counts,
-		managed: new Map(haGuests(network).map(guest => [guest.name, guest])),
+		managed: haGuestsByName(network),
 		leased: new Set(restartedGuests(network).map(({name}) => name)),
 		bySize: services.toSorted(largestFirst),
 		hypervisors: [...new Set(services.map(({server}) => server))],
@@ -94,7 +102,11 @@ function recover(
 	context: Context,
 	lost: readonly HaGuest[],
 ): ReadonlyMap<HaGuest, DeviceId | PlacementRefusal> {
-	const {view, move, nodeOf} = trackMoves(context);
+	const {network, state} = context;
+	const {view, move, nodeOf} = trackMoves(
+		network,
+		node => state.isUp(node) && state.isQuorate(node),
+	);
 	const results = new Map<HaGuest, DeviceId | PlacementRefusal>();
 	const start = (guest: HaGuest, node: DeviceId): void => {
 		move(guest.name, node);
@@ -102,12 +114,12 @@ function recover(
 	};
 	// After a failed migration Proxmox VE tries no other node, as if all its relocations were used up.
 	const startsUsed = (tried: readonly DeviceId[]): number =>
-		context.state.isMigration === true ? Infinity : tried.length;
+		state.isMigration === true ? Infinity : tried.length;
 	let pending = lost.map(guest => ({guest, tried: [] as DeviceId[]}));
 	while (pending.length > 0) {
 		pending = pending.filter(({guest, tried}) => {
 			const node = selectNode(guest, view, tried);
-			if (node === null || !context.state.isFenced(guest.home)) {
+			if (node === null || !state.isFenced(guest.home)) {
 				const refusal: PlacementRefusal =
 					node === null ? whyNoNode(context, guest, view) : {kind: 'unfenced'};
 				results.set(guest, results.get(guest) ?? refusal);
@@ -146,27 +158,6 @@ function mayRelocate(managed: HaGuest, {kind}: PlacementRefusal, starts: number)
 	const {guest, triesLowerTiers, maxRelocate = RELOCATIONS_MAX} = managed;
 	const isStuck = guest.storage === 'local' && kind === 'no-disk';
 	return triesLowerTiers === true || (starts <= maxRelocate && !isStuck);
-}
-
-function trackMoves({network, state}: Context) {
-	const {managed, counts: before} = indexOf(network);
-	const counts = new Map(before);
-	const moved = new Map<string, DeviceId>();
-	const online = new Set<string>(
-		memberIds(network).filter(node => state.isUp(node) && state.isQuorate(node)),
-	);
-	const view: ClusterView = {
-		isOnline: node => online.has(node),
-		nodesOf: name => [moved.get(name) ?? managed.get(name)?.home ?? []].flat(),
-		guestCount: node => counts.get(node) ?? 0,
-	};
-	const move = (name: string, to: DeviceId): void => {
-		view.nodesOf(name).forEach(from => counts.set(from, view.guestCount(from) - 1));
-		counts.set(to, view.guestCount(to) + 1);
-		moved.set(name, to);
-	};
-	const nodeOf = ({name, home}: HaGuest): DeviceId => moved.get(name) ?? home;
-	return {view, move, nodeOf};
 }
 
 function whyNoneLeft({network, state}: Context): 'group-lost' | 'no-quorum' {

@@ -8,8 +8,8 @@ import {arraysOf, arraysServing} from '../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 import {guestHostsOf} from '../../model/network/queries/guest-network.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import {formatGiB, freeMemoryBytes, serverMemory} from '../../model/workload/capacity.ts';
-import {fatesWithout} from '../../model/workload/placement.ts';
+import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
+import {fatesWithout, loadsAfter} from '../../model/workload/placement.ts';
 import type {ReportInput} from '../report.types.ts';
 import {
 	cephReserveBytes,
@@ -60,21 +60,11 @@ function memoryReserve(
 		return [];
 	}
 	const [fullest] = groups
-		.flatMap(lost => {
-			const arrivals = groupBy([...fatesWithout(network, lost)], ([, {target}]) =>
-				target.kind === 'node' || target.kind === 'no-memory' || target.kind === 'too-large'
-					? target.node
-					: null,
-			);
-			return hosts
-				.filter(host => !lost.includes(host))
-				.map(host => ({
-					host,
-					bytes:
-						freeMemoryBytes(network, host) -
-						sum(arrivals.get(host)?.map(([guest]) => guest.memoryBytes) ?? []),
-				}));
-		})
+		.flatMap(lost =>
+			[...loadsAfter(network, fatesWithout(network, lost))]
+				.filter(([host]) => hosts.includes(host) && !lost.includes(host))
+				.map(([host, {freeBytes}]) => ({host, bytes: freeBytes})),
+		)
 		.sort((a, b) => a.bytes - b.bytes);
 	return [
 		fullest ? reserveText(fullest.bytes, `of memory on the fullest node, ${fullest.host}`) : 'none',

@@ -1,7 +1,6 @@
 /** Both engines start a guest wherever the HA manager puts it. Whether it fits there is worked out from the design. */
-import {groupBy} from '../../../core/group-by.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {formatGiB, serverMemory} from '../../../model/workload/capacity.ts';
+import {formatGiB, memoryLoads} from '../../../model/workload/capacity.ts';
 import {guestHosts} from '../expectations/claims.ts';
 import type {RunSituation} from '../situation.ts';
 import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
@@ -14,6 +13,7 @@ import {staysByHand} from './planned-outages.ts';
 export type MemoryShortage = {
 	/** The guests that moved to the node. */
 	readonly guests: readonly string[];
+	readonly lackingBytes: number;
 	readonly text: string;
 };
 
@@ -24,38 +24,58 @@ export const memoryShortages = (
 ): readonly MemoryShortage[] =>
 	shortagesWith(network, ({name}) => guestHosts(network, name, situation)[0]);
 
-/** The same just before a time of a run, without a replay of all its events. */
-export function memoryShortagesAt(
+/** Returns the largest shortage at any moment in a span of a run, apart from those that are `isKnown`. */
+export function worstMemoryShortage(
 	network: Network,
 	run: ScenarioRun,
-	atMs: number,
-): readonly MemoryShortage[] {
-	const restarted = new Set(restartedGuests(network));
-	const byHand = staysByHand(network, run);
-	const hasBegun = ({fromMs}: Span): boolean => fromMs < atMs;
-	return shortagesWith(network, guest => {
-		if (restarted.has(guest)) {
-			return heldSpans(run, network.cluster === null ? 'lease' : 'service', guest.name).findLast(
-				hasBegun,
-			)?.nodes[0];
-		}
-		const stay = byHand.get(guest.name)?.findLast(hasBegun);
-		return stay === undefined ? guest.server : (stay.host ?? undefined);
-	});
+	{fromMs, toMs, isKnown}: Span & {readonly isKnown?: (shortage: MemoryShortage) => boolean},
+): (MemoryShortage & {readonly atMs: number}) | undefined {
+	const stays = staysOf(network, run);
+	const arrivals = [...stays].flatMap(([{server}, own]) =>
+		own.filter(stay => stay.host !== server && stay.fromMs < toMs && stay.toMs > fromMs),
+	);
+	const hostAt = (guest: Guest, atMs: number): string | undefined =>
+		stays.get(guest)?.find(stay => stay.fromMs <= atMs && atMs < stay.toMs)?.host;
+	// A node's load grows only when a guest starts on it, which may also be one of its own.
+	const hosts = new Set(arrivals.map(({host}) => host));
+	const startsMs = [...stays.values()]
+		.flat()
+		.filter(stay => hosts.has(stay.host) && stay.fromMs < toMs)
+		.map(stay => Math.max(fromMs, stay.fromMs));
+	return [...new Set(startsMs)]
+		.flatMap(atMs =>
+			shortagesWith(network, guest => hostAt(guest, atMs)).map(shortage => ({...shortage, atMs})),
+		)
+		.filter(shortage => isKnown?.(shortage) !== true)
+		.sort((a, b) => b.lackingBytes - a.lackingBytes || a.atMs - b.atMs)[0];
 }
 
-function shortagesWith(
+type Stay = Span & {readonly host: string};
+
+/** Where each guest ran, and when. */
+function staysOf(network: Network, run: ScenarioRun): ReadonlyMap<Guest, readonly Stay[]> {
+	const restarted = new Set(restartedGuests(network));
+	const byHand = staysByHand(network, run);
+	const kind = network.cluster === null ? 'lease' : 'service';
+	const staysFor = (guest: Guest): readonly Stay[] => {
+		const all = restarted.has(guest)
+			? heldSpans(run, kind, guest.name).map(span => ({...span, host: span.nodes[0] ?? null}))
+			: (byHand.get(guest.name) ?? [{fromMs: -Infinity, toMs: Infinity, host: guest.server}]);
+		return all.flatMap(({fromMs, toMs, host}) => (host === null ? [] : {fromMs, toMs, host}));
+	};
+	return new Map(network.workload.services.map(guest => [guest, staysFor(guest)]));
+}
+
+const shortagesWith = (
 	network: Network,
 	hostOf: (guest: Guest) => string | undefined,
-): readonly MemoryShortage[] {
-	const byHost = groupBy(network.workload.services, guest => hostOf(guest) ?? '');
-	return [...serverMemory(network)].flatMap(([host, {totalBytes, reservedBytes}]) => {
-		const running = byHost.get(host) ?? [];
-		const guests = running.filter(({server}) => server !== host).map(({name}) => name);
-		const neededBytes = running.reduce((sum, {memoryBytes}) => sum + memoryBytes, reservedBytes);
-		const lacking = formatGiB(neededBytes - totalBytes);
-		return guests.length > 0 && neededBytes > totalBytes
-			? {guests, text: `${host} lacks ${lacking} of memory for the guests that moved there`}
-			: [];
-	});
-}
+): readonly MemoryShortage[] =>
+	[...memoryLoads(network, hostOf)].flatMap(([host, {freeBytes, arrived}]) =>
+		arrived.length > 0 && freeBytes < 0
+			? {
+					guests: arrived.map(({name}) => name),
+					lackingBytes: -freeBytes,
+					text: `${host} lacks ${formatGiB(-freeBytes)} of memory for the guests that moved there`,
+				}
+			: [],
+	);

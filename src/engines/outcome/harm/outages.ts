@@ -11,7 +11,7 @@ import {bootAfterMs, downSpans, downtimeOf, type GuestInRun, outageWithin} from 
 import {guestsText} from '../words.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {hasUnseenPause} from '../ceph/blind-spots.ts';
-import {memoryShortagesAt} from './memory.ts';
+import {worstMemoryShortage} from './memory.ts';
 import {readOnlyGuests} from './read-only.ts';
 
 type Named = {readonly name: string};
@@ -43,18 +43,18 @@ export function describeRunOutages(
 	const down = [...stalled, ...stopped].filter(({isOpen}) => isOpen);
 	const back = stopped.filter(({isOpen}) => !isOpen);
 	const resumed = stalled.filter(({isOpen}) => !isOpen);
-	const backWords = (): string => {
-		const [shortage] = memoryShortagesAt(network, run, steps.toMs);
-		return shortage === undefined
+	const shortage = worstMemoryShortage(network, run, steps);
+	const backWords = (): string =>
+		shortage === undefined
 			? `back after ${lengthText(back)}`
 			: `placed after ${lengthText(back)}, but ${shortage.text}`;
-	};
 	return [
 		...phrase(twice, () => 'on several servers at once'),
 		...peakWords(network, run, steps),
 		...phrase(readOnly, () => 'down with failed writes until restarted'),
 		...phrase(down, () => untilWords(run)),
 		...phrase(back, backWords),
+		...(back.length === 0 && shortage !== undefined ? [shortage.text] : []),
 		...phrase(resumed, () => `stalled for ${lengthText(resumed)}`),
 		...phrase(untimed, () => 'stalled for an unknown time'),
 	];

@@ -4,7 +4,14 @@ import {oneOrMany} from '../../../core/text.ts';
 import {fatesAfter} from '../../impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {type ServerMemory, serverMemory, formatGiB} from '../../../model/workload/capacity.ts';
+import {
+	formatGiB,
+	type MemoryLoad,
+	memoryLoads,
+	type ServerMemory,
+	serverMemory,
+} from '../../../model/workload/capacity.ts';
+import {loadsAfter} from '../../../model/workload/placement.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
@@ -20,15 +27,16 @@ const HEADROOM = 1.1;
 export const moreMemory: RepairKind = {
 	id: 'more-memory',
 	propose({network}, {losses}) {
-		const [atRest, failures] = [memoryBeforeFailure(network), memoryAfterFailures(network, losses)];
+		const atRest = memoryLoads(network, ({server}) => server);
+		const failures = memoryAfterFailures(network, losses);
 		const whole = buyMemory(network, [atRest, ...failures]);
-		const steerable = failures.filter(loads => hasRoomElsewhere(network, loads));
+		const steerable = failures.filter(loads => hasRoomElsewhere(loads));
 		if (whole === undefined || steerable.length === 0) {
 			return whole === undefined ? [] : [whole];
 		}
 		const listLeaner = () => [
 			steerGuests(
-				steerable.map(loads => findOverflow(network, loads)),
+				steerable.map(loads => findOverflow(loads)),
 				buyMemory(network, [atRest, ...failures.filter(loads => !steerable.includes(loads))]),
 			),
 			...(whole.listLeaner?.() ?? []),
@@ -37,26 +45,23 @@ export const moreMemory: RepairKind = {
 	},
 };
 
-type Loads = ReadonlyMap<DeviceId, Load>;
+type Loads = ReadonlyMap<DeviceId, MemoryLoad>;
 
 const memoryOf = (network: Network, server: DeviceId): number =>
 	serverMemory(network).get(server)?.totalBytes ?? Infinity;
 
-const findOverflow = (network: Network, loads: Loads): Overflow => ({
+const findOverflow = (loads: Loads): Overflow => ({
 	guests: [...loads.values()].flatMap(({arrived}) => arrived),
-	full: [...loads].flatMap(([server, {bytes}]) =>
-		bytes > memoryOf(network, server) ? server : [],
-	),
+	full: [...loads].flatMap(([server, {freeBytes}]) => (freeBytes < 0 ? server : [])),
 });
 
 /** Whether a failure overloads some nodes, although each of the guests that go there would fit on another. */
-function hasRoomElsewhere(network: Network, loads: Loads): boolean {
-	const {full} = findOverflow(network, loads);
+function hasRoomElsewhere(loads: Loads): boolean {
+	const {full} = findOverflow(loads);
 	const crowded = full.flatMap(server => loads.get(server)?.arrived ?? []);
 	const fits = (guest: Guest): boolean =>
 		[...loads].some(
-			([server, {bytes}]) =>
-				canMoveTo(guest, server) && bytes + guest.memoryBytes <= memoryOf(network, server),
+			([server, {freeBytes}]) => canMoveTo(guest, server) && guest.memoryBytes <= freeBytes,
 		);
 	return crowded.length > 0 && crowded.every(fits);
 }
@@ -66,7 +71,7 @@ function buyMemory(network: Network, situations: readonly Loads[]): Repair | und
 	const memory = serverMemory(network);
 	const overloads = situations
 		.flatMap(loads => [...loads])
-		.filter(([server, {bytes}]) => bytes > memoryOf(network, server));
+		.filter(([, {freeBytes}]) => freeBytes < 0);
 	const short = [...memory].flatMap(([server, {totalBytes, guestBytes}]) => {
 		// The node that the HA manager picks depends on what else runs, so one of the same size may get the same guests.
 		const needs = overloads.flatMap(([other, {bytes, arrived}]) =>
@@ -92,9 +97,6 @@ type Shortage = Pick<ServerMemory, 'totalBytes' | 'guestBytes'> & {
 	readonly needGiB: number;
 	readonly sizeGiB: number;
 };
-
-/** The memory that a node needs, and the guests that have come to it from other nodes. */
-type Load = {readonly bytes: number; readonly arrived: readonly Guest[]};
 
 const canMoveTo = ({server, group, replication}: Guest, host: DeviceId): boolean =>
 	host !== server && group.includes(host) && (replication?.devices.includes(host) ?? true);
@@ -158,14 +160,6 @@ function listSingleTarget(short: readonly Shortage[], guests: readonly Guest[]):
 	];
 }
 
-const memoryBeforeFailure = (network: Network): Map<DeviceId, Load> =>
-	new Map(
-		[...serverMemory(network)].map(([server, {reservedBytes, guestBytes}]) => [
-			server,
-			{bytes: reservedBytes + guestBytes, arrived: []},
-		]),
-	);
-
 /** Returns the memory that each node needs after each failure. All nodes get the same surplus, so that guests go where they would, and always fit. */
 function memoryAfterFailures(network: Network, losses: readonly CausedLoss[]): readonly Loads[] {
 	const devices = network.devices.map(device => {
@@ -177,16 +171,7 @@ function memoryAfterFailures(network: Network, losses: readonly CausedLoss[]): r
 	const unlimited = {...network, devices};
 	return losses
 		.flatMap(({after}) => after ?? [])
-		.map(after => {
-			const loads = memoryBeforeFailure(network);
-			for (const [guest, {target}] of fatesAfter(unlimited, after)) {
-				if (target.kind === 'node') {
-					const {bytes = 0, arrived = []} = loads.get(target.node) ?? {};
-					loads.set(target.node, {bytes: bytes + guest.memoryBytes, arrived: [...arrived, guest]});
-				}
-			}
-			return loads;
-		});
+		.map(after => loadsAfter(network, fatesAfter(unlimited, after)));
 }
 
 /** Rounds up to a usual size (2, 3, 4, 6, 8, 12, 16, 24, 32, 48 … GiB), or to a multiple of 32 GiB with 10 % to spare if that is less. */

@@ -18,7 +18,7 @@ import {
 	downtimeOf,
 	hasStoppedIn,
 } from '../../../engines/outcome/harm/downtime.ts';
-import {memoryShortagesAt} from '../../../engines/outcome/harm/memory.ts';
+import {worstMemoryShortage} from '../../../engines/outcome/harm/memory.ts';
 import {isLongOutage, lengthText} from '../../../engines/outcome/harm/outages.ts';
 import {listLostWrites, lostWritesWords} from '../../../engines/outcome/harm/lost-writes.ts';
 import {limitsData, subjectOf} from '../../../engines/outcome/expectations/claims.ts';
@@ -258,14 +258,17 @@ function usersCutOff(watchedRun: WatchedRun): readonly TestHarm[] {
 	});
 }
 
-function outOfMemory({network, run, repairMs, claims}: WatchedRun): readonly TestHarm[] {
+function outOfMemory({network, run, watched, claims}: WatchedRun): readonly TestHarm[] {
 	const reported = [...claims.values()]
 		.flat()
 		.flatMap(({asked, lacksMemory}) => (lacksMemory === true && 'name' in asked ? asked.name : []));
-	return memoryShortagesAt(network, run, repairMs)
-		.filter(({guests}) => !guests.some(guest => reported.includes(guest)))
-		.slice(0, 1)
-		.map(({text}) => ({kind: 'guests', text, symptom: {atMs: repairMs, about: 'other'}}));
+	const worst = worstMemoryShortage(network, run, {
+		...watched,
+		isKnown: ({guests}) => guests.some(guest => reported.includes(guest)),
+	});
+	return worst === undefined
+		? []
+		: [{kind: 'guests', text: worst.text, symptom: {atMs: worst.atMs, about: 'other'}}];
 }
 
 function othersDown(watchedRun: WatchedRun): readonly TestHarm[] {

@@ -157,7 +157,8 @@ export const serviceSchema = z
 		).optional(),
 		vmid: withoutWork(
 			wholeNumber(
-				'Its number in Proxmox VE. Without it, the commands of a plan look the guest up by its name.',
+				'Its number in Proxmox VE, by which the HA manager orders the guests that it restarts. Default: the next free one, in the design’s order. ' +
+					'Without it, the commands of a plan look the guest up by its name.',
 				{min: 100, max: 999_999_999},
 			).optional(),
 		),

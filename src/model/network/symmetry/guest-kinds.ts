@@ -18,10 +18,21 @@ export function guestKinds(guests: readonly Guest[]): readonly object[] {
 	return [...kinds.values()].map(({behaviour, homes}) => ({...behaviour, devices: [...homes]}));
 }
 
-/** Returns a guest without its name, size and home. "Prefer the home node, then any other" counts as one rule, whichever node is home. */
+/** Returns a guest without its name, number, size and home. "Prefer the home node, then any other" counts as one rule, whichever node is home. */
 function behaviourOf(guest: Guest): object {
-	const {name, title, server, cpuCores, memoryBytes, diskBytes, group, tiers, users, ...rest} =
-		guest;
+	const {
+		name,
+		title,
+		vmid,
+		server,
+		cpuCores,
+		memoryBytes,
+		diskBytes,
+		group,
+		tiers,
+		users,
+		...rest
+	} = guest;
 	const [first = [], second = [], ...further] = tiers;
 	const prefersHome = first.length === 1 && first[0] === server;
 	return {

@@ -10,6 +10,9 @@ import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {storageId} from '../storage/_proxmox.ts';
 import {sharesNodeAddress} from '../../../model/network/queries/guest-address.ts';
+import {vmidsOf} from '../../../model/workload/guest-ids.ts';
+import {haGuests} from '../../../model/workload/ha-rules.ts';
+import {dependsOnOrder} from '../../../model/workload/other-orders.ts';
 import {failoverIpsOf} from '../../../model/workload/public-addresses.ts';
 
 export function guestsStep({network}: ExportContext): SetupStep | null {
@@ -18,6 +21,7 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 		return null;
 	}
 	const byCells = groupBy(services, guest => cellsOf(network, guest).join('\n'));
+	const numbers = hasNumbersToKeep(network) ? vmidsOf(services) : null;
 	const moves = groupBy(
 		services.filter(({users}) => (users?.addressMovesMs ?? null) !== null),
 		({users}) => users?.addressMovesMs ?? 0,
@@ -40,7 +44,11 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 			...sharedIpTexts(network),
 		],
 		...(proxmoxVersion(network) > 0 && {
-			text: 'Later steps find a guest’s VMID by its name (with `-` for `_`), so give the guests these names.',
+			text:
+				'Later steps find a guest’s VMID by its name (with `-` for `_`), so give the guests these names.' +
+				(numbers === null
+					? ''
+					: ' Keep the VMIDs in brackets too: their order decides where HA guests restart, and so whether they fit.'),
 		}),
 		commands: [],
 		tables: [
@@ -48,12 +56,18 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 				head: ['Node', 'Kind', 'Cores', 'Memory', 'Disk', 'Storage', 'Network', 'Guests'],
 				rows: [...byCells.values()].map(guests => [
 					...cellsOf(network, guests[0]),
-					formatNameRanges(guestNamesOf(guests)),
+					numbers === null
+						? formatNameRanges(guestNamesOf(guests))
+						: guests.map(guest => `${guest.name} (${numbers.get(guest)})`).join(', '),
 				]),
 			},
 		],
 	};
 }
+
+/** Whether the order of the VMIDs can change a node's load after a failure. */
+const hasNumbersToKeep = (network: Network): boolean =>
+	proxmoxVersion(network) > 0 && dependsOnOrder(network, haGuests(network));
 
 /** Says which guests behind NAT may share a failover IP. HA picks a node for each guest by itself (pve-docs, ha-manager, Basic Scheduler). */
 function sharedIpTexts(network: Network): readonly string[] {

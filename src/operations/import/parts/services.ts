@@ -103,7 +103,10 @@ export function importServices(
 			comment(notes, ['services', name], formatOrigin(guest.from));
 			conflicts.push(...findTagConflicts(guest, service, cluster));
 		}
-		services.set(name, {...service, ...vmidOf(name, id, guest)});
+		services.set(name, {
+			...service,
+			...vmidOf(id, service.highlyAvailable === true || name !== guest?.name),
+		});
 		names.set(id, name);
 		const questions: Question[] =
 			service.highlyAvailable === true ? [...doubts, ...doubtsAbout(guest)] : [];
@@ -283,14 +286,10 @@ function freeName(
 	return clean === '' ? `guest-${guest.id}` : taken.has(clean) ? `${clean}-${guest.id}` : clean;
 }
 
-/** Adds the VMID if the design's name differs from the guest's own, because the name then cannot find the guest. */
-const vmidOf = (
-	name: string,
-	id: string,
-	guest: GuestConfig | undefined,
-): Pick<ServiceSpec, 'vmid'> =>
+/** An HA guest's VMID decides where it restarts. Another guest needs it only if its name in the design cannot find it. */
+const vmidOf = (id: string, isNeeded: boolean): Pick<ServiceSpec, 'vmid'> =>
 	// VMIDs begin at 100.
-	name === guest?.name || Number(id.slice(3)) < 100 ? {} : {vmid: Number(id.slice(3))};
+	isNeeded && Number(id.slice(3)) >= 100 ? {vmid: Number(id.slice(3))} : {};
 
 function serviceOf(id: string, guest: GuestConfig | undefined): Omit<ServiceSpec, 'server'> {
 	const {cpuCores = null, memoryMib = null, diskGib = null} = guest ?? {};

@@ -1,4 +1,8 @@
 /** Plans a stop, and answers whether it is safe now. */
+import type {DeviceId} from '../../../core/ids.ts';
+import {formatGiB} from '../../../model/workload/capacity.ts';
+import {overflowsInAnyOrder} from '../../../model/workload/other-orders.ts';
+import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {capital, oneOrMany} from '../../../core/text.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import {isHarm, isQuorumLoss, isStorageLoss, usersBasisOf} from '../../../judge/impact/index.ts';
@@ -70,7 +74,11 @@ export function verdictOn(assessment: StopAssessment): StopAnswer {
 			],
 		};
 	}
-	const doubts = [...unreadThatMatters(assessment), ...guesses(assessment)];
+	const doubts = [
+		...unreadThatMatters(assessment),
+		...guesses(assessment),
+		...orderDoubts(assessment),
+	];
 	const [reason = null] = doubts;
 	return {
 		answer: reason === null ? 'yes' : 'cannot-tell',
@@ -83,6 +91,19 @@ export function verdictOn(assessment: StopAssessment): StopAnswer {
 			},
 		],
 	};
+}
+
+/** Without VMIDs the order in which the guests leave is a guess, and another one may overfill a node. */
+function orderDoubts({start, halted, surviving}: StopAssessment): readonly string[] {
+	const isOnline = (node: DeviceId): boolean =>
+		surviving.quorate?.has(node) === true && !start.maintenance.has(node);
+	const [overflow] = overflowsInAnyOrder(start.network, halted, isOnline);
+	return overflow === undefined
+		? []
+		: [
+				`${overflow.node} may lack ${formatGiB(overflow.lackingBytes)} of memory if the guests leave in another order than assumed` +
+					(haManagerOf(start.design) === 'pacemaker' ? '' : '; give each its `vmid`'),
+			];
 }
 
 /** A server's guests move away first, and a power feed takes nothing with it while every device has another. */

@@ -182,10 +182,11 @@ function evacuationSteps(assessment: StopAssessment, node: DeviceId): readonly (
 		staying.length === 0
 			? null
 			: guestsShutDown(network, node, {guests: staying, text: whyStaying(assessment, staying)}),
+		// The HA guests leave first, as in the forecast: the manager would count the others on their new nodes.
+		entersMaintenance ? haGuestsMoved() : null,
 		byHand.length === 0
 			? null
 			: guestsMigrated(network, {from: node, moves: byHand, managedInDesign, ...figures(byHand)}),
-		entersMaintenance ? haGuestsMoved() : null,
 	];
 }
 

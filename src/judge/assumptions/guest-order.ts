@@ -1,0 +1,49 @@
+/** Whether the guests still fit after a failure if the HA manager recovers them in another order than assumed. */
+import {maxOf} from '../../core/lists.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
+import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
+import {overflowsInAnyOrder} from '../../model/workload/other-orders.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
+import type {AssumptionThreshold} from './assumed.schema.ts';
+import {judgedLosses, lacksMemoryWithout} from './host-memory.ts';
+
+const GIB = 2 ** 30;
+
+export function findGuestOrderThreshold(network: Network): AssumptionThreshold | null {
+	const overflows = judgedLosses(network)
+		.flatMap(lost => {
+			const found = overflowsInAnyOrder(network, lost);
+			// What overflows in the assumed order is part of that failure's cost.
+			return found.length === 0 || lacksMemoryWithout(network, lost)
+				? []
+				: found.map(overflow => ({...overflow, lost}));
+		})
+		.sort((a, b) => b.lackingBytes - a.lackingBytes);
+	const [worst] = overflows;
+	if (worst === undefined) {
+		return null;
+	}
+	const neededBytes = maxOf(
+		overflows.map(
+			({node, lackingBytes}) => (serverMemory(network).get(node)?.totalBytes ?? 0) + lackingBytes,
+		),
+	);
+	const short = [...serverMemory(network).keys()].filter(id =>
+		overflows.some(({node}) => node === id),
+	);
+	return {
+		check: 'guests-fit-in-memory',
+		isDemanded: false,
+		isAfterFailure: true,
+		changesAt: neededBytes,
+		text:
+			`If the HA manager restarts the guests of ${formatNameList(worst.lost)} in another order, ` +
+			`${worst.node} may lack ${formatGiB(worst.lackingBytes)} of memory. ` +
+			`They fit in any order with ${Math.ceil(neededBytes / GIB)} GiB on ${formatNameList(short)}.`,
+		question:
+			haManagerOf(network) === 'pacemaker'
+				? 'Add that memory, or rank the nodes in each guest’s `group`.'
+				: 'Write each HA guest’s `vmid`. New guests fit if you number them in the design’s order.',
+	};
+}

@@ -1,0 +1,135 @@
+/**
+ * Finds out whether a node runs out of memory if guests without a `vmid` are recovered in another order than assumed.
+ *
+ * The HA manager knows nothing of memory, so guests with the same rules take each other's places when they swap their numbers. The search therefore
+ * follows only the orders of such sets of guests, and then gives a node's places to the largest guests of each set.
+ */
+import {groupBy} from '../../core/group-by.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import {sum} from '../../core/lists.ts';
+import {candidateNodes, selectNode} from '../cluster/ha/select-node.ts';
+import type {Network} from '../network/network.types.ts';
+import {freeMemoryBytes} from './capacity.ts';
+import {type HaGuest, haGuests, startObstacle} from './ha-rules.ts';
+import {trackMoves} from './ha-view.ts';
+
+export type Overflow = {readonly node: DeviceId; readonly lackingBytes: number};
+
+/** The search gives up after so many placements. Every guest is then counted on each node that its rules allow. */
+const PLACEMENTS_MAX = 2000;
+
+/** Guests with the same rules, the largest first. `unfit` are the nodes on which their start fails. */
+type Alike = {readonly guests: readonly HaGuest[]; readonly unfit: readonly DeviceId[]};
+
+/** For each set of guests, the nodes that have been chosen so far. It is `null` where the rules left none. */
+type Choices = readonly (readonly (DeviceId | null)[])[];
+
+/**
+ * Returns the nodes that the guests of the `lost` ones overfill in some order, each with the most that it lacks. It is empty
+ * if the order is known or makes no difference.
+ */
+export function overflowsInAnyOrder(
+	network: Network,
+	lost: readonly DeviceId[],
+	isOnline = (node: DeviceId): boolean => !lost.includes(node),
+): readonly Overflow[] {
+	const leaving = haGuests(network).filter(({home}) => lost.includes(home));
+	const allBytes = bytesOf(leaving);
+	const tight = [...new Set(leaving.flatMap(({tiers}) => tiers.flat()))].filter(
+		node => isOnline(node) && freeMemoryBytes(network, node) < allBytes,
+	);
+	if (tight.length === 0 || leaving.every(isNumbered) || !dependsOnOrder(network, leaving)) {
+		return [];
+	}
+	const sets = alikeSets(network, leaving);
+	const endings = followOrders(network, {leaving, sets, isOnline});
+	const {view} = trackMoves(network, isOnline);
+	const mayGet = (node: DeviceId): readonly HaGuest[] =>
+		leaving.filter(guest =>
+			candidateNodes({...guest, apartFrom: [], togetherWith: []}, view, []).includes(node),
+		);
+	const largestAt = (node: DeviceId, choices: Choices): readonly HaGuest[] =>
+		sets.flatMap(({guests}, index) =>
+			guests.slice(0, choices[index]?.filter(chosen => chosen === node).length),
+		);
+	return tight.flatMap(node => {
+		const arrivals = endings?.map(choices => largestAt(node, choices)) ?? [mayGet(node)];
+		const bytes = Math.max(...arrivals.map(bytesOf));
+		const lackingBytes = bytes - freeMemoryBytes(network, node);
+		return bytes > 0 && lackingBytes > 0 ? {node, lackingBytes} : [];
+	});
+}
+
+/** Whether the guests differ in anything that their order can bring to bear on a node's memory. */
+export const dependsOnOrder = (network: Network, guests: readonly HaGuest[]): boolean =>
+	new Set(guests.map(guest => `${guest.guest.memoryBytes} ${rulesOf(guest)}`)).size > 1 &&
+	network.workload.services.some(({memoryBytes}) => memoryBytes > 0);
+
+/** Pacemaker does not go by VMIDs. */
+const isNumbered = ({guest, triesLowerTiers}: HaGuest): boolean =>
+	guest.vmid !== undefined && triesLowerTiers !== true;
+
+const isContainerFirst = ({guest, triesLowerTiers}: HaGuest): boolean =>
+	guest.kind === 'container' && triesLowerTiers !== true;
+
+const rulesOf = ({name, tiers, apartFrom, togetherWith}: HaGuest): string =>
+	apartFrom.length + togetherWith.length > 0 ? `of ${name}` : tiers.join(' ');
+
+const bytesOf = (guests: readonly HaGuest[]): number =>
+	sum(guests.map(({guest}) => guest.memoryBytes));
+
+function alikeSets(network: Network, leaving: readonly HaGuest[]): readonly Alike[] {
+	const unfitFor = ({guest}: HaGuest): readonly DeviceId[] =>
+		guest.group.filter(node => startObstacle(network, guest, node) !== null);
+	const keyOf = (guest: HaGuest): string =>
+		isNumbered(guest)
+			? guest.name
+			: [rulesOf(guest), isContainerFirst(guest), unfitFor(guest)].join(';');
+	return [...groupBy(leaving, keyOf).values()].map(guests => ({
+		guests: guests.toSorted((a, b) => b.guest.memoryBytes - a.guest.memoryBytes),
+		unfit: unfitFor(guests[0]),
+	}));
+}
+
+type Search = {
+	readonly leaving: readonly HaGuest[];
+	readonly sets: readonly Alike[];
+	readonly isOnline: (node: DeviceId) => boolean;
+};
+
+/** Returns each placement in which a recovery can end, or `null` if there are too many to try. */
+function followOrders(
+	network: Network,
+	{leaving, sets, isOnline}: Search,
+): readonly Choices[] | null {
+	let placements: readonly Choices[] = [sets.map(() => [])];
+	let tried = 0;
+	for (let placed = 0; placed < leaving.length; placed++) {
+		const further = new Map<string, Choices>();
+		for (const choices of placements) {
+			const {view, move} = trackMoves(network, isOnline);
+			const waiting = sets.flatMap(({guests, unfit}, index) => {
+				const nodes = choices[index] ?? [];
+				nodes.forEach((node, rank) => node !== null && move(guests[rank]?.name ?? '', node));
+				const guest = guests[nodes.length];
+				return guest === undefined ? [] : {guest, unfit, index, nodes};
+			});
+			// The sets are in the order of recovery, so the first guest with a number is the next of those.
+			const nextNumbered = waiting.find(({guest}) => isNumbered(guest));
+			const hasContainers = waiting.some(({guest}) => isContainerFirst(guest));
+			for (const next of waiting) {
+				const {guest, unfit, index, nodes} = next;
+				const isDue = !isNumbered(guest) || next === nextNumbered;
+				if (isDue && isContainerFirst(guest) === hasContainers) {
+					const after = choices.with(index, [...nodes, selectNode(guest, view, unfit)].sort());
+					further.set(after.join(';'), after);
+					if (++tried > PLACEMENTS_MAX) {
+						return null;
+					}
+				}
+			}
+		}
+		placements = [...further.values()];
+	}
+	return placements;
+}
