@@ -4,9 +4,10 @@ import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
 import {overflowsInAnyOrder} from '../../model/workload/other-orders.ts';
+import {fatesWithout, lacksMemory} from '../../model/workload/placement.ts';
 import {formatNameList} from '../../engines/outcome/words.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
-import {judgedLosses, lacksMemoryWithout} from './host-memory.ts';
+import {judgedLosses} from './host-memory.ts';
 
 const GIB = 2 ** 30;
 
@@ -15,7 +16,7 @@ export function findGuestOrderThreshold(network: Network): AssumptionThreshold |
 		.flatMap(lost => {
 			const found = overflowsInAnyOrder(network, lost);
 			// What overflows in the assumed order is part of that failure's cost.
-			return found.length === 0 || lacksMemoryWithout(network, lost)
+			return found.length === 0 || lacksMemory(fatesWithout(network, lost))
 				? []
 				: found.map(overflow => ({...overflow, lost}));
 		})

@@ -12,7 +12,7 @@ import {
 	serverMemory,
 	typicalHostBytes,
 } from '../../model/workload/capacity.ts';
-import {fatesWithout} from '../../model/workload/placement.ts';
+import {fatesWithout, lacksMemory} from '../../model/workload/placement.ts';
 import {guestsFitInMemory} from '../checks/configuration/guests-fit-in-memory.ts';
 import {tableFailuresOf} from '../impact/catalogue/index.ts';
 import {buildImpactTable, combineEvidence, forecastFailures, judgeRow} from '../impact/judging.ts';
@@ -167,18 +167,13 @@ export function judgedLosses(network: Network): readonly (readonly DeviceId[])[]
 	return [...new Map(losses.map(devices => [devices.join(), devices])).values()];
 }
 
-export const lacksMemoryWithout = (network: Network, lost: readonly DeviceId[]): boolean =>
-	[...fatesWithout(network, lost).values()].some(({target}) =>
-		['too-large', 'no-memory'].includes(target.kind),
-	);
-
 /**
  * Counts overcommitted servers, and losses after which a guest finds no memory. This uses only placement, which is
  * much cheaper than the impact table.
  */
 function countShortages(network: Network, losses: readonly (readonly DeviceId[])[]): number {
 	const overcommitted = network.devices.filter(({id}) => freeMemoryBytes(network, id) < 0);
-	const withoutMemory = losses.filter(lost => lacksMemoryWithout(network, lost));
+	const withoutMemory = losses.filter(lost => lacksMemory(fatesWithout(network, lost)));
 	return overcommitted.length + withoutMemory.length;
 }
 

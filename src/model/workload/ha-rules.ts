@@ -44,9 +44,12 @@ export const haGuests = memoize((network: Network): readonly HaGuest[] => {
 				const unfit = nodes.filter(node => isUnlucky(guest, node));
 				return [...new Set([...unfit, ...nodes])];
 			});
-			// Between nodes of one priority, Proxmox VE's flag only brings a guest back after maintenance. It is on by default.
+			// Proxmox VE's flag is on by default. It stays off for a guest outside its rule, which it would move away at once.
 			// `triesLowerTiers` holds only for Pacemaker.
-			const keepsDefault = !triesLowerTiers && !guest.isFailbackOff && tiers.length === 1;
+			const keepsDefault =
+				!triesLowerTiers &&
+				!guest.isFailbackOff &&
+				(tiers.length === 1 || tiers[0]?.includes(home) === true);
 			return {
 				guest,
 				name,

@@ -67,6 +67,11 @@ export const loadsAfter = (
 			: guest.server;
 	});
 
+export const lacksMemory = (fates: ReadonlyMap<Guest, Fate>): boolean =>
+	[...fates.values()].some(
+		({target}) => target.kind === 'too-large' || target.kind === 'no-memory',
+	);
+
 /** Whether the guest runs once the cluster has done what it does by itself. */
 export function isRunningAfter(fate: Fate | undefined): boolean {
 	return fate === undefined || (fate.kind === 'failover' && fate.target.kind === 'node');

@@ -65,30 +65,6 @@ export function planEvacuation(
 	return {moves, pinned, stuck};
 }
 
-/** Returns the network after these moves. A guest that moves to its replica leaves a replica on its old node. */
-export function withGuestsAt(network: Network, moves: ReadonlyMap<Guest, DeviceId>): Network {
-	if (moves.size === 0) {
-		return network;
-	}
-	const guests = network.workload.services.map((guest): Guest => {
-		const server = moves.get(guest);
-		if (server === undefined) {
-			return guest;
-		}
-		const {replication, group} = guest;
-		return {
-			...guest,
-			server,
-			group: group.includes(server) ? group : [...group, server],
-			replication: replication && {
-				...replication,
-				devices: replication.devices.map(device => (device === server ? guest.server : device)),
-			},
-		};
-	});
-	return {...network, workload: {...network.workload, services: guests}};
-}
-
 export function withoutGuests(network: Network, names: readonly string[]): Network {
 	const services = network.workload.services.filter(({name}) => !names.includes(name));
 	return {...network, workload: {...network.workload, services}};

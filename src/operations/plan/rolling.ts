@@ -8,6 +8,9 @@ import {severityOf} from '../../judge/impact/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
+import {guestsStayingAway, withGuestsAt} from '../../model/workload/maintenance.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
+import {hasMaintenanceMode} from '../procedures/ha.ts';
 import {durationSection} from './duration.ts';
 import {findPart, serverPart, uniqueParts} from './parts.ts';
 import type {Plan} from './plan.types.ts';
@@ -72,9 +75,15 @@ function turnsOf(
 	kind: RollingKind,
 ): readonly [StopAssessment, ...StopAssessment[]] {
 	const {design, down} = start;
-	const [first, ...others] = (kind === 'switches' ? switchesOf(design) : nodesOf(design))
-		.filter(({dead}) => ![...dead].every(device => down.some(part => part.dead.has(device))))
-		.map(part => assessStop(start, [part]));
+	const parts = (kind === 'switches' ? switchesOf(design) : nodesOf(design)).filter(
+		({dead}) => ![...dead].every(device => down.some(part => part.dead.has(device))),
+	);
+	const turns: StopAssessment[] = [];
+	for (const part of parts) {
+		const last = turns.at(-1);
+		turns.push(assessStop(last === undefined ? start : startAfter(last), [part]));
+	}
+	const [first, ...others] = turns;
 	if (first === undefined) {
 		throw usage(
 			'nothing-to-plan',
@@ -83,6 +92,25 @@ function turnsOf(
 		);
 	}
 	return [first, ...others];
+}
+
+/** The state after a turn. Its steps bring back the guests that they moved by hand, but the HA manager may leave its own where they are. */
+function startAfter({start, moves}: StopAssessment): PlanStart {
+	const {design, network, surviving, maintenance} = start;
+	const isOnline = (node: DeviceId): boolean =>
+		surviving.quorate?.has(node) === true && !maintenance.has(node);
+	const away = guestsStayingAway(network, moves, isOnline);
+	return away.size === 0 || !hasMaintenanceMode(design)
+		? start
+		: {...start, network: withGuestsAt(network, away)};
+}
+
+/** Names the guests that some turn finds on another node than the first did. */
+function displacedGuests(turns: readonly StopAssessment[]): readonly string[] {
+	const [first = [], ...later] = turns.map(({start}) => start.network.workload.services);
+	return first
+		.filter(({server}, index) => later.some(guests => guests[index]?.server !== server))
+		.map(({name}) => name);
 }
 
 function rollingSteps(
@@ -112,11 +140,18 @@ function orderSection(
 	turns: readonly StopAssessment[],
 	alsoRefused: readonly string[],
 ): Plan['sections'][number] {
+	const displaced = displacedGuests(turns);
 	return {
 		id: 'order',
 		title: 'Order',
 		lines: [
 			`${turns.map(turnName).join(', ')}. Finish each, with its checks, before the next.`,
+			...(displaced.length === 0
+				? []
+				: [
+						`The HA manager does not bring ${formatNameList(displaced)} back after maintenance, so later turns have less room. ` +
+							'Migrate guests back after each turn to regain it.',
+					]),
 			...(alsoRefused.length === 0 ? [] : [`The answer is also no for ${joined(alsoRefused)}.`]),
 		],
 	};

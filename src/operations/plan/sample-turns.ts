@@ -18,10 +18,13 @@ export function sampleTurns(
 	kind: 'nodes' | 'switches',
 ): readonly StopAssessment[] {
 	// A guest that does not return, or takes others along, makes a turn depend on those before it.
-	const dependsOnEarlierTurns = turns[0].start.network.workload.services.some(
-		({isFailbackOff, apartFrom, togetherWith}) =>
-			isFailbackOff || apartFrom.length + togetherWith.length > 0,
-	);
+	const [{start}] = turns;
+	const dependsOnEarlierTurns =
+		turns.some(turn => turn.start !== start) ||
+		start.network.workload.services.some(
+			({isFailbackOff, apartFrom, togetherWith}) =>
+				isFailbackOff || apartFrom.length + togetherWith.length > 0,
+		);
 	if (kind === 'switches' || turns.length <= FULLY_SIMULATED_MAX || dependsOnEarlierTurns) {
 		return turns;
 	}

@@ -3,7 +3,9 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import type {Repair} from '../_change.ts';
+import {pilesUpInRollingReboot} from '../../../model/workload/maintenance.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
+import {applyEditToSpec, compileSpecIfValid} from '../_edited.ts';
 import {defineRepair, formatNamesBriefly, unique} from '../_repair.ts';
 
 /** The guests that one failure moves, and the nodes that they overload. */
@@ -36,6 +38,22 @@ export function steerGuests(overflows: readonly Overflow[], rest: Repair | undef
 			avoided.forEach(({guest, nodes}) => leaveOut(draft, guest, nodes));
 		},
 	});
+}
+
+/** Drops the leaner forms of a repair that set node rules under which a rolling reboot overfills a node. */
+export function withoutPilingRules(design: DesignAsWritten, repair: Repair): Repair {
+	const rulesOf = ({services}: DesignSpec): string => JSON.stringify(services);
+	const isSafe = (form: Repair): boolean => {
+		const draft = applyEditToSpec(design, form);
+		const hasNewRules = draft !== null && rulesOf(draft) !== rulesOf(design.spec);
+		const edited = hasNewRules ? compileSpecIfValid(draft) : null;
+		return edited === null || !pilesUpInRollingReboot(edited.network);
+	};
+	return {
+		...repair,
+		listLeaner: () =>
+			(repair.listLeaner?.() ?? []).filter(isSafe).map(form => withoutPilingRules(design, form)),
+	};
 }
 
 /** A rule keeps its priorities. A guest without one may still use these nodes when no other is left. */

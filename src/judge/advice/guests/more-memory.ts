@@ -16,7 +16,7 @@ import type {CausedLoss} from '../_caused-losses.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {setGroup} from './_replica-groups.ts';
-import {type Overflow, steerGuests} from './_steered-guests.ts';
+import {type Overflow, steerGuests, withoutPilingRules} from './_steered-guests.ts';
 
 const GIB = 2 ** 30;
 const SURPLUS_BYTES = 2 ** 50;
@@ -26,13 +26,14 @@ const HEADROOM = 1.1;
 /** Gives each node enough memory for its own guests and for those that a failover may bring to it. */
 export const moreMemory: RepairKind = {
 	id: 'more-memory',
-	propose({network}, {losses}) {
+	propose(design, {losses}) {
+		const {network} = design;
 		const atRest = memoryLoads(network, ({server}) => server);
 		const failures = memoryAfterFailures(network, losses);
 		const whole = buyMemory(network, [atRest, ...failures]);
 		const steerable = failures.filter(loads => hasRoomElsewhere(loads));
 		if (whole === undefined || steerable.length === 0) {
-			return whole === undefined ? [] : [whole];
+			return whole === undefined ? [] : [withoutPilingRules(design, whole)];
 		}
 		const listLeaner = () => [
 			steerGuests(
@@ -41,7 +42,7 @@ export const moreMemory: RepairKind = {
 			),
 			...(whole.listLeaner?.() ?? []),
 		];
-		return [{...whole, listLeaner}];
+		return [withoutPilingRules(design, {...whole, listLeaner})];
 	},
 };
 

@@ -130,8 +130,7 @@ export const serviceSchema = z
 		failback: bool(
 			'Whether it returns after a repair: to its `server`, or to the servers of the highest priority in its `group`. ' +
 				'Default: yes where the `group` has priorities, otherwise no. ' +
-				'In Proxmox VE a guest also returns after maintenance, ' +
-				'unless this is `false`, or is left out beside a list with `strict: false`.',
+				'Unless this is `false`, a guest in Proxmox VE also returns after maintenance, and from a server outside its `group`.',
 		).optional(),
 		group: z
 			.union(

@@ -9,7 +9,8 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Ceph, Guest} from '../../../model/network/workload.types.ts';
-import {planEvacuation, withGuestsAt, withHaDisarmed} from '../evacuation.ts';
+import {planEvacuation, withHaDisarmed} from '../evacuation.ts';
+import {withGuestsAt} from '../../../model/workload/maintenance.ts';
 import {combineParts, uniqueParts} from '../parts.ts';
 import type {Live} from './live.types.ts';
 

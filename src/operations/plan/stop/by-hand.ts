@@ -6,9 +6,10 @@ import {reachableHosts} from '../../../model/network/queries/moved-guests.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {freeMemoryBytes} from '../../../model/workload/capacity.ts';
-import {haGuests} from '../../../model/workload/ha-rules.ts';
+import {haGuestsByName} from '../../../model/workload/ha-view.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
-import {isKeptApartFrom, withGuestsAt} from '../evacuation.ts';
+import {isKeptApartFrom} from '../evacuation.ts';
+import {withGuestsAt} from '../../../model/workload/maintenance.ts';
 import type {StopAssessment} from './assess.ts';
 
 /** The nodes that take guests during the stop. */
@@ -28,7 +29,7 @@ function openNodes({start, halted}: StopAssessment): readonly DeviceId[] {
  * Manager.pm, `queue_resource_motion`).
  */
 function isAllowedByRules(network: Network, {name}: Guest, node: DeviceId): boolean {
-	const haGuest = haGuests(network).find(guest => guest.name === name);
+	const haGuest = haGuestsByName(network).get(name);
 	return haGuest?.tiers.flat().includes(node) !== false && !isKeptApartFrom(network, name, node);
 }
 
@@ -38,9 +39,10 @@ export function placesByHand(assessment: StopAssessment): ReadonlyMap<Guest, Dev
 	const places = new Map<Guest, DeviceId>();
 	const guests = stuck
 		.map(({guest}) => guest)
-		.filter(
-			({highlyAvailable, failback, tiers}) => highlyAvailable && !(failback && tiers.length > 1),
-		);
+		.filter(({name}) => {
+			const managed = haGuestsByName(start.network).get(name);
+			return managed !== undefined && !(managed.failback && managed.tiers.length > 1);
+		});
 	for (const guest of guests) {
 		const network = withGuestsAt(start.network, new Map([...moves, ...places]));
 		const free = (node: DeviceId): number => freeMemoryBytes(network, node);
