@@ -63,15 +63,14 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 	const monitors = ceph.monitors.filter(({device}) => isProxmoxNode(network, device));
 	const hosts = ceph.osdHosts.filter(({device}) => isProxmoxNode(network, device));
 	const first = devicesOfEnds(monitors).slice(0, 1);
-	const [publicSubnets, clusterSubnets] = [ceph.publicNetwork, ceph.clusterNetwork].map(ends =>
-		subnetsOf(network, ends),
-	);
+	const publicSubnets = subnetsOf(network, ceph.publicNetwork);
+	const clusterSubnets = subnetsOf(network, ceph.clusterNetwork);
 	const sizes = `--size ${size} --min_size ${minSize}`;
 	const rule = crushRule(ceph);
 	const coversAllDaemons =
 		monitors.length + hosts.length === ceph.monitors.length + ceph.osdHosts.length;
-	// `pveceph init` takes one subnet for each network.
-	const several = networkLines(network, ceph).filter(line => line.includes(','));
+	const osdNetwork = osdNetworkOf(network, ceph);
+	const initialSubnet = clusterSubnets[0] ?? publicSubnets[0];
 	return [
 		...runOn(
 			clientsOf(network, ceph.publicNetwork).nodes,
@@ -79,10 +78,10 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 			version < 8 ? undefined : 'with `enterprise` instead if you have a subscription',
 		),
 		...runOn(first, [
-			`pveceph init --network ${publicSubnets?.[0] ?? ''}${clusterSubnets?.[0] === undefined ? '' : ` --cluster-network ${clusterSubnets[0]}`} ${sizes}`,
-			...several.map(
-				line => `sed -i 's|${line.split(' ')[0] ?? ''} *=.*|${line}|' /etc/pve/ceph.conf`,
-			),
+			`pveceph init --network ${publicSubnets[0] ?? ''}${clusterSubnets[0] === undefined ? '' : ` --cluster-network ${clusterSubnets[0]}`} ${sizes}`,
+			// `pveceph init` takes one subnet for each network, and writes both keys.
+			...when(publicSubnets.length > 1, setKey('public_network', publicSubnets)),
+			...when(osdNetwork.prefix !== initialSubnet, setKey('cluster_network', [osdNetwork.prefix])),
 		]),
 		...monitors.flatMap(({device, address}, rank) =>
 			runOn(
@@ -103,6 +102,15 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 				),
 			'with empty disks such as /dev/sdb',
 		),
+		...when(
+			osdNetwork.isTooWide,
+			...runOn(
+				first,
+				setKey('cluster_network', osdNetwork.subnets),
+				`because ${osdNetwork.prefix} also holds other addresses of the nodes; set it again while you create further OSDs`,
+			),
+			...runOn(devicesOfEnds(hosts), 'systemctl restart ceph-osd.target'),
+		),
 		...runOn(
 			first,
 			[
@@ -112,6 +120,45 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 			coversAllDaemons ? undefined : 'once you have added the daemons of the table above',
 		),
 	];
+}
+
+const setKey = (key: string, subnets: readonly string[]): string =>
+	`sed -i 's|${key} *=.*|${key} = ${subnets.join(',')}|' /etc/pve/ceph.conf`;
+
+/**
+ * The subnets in which the OSDs replicate, and one prefix around them. `pveceph osd create` refuses a node without an address in
+ * `cluster_network`, and fails on a list (pve-manager, API2/Ceph/OSD.pm). If the prefix `isTooWide`, an OSD may bind to the wrong address.
+ */
+function osdNetworkOf(network: Network, {publicNetwork, clusterNetwork, osdHosts}: Ceph) {
+	const hosts = devicesOfEnds(osdHosts);
+	const own = publicNetwork.filter(({device}) => hosts.length === 0 || hosts.includes(device));
+	const subnets = subnetsOf(network, clusterNetwork.length > 0 ? clusterNetwork : own);
+	const prefix = prefixAround(subnets);
+	const isTooWide = hosts
+		.flatMap(host => deviceOf(network, host).ports.flatMap(({addresses}) => addresses))
+		.some(
+			({address}) =>
+				isInSubnet(address, prefix) && !subnets.some(subnet => isInSubnet(address, subnet)),
+		);
+	return {subnets, prefix, isTooWide};
+}
+
+/** The smallest prefix that holds all these subnets. */
+function prefixAround(subnets: readonly string[]): string {
+	const bases = subnets.flatMap(subnet => parseAddress(subnet) ?? []);
+	const longest = Math.min(128, ...bases.map(({prefixLength}) => prefixLength));
+	const prefixes = bases
+		.slice(0, 1)
+		.flatMap(base =>
+			Array.from({length: longest + 1}, (_, cut) =>
+				subnetOf({...base, prefixLength: longest - cut}),
+			),
+		);
+	return (
+		prefixes.find(prefix => bases.every(({address}) => isInSubnet(address, prefix))) ??
+		subnets[0] ??
+		''
+	);
 }
 
 const networkLines = (network: Network, {publicNetwork, clusterNetwork}: Ceph): readonly string[] =>
