@@ -140,6 +140,37 @@ test('a switch’s table has each port’s VLANs and LAG, and its peer', t => {
 	);
 });
 
+for (const [title, management, expected] of [
+	['one prefix around them', '192.168.$n.11', ['10.0.0.0/14']],
+	[
+		'their list afterwards, if the prefix holds other addresses',
+		'10.0.$n.11',
+		['10.0.0.0/14', 'osd create', '10.1.0.0/24,10.2.0.0/24,10.3.0.0/24', 'restart ceph-osd'],
+	],
+] as const) {
+	test(`OSDs in several subnets get ${title}`, t => {
+		const {blocks} = exported(`
+schemaVersion: 2
+name: racks
+providers: {backbone: {preset: routed}}
+servers:
+  pve1..3:
+    interfaces:
+      eno1: {address: 10.$n.0.11/24, gateway: 10.$n.0.1}
+      eno2: {address: ${management}/24}
+uplinks: {pve1..3-up: {from: pve$n.eno1, to: backbone}}
+stack:
+  preset: proxmox-ve-9
+  corosync: {links: [{over: eno1}]}
+  ceph: {over: eno1, monitors: [pve1..3], osds: {pve1..3: 1}}
+`);
+		const scripts = blocks.map(({script}) => script).join('\n');
+		t.deepEqual(scripts.match(/(?<=cluster_network = )[^|]+|osd create|restart ceph-osd/g), [
+			...new Set([...expected, 'osd create']),
+		]);
+	});
+}
+
 test('Ceph gets its cluster network, and a manager beside each further monitor (long)', t => {
 	const text = gallery('company').replace('over: bond0', '$&\n    cluster_network: eth1');
 	t.like(optionsOf(text, 'pveceph init')[0], {

@@ -1,6 +1,7 @@
 /** An offer has no part that its purpose does not need, was tried on the design, and says where it ends. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
+import {guest, office} from '../../../model/workload/_support/office.ts';
 import {findRepairHarm, describeRepairHarm} from '../../../../src/app/advise/harm.ts';
 import {changesOfRepair} from '../../../../src/app/advise/remedies.ts';
 import {searchFrom} from '../../../../src/app/advise/search.ts';
@@ -43,6 +44,21 @@ test('no memory is bought where a node rule sends the guests to nodes with room'
 	const [first] = neededIn(readDesign('uneven-san'));
 	t.like(first, {change: 'more-memory:node-rules', isFree: true});
 	t.regex(first?.text ?? '', /rds1 and rds3 off mid4/);
+});
+
+test('no node rule is offered under which a rolling reboot overfills a node', t => {
+	const firstChange = (keys: object) =>
+		neededIn(
+			office({
+				dns: guest(1, 2, keys),
+				database: guest(1, 60, keys),
+				erp: guest(2, 62, keys),
+				wiki: guest(3, 8),
+				wiki2: guest(3, 8),
+			}),
+		)[0];
+	t.like(firstChange({}), {change: 'more-memory:node-rules'});
+	t.regex(firstChange({failback: false})?.text ?? '', /^Raise the memory/);
 });
 
 test('one heavy guest grows one node, and a firewall’s second line is not free (long)', t => {

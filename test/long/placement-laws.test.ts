@@ -1,0 +1,96 @@
+/** The forecast puts guests where the simulated HA manager does, and knows the worst that another order can do. */
+import test from 'ava';
+import {heldSpans} from '../../src/engines/interface/guest-spans.ts';
+import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
+import type {Network} from '../../src/model/network/network.types.ts';
+import {memberIds} from '../../src/model/network/queries/lookup.ts';
+import type {Guest} from '../../src/model/network/workload.types.ts';
+import {guestsStayingAway, withGuestsAt} from '../../src/model/workload/maintenance.ts';
+import {overflowsInAnyOrder} from '../../src/model/workload/other-orders.ts';
+import {fatesWithout, loadsAfter} from '../../src/model/workload/placement.ts';
+import {networkOf} from '../_support/networks.ts';
+import {drawnGuests, office} from '../model/workload/_support/office.ts';
+import {simulate} from '../model/workload/_support/rows.ts';
+import {DRAWS} from './_draws.ts';
+
+function drawn(seed: number, count: number, gib: number): Network {
+	const {guests, nodes} = drawnGuests(seed, count);
+	return networkOf(office(guests, {gib, nodes}));
+}
+
+const movesWithout = (network: Network, node: Guest['server']) =>
+	new Map(
+		[...fatesWithout(network, [node])].flatMap(([guest, {target}]) =>
+			target.kind === 'node' ? [[guest, target.node] as const] : [],
+		),
+	);
+
+/** The nodes on which a guest has run, one after the other. */
+const wayOf = (run: ScenarioRun | undefined, name: string): readonly string[] =>
+	heldSpans({events: run?.events ?? []}, 'service', name)
+		.flatMap(({nodes}) => nodes)
+		.filter((node, index, all) => node !== all[index - 1]);
+
+const orders = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
+	items.length === 0
+		? [[]]
+		: items.flatMap((item, at) => orders(items.toSpliced(at, 1)).map(rest => [item, ...rest]));
+
+for (let seed = 1; seed <= DRAWS; seed++) {
+	test(`after a crash, guests restart where the forecast says: seed ${seed}`, async t => {
+		const network = drawn(seed, 12, 512);
+		const [first] = memberIds(network);
+		const moves = movesWithout(network, first!);
+		const [run] = await simulate(network, `node-crash:${first}`);
+		t.true(moves.size > 0);
+		for (const [{name}, node] of moves) {
+			t.is(wayOf(run, name)[1], node, name);
+		}
+	});
+
+	test(`a rolling reboot takes each guest to the nodes that the forecast says: seed ${seed}`, async t => {
+		let network = drawn(seed, 10, 512);
+		const ways = new Map(network.workload.services.map(({name, server}) => [name, [server]]));
+		const [run] = await simulate(network, 'rolling-reboot');
+		for (const node of memberIds(network)) {
+			const moves = movesWithout(network, node);
+			const away = guestsStayingAway(network, moves, () => true);
+			for (const [guest, to] of moves) {
+				const end = away.get(guest) ?? node;
+				ways.get(guest.name)?.push(...new Set([to, end]));
+			}
+			network = withGuestsAt(network, away);
+		}
+		for (const [name, way] of ways) {
+			t.deepEqual(wayOf(run, name), way, name);
+		}
+	});
+
+	test(`the search for the worst order finds what trying all orders does: seed ${seed}`, t => {
+		const drawnNetwork = drawn(seed, 9, 40);
+		const [lost] = memberIds(drawnNetwork);
+		const all = drawnNetwork.workload.services;
+		const leaving = all.filter(({server}) => server === lost).slice(0, 5);
+		const kept = all.filter(({server}) => server !== lost);
+		const withGuests = (guests: readonly Guest[]): Network => ({
+			...drawnNetwork,
+			workload: {...drawnNetwork.workload, services: [...guests, ...kept]},
+		});
+		const unnumbered = leaving.map(({vmid: _, ...rest}) => rest);
+		const worst = new Map<string, number>();
+		for (const order of orders(unnumbered)) {
+			const network = withGuests(order.map((one, index) => ({...one, vmid: 500 + index})));
+			for (const [node, load] of loadsAfter(network, fatesWithout(network, [lost!]))) {
+				if (load.arrived.length > 0 && load.freeBytes < 0) {
+					worst.set(node, Math.max(worst.get(node) ?? 0, -load.freeBytes));
+				}
+			}
+		}
+		const found = overflowsInAnyOrder(withGuests(unnumbered), [lost!]);
+		const isOrderless = new Set(leaving.map(one => [one.memoryBytes, one.tiers].join())).size < 2;
+		t.deepEqual(
+			Object.fromEntries(found.map(({node, lackingBytes}) => [node, lackingBytes])),
+			isOrderless && found.length === 0 ? {} : Object.fromEntries(worst),
+		);
+	});
+}
