@@ -1,6 +1,6 @@
 /** The forecast puts guests where the simulated HA manager does, and knows the worst that another order can do. */
 import test from 'ava';
-import {heldSpans} from '../../src/engines/interface/guest-spans.ts';
+import {prove} from '../../src/app/prove/prove.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
 import type {Network} from '../../src/model/network/network.types.ts';
 import {memberIds} from '../../src/model/network/queries/lookup.ts';
@@ -27,8 +27,10 @@ const movesWithout = (network: Network, node: Guest['server']) =>
 
 /** The nodes on which a guest has run, one after the other. */
 const wayOf = (run: ScenarioRun | undefined, name: string): readonly string[] =>
-	heldSpans({events: run?.events ?? []}, 'service', name)
-		.flatMap(({nodes}) => nodes)
+	(run?.events ?? [])
+		.flatMap(event =>
+			event.kind === 'holder' && event.held && event.of === `service:${name}` ? event.node : [],
+		)
 		.filter((node, index, all) => node !== all[index - 1]);
 
 const orders = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
@@ -49,9 +51,13 @@ for (let seed = 1; seed <= DRAWS; seed++) {
 	});
 
 	test(`a rolling reboot takes each guest to the nodes that the forecast says: seed ${seed}`, async t => {
-		let network = drawn(seed, 10, 512);
+		const {guests, nodes} = drawnGuests(seed, 10);
+		const text = office(guests, {gib: 512, nodes});
+		let network = networkOf(text);
 		const ways = new Map(network.workload.services.map(({name, server}) => [name, [server]]));
-		const [run] = await simulate(network, 'rolling-reboot');
+		const {
+			runs: [run],
+		} = await prove(text, {scenario: 'rolling-reboot'});
 		for (const node of memberIds(network)) {
 			const moves = movesWithout(network, node);
 			const away = guestsStayingAway(network, moves, () => true);

@@ -85,16 +85,12 @@ for (const [title, text, expected] of CASES) {
 	});
 }
 
-test('memory is judged after placement, less the host’s, the monitor’s and the OSD’s, whatever the nodes are called', t => {
-	for (const memory of [
-		[64, 32, 64],
-		[64, 64, 32],
-	]) {
-		const status = (size: number) =>
-			rowOf(networkOf(design([ha('a', 1, `memory: ${size}GiB`)], memory)), 'server:pve1')?.status;
-		t.is(status(32 - 4 - 3), 'survived');
-		t.is(status(32 - 4 - 2), 'violated');
-	}
+test('memory is judged on the node that the manager picks, less the host’s, the monitor’s and the OSD’s', t => {
+	const status = (size: number, memory: readonly number[]) =>
+		rowOf(networkOf(design([ha('a', 1, `memory: ${size}GiB`)], memory)), 'server:pve1')?.status;
+	t.is(status(32 - 4 - 3, [64, 32, 64]), 'survived');
+	t.is(status(32 - 4 - 2, [64, 32, 64]), 'violated');
+	t.is(status(32 - 4 - 2, [64, 64, 32]), 'survived');
 });
 
 test('memory that is not stated is unknown, and too much for the guest’s own node fails', t => {

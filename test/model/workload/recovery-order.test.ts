@@ -1,15 +1,15 @@
 /** Memory is judged where Proxmox VE really sends the guests. */
 import test from 'ava';
 import {plan} from '../../../src/app/plan/plan.ts';
+import {prove} from '../../../src/app/prove/prove.ts';
 import {listUsedAssumptions} from '../../../src/judge/assumptions/index.ts';
-import {findUnmentionedHarm} from '../../../src/judge/scoring/tests/harm.ts';
 import {fatesWithout} from '../../../src/model/workload/placement.ts';
 import {memberIds} from '../../../src/model/network/queries/lookup.ts';
 import {judged} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {exported} from '../../operations/_support/runbook.ts';
 import {guest, type Guests, office} from './_support/office.ts';
-import {rowOf, simulate} from './_support/rows.ts';
+import {rowOf} from './_support/rows.ts';
 
 const GIB = 2 ** 30;
 
@@ -76,14 +76,11 @@ for (const [title, keys, pilesUp] of [
 ] as const) {
 	test(`${title}, in the runbook, the plan and the run (long)`, async t => {
 		const text = steered(keys);
-		const network = networkOf(text);
 		t.is(exported(text).runbook.includes('--failback 0'), pilesUp);
 		t.is((await plan(text, {rolling: 'nodes', simulate: false})).answer, pilesUp ? 'no' : 'yes');
-		const [run] = await simulate(network, 'rolling-reboot');
+		const {result} = await prove(text, {scenario: 'rolling-reboot'});
 		t.deepEqual(
-			findUnmentionedHarm(network, run!, []).flatMap(
-				({text: harm}) => /^pve\d lacks \d+ GiB/.exec(harm) ?? [],
-			),
+			result.tests?.[0]?.harm.map(harm => harm.text.replace(/ of memory.*/, '')),
 			pilesUp ? [`pve3 lacks ${8 + 60 + 60 + 8 - 128} GiB`] : [],
 		);
 	});

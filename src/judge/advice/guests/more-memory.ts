@@ -82,10 +82,10 @@ function buyMemory(network: Network, situations: readonly Loads[]): Repair | und
 				: [],
 		);
 		const needGiB = Math.ceil(Math.max(0, ...needs) / GIB);
-		const isPicked = overloads.some(([other]) => other === server);
+		const guestCount = network.workload.services.filter(guest => guest.server === server).length;
 		return needGiB === 0
 			? []
-			: {server, totalBytes, guestBytes, isPicked, needGiB, sizeGiB: orderableGiB(needGiB)};
+			: {server, totalBytes, guestBytes, guestCount, needGiB, sizeGiB: orderableGiB(needGiB)};
 	});
 	const guests = unique(overloads.flatMap(([, {arrived}]) => arrived));
 	return short.length === 0 ? undefined : raiseMemory(short, guests);
@@ -93,8 +93,7 @@ function buyMemory(network: Network, situations: readonly Loads[]): Repair | und
 
 type Shortage = Pick<ServerMemory, 'totalBytes' | 'guestBytes'> & {
 	readonly server: DeviceId;
-	/** Whether the forecast overloads this very node, and not only one like it. */
-	readonly isPicked: boolean;
+	readonly guestCount: number;
 	readonly needGiB: number;
 	readonly sizeGiB: number;
 };
@@ -104,8 +103,9 @@ const canMoveTo = ({server, group, replication}: Guest, host: DeviceId): boolean
 
 /** `guests` are those that a failure moves to a node without room. */
 function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): Repair {
+	// Between such nodes only the name decides, until one gets another guest. So all of them grow, or none.
 	const alike = [
-		...groupBy(short, node => String([node.totalBytes, node.guestBytes, node.isPicked])).values(),
+		...groupBy(short, node => String([node.totalBytes, node.guestBytes, node.guestCount])).values(),
 	];
 	const sentences = [...groupBy(short, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
 		const [{totalBytes}] = same;
