@@ -21,7 +21,9 @@ test('the runbook turns failback off only for a guest that must not return', t =
 	t.is(countOff('group: [n1, n2]'), 0);
 	t.is(countOff('group: {n1: 2, n2: 1}'), 0);
 	t.is(countOff('failback: false'), 1);
-	t.is(countOff('group: [n1, n2], strict: false'), 1);
+	t.is(countOff('group: [n1, n2], strict: false'), 0);
+	// The flag would move this guest from n1 into its group.
+	t.is(countOff('group: [n2, n3], strict: false'), 1);
 });
 
 test('before version 9 the flag belongs to a group', t => {

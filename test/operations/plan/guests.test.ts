@@ -43,7 +43,9 @@ for (const line of [
 
 test('a guest that HA ignores is migrated by hand, with its local disks', async t => {
 	const planned = await stopAfter(['(node1, started)', '(node1, ignored)']);
-	t.regex(commandsOf(planned)[0] ?? '', /^qm migrate 101 node\d --online --with-local-disks$/);
+	const [first = '', second = ''] = commandsOf(planned);
+	t.regex(first, /node-maintenance enable node1$/);
+	t.regex(second, /^qm migrate 101 node\d --online --with-local-disks$/);
 });
 
 const NODES = [1, 2, 3].map(
