@@ -13,6 +13,8 @@ import {drawnGuests, office} from '../model/workload/_support/office.ts';
 import {simulate} from '../model/workload/_support/rows.ts';
 import {DRAWS} from './_draws.ts';
 
+const PVE1 = 'pve1' as Guest['server'];
+
 function drawn(seed: number, count: number, gib: number): Network {
 	const {guests, nodes} = drawnGuests(seed, count);
 	return networkOf(office(guests, {gib, nodes}));
@@ -41,9 +43,8 @@ const orders = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
 for (let seed = 1; seed <= DRAWS; seed++) {
 	test(`after a crash, guests restart where the forecast says: seed ${seed}`, async t => {
 		const network = drawn(seed, 12, 512);
-		const [first] = memberIds(network);
-		const moves = movesWithout(network, first!);
-		const [run] = await simulate(network, `node-crash:${first}`);
+		const moves = movesWithout(network, PVE1);
+		const [run] = await simulate(network, 'node-crash:pve1');
 		t.true(moves.size > 0);
 		for (const [{name}, node] of moves) {
 			t.is(wayOf(run, name)[1], node, name);
@@ -74,10 +75,9 @@ for (let seed = 1; seed <= DRAWS; seed++) {
 
 	test(`the search for the worst order finds what trying all orders does: seed ${seed}`, t => {
 		const drawnNetwork = drawn(seed, 9, 40);
-		const [lost] = memberIds(drawnNetwork);
 		const all = drawnNetwork.workload.services;
-		const leaving = all.filter(({server}) => server === lost).slice(0, 5);
-		const kept = all.filter(({server}) => server !== lost);
+		const leaving = all.filter(({server}) => server === PVE1).slice(0, 5);
+		const kept = all.filter(({server}) => server !== PVE1);
 		const withGuests = (guests: readonly Guest[]): Network => ({
 			...drawnNetwork,
 			workload: {...drawnNetwork.workload, services: [...guests, ...kept]},
@@ -86,13 +86,13 @@ for (let seed = 1; seed <= DRAWS; seed++) {
 		const worst = new Map<string, number>();
 		for (const order of orders(unnumbered)) {
 			const network = withGuests(order.map((one, index) => ({...one, vmid: 500 + index})));
-			for (const [node, load] of loadsAfter(network, fatesWithout(network, [lost!]))) {
+			for (const [node, load] of loadsAfter(network, fatesWithout(network, [PVE1]))) {
 				if (load.arrived.length > 0 && load.freeBytes < 0) {
 					worst.set(node, Math.max(worst.get(node) ?? 0, -load.freeBytes));
 				}
 			}
 		}
-		const found = overflowsInAnyOrder(withGuests(unnumbered), [lost!]);
+		const found = overflowsInAnyOrder(withGuests(unnumbered), [PVE1]);
 		const isOrderless = new Set(leaving.map(one => [one.memoryBytes, one.tiers].join())).size < 2;
 		t.deepEqual(
 			Object.fromEntries(found.map(({node, lackingBytes}) => [node, lackingBytes])),

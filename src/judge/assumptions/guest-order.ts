@@ -1,11 +1,12 @@
 /** Whether the guests still fit after a failure if the HA manager recovers them in another order than assumed. */
 import {maxOf} from '../../core/lists.ts';
+import {nameRanges} from '../../core/name-ranges.ts';
+import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
 import {overflowsInAnyOrder} from '../../model/workload/other-orders.ts';
 import {fatesWithout, lacksMemory} from '../../model/workload/placement.ts';
-import {formatNameList} from '../../engines/outcome/words.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {judgedLosses} from './host-memory.ts';
 
@@ -39,9 +40,9 @@ export function findGuestOrderThreshold(network: Network): AssumptionThreshold |
 		isAfterFailure: true,
 		changesAt: neededBytes,
 		text:
-			`If the HA manager restarts the guests of ${formatNameList(worst.lost)} in another order, ` +
+			`If the HA manager restarts the guests of ${joined(nameRanges(worst.lost))} in another order, ` +
 			`${worst.node} may lack ${formatGiB(worst.lackingBytes)} of memory. ` +
-			`They fit in any order with ${Math.ceil(neededBytes / GIB)} GiB on ${formatNameList(short)}.`,
+			`They fit in any order with ${Math.ceil(neededBytes / GIB)} GiB on ${joined(nameRanges(short))}.`,
 		question:
 			haManagerOf(network) === 'pacemaker'
 				? 'Add that memory, or rank the nodes in each guest’s `group`.'

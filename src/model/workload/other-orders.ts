@@ -21,8 +21,8 @@ const PLACEMENTS_MAX = 2000;
 /** Guests with the same rules, the largest first. `unfit` are the nodes on which their start fails. */
 type Alike = {readonly guests: readonly HaGuest[]; readonly unfit: readonly DeviceId[]};
 
-/** For each set of guests, the nodes that have been chosen so far. It is `null` where the rules left none. */
-type Choices = readonly (readonly (DeviceId | null)[])[];
+/** For each set of guests, the nodes that have been chosen so far. An entry is empty where the rules left none. */
+type Choices = readonly (readonly (DeviceId | '')[])[];
 
 /**
  * Returns the nodes that the guests of the `lost` ones overfill in some order, each with the most that it lacks. It is empty
@@ -104,13 +104,13 @@ function followOrders(
 ): readonly Choices[] | null {
 	let placements: readonly Choices[] = [sets.map(() => [])];
 	let tried = 0;
-	for (let placed = 0; placed < leaving.length; placed++) {
+	for (let left = leaving.length; left > 0; left--) {
 		const further = new Map<string, Choices>();
 		for (const choices of placements) {
 			const {view, move} = trackMoves(network, isOnline);
 			const waiting = sets.flatMap(({guests, unfit}, index) => {
 				const nodes = choices[index] ?? [];
-				nodes.forEach((node, rank) => node !== null && move(guests[rank]?.name ?? '', node));
+				nodes.forEach((node, rank) => node !== '' && move(guests[rank]?.name ?? '', node));
 				const guest = guests[nodes.length];
 				return guest === undefined ? [] : {guest, unfit, index, nodes};
 			});
@@ -121,7 +121,10 @@ function followOrders(
 				const {guest, unfit, index, nodes} = next;
 				const isDue = !isNumbered(guest) || next === nextNumbered;
 				if (isDue && isContainerFirst(guest) === hasContainers) {
-					const after = choices.with(index, [...nodes, selectNode(guest, view, unfit)].sort());
+					const after = choices.with(
+						index,
+						[...nodes, selectNode(guest, view, unfit) ?? ('' as const)].sort(),
+					);
 					further.set(after.join(';'), after);
 					if (++tried > PLACEMENTS_MAX) {
 						return null;

@@ -105,7 +105,7 @@ export function importServices(
 		}
 		services.set(name, {
 			...service,
-			...vmidOf(id, service.highlyAvailable === true || name !== guest?.name),
+			...vmidOf(id, service, name !== guest?.name),
 		});
 		names.set(id, name);
 		const questions: Question[] =
@@ -287,9 +287,15 @@ function freeName(
 }
 
 /** An HA guest's VMID decides where it restarts. Another guest needs it only if its name in the design cannot find it. */
-const vmidOf = (id: string, isNeeded: boolean): Pick<ServiceSpec, 'vmid'> =>
+const vmidOf = (
+	id: string,
+	{highlyAvailable}: ServiceSpec,
+	isRenamed: boolean,
+): Pick<ServiceSpec, 'vmid'> =>
 	// VMIDs begin at 100.
-	isNeeded && Number(id.slice(3)) >= 100 ? {vmid: Number(id.slice(3))} : {};
+	(highlyAvailable === true || isRenamed) && Number(id.slice(3)) >= 100
+		? {vmid: Number(id.slice(3))}
+		: {};
 
 function serviceOf(id: string, guest: GuestConfig | undefined): Omit<ServiceSpec, 'server'> {
 	const {cpuCores = null, memoryMib = null, diskGib = null} = guest ?? {};
