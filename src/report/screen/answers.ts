@@ -5,6 +5,7 @@ import {table} from '../document/blocks.ts';
 import {blockLines} from '../document/terminal.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
 import {leadingAnswersOf} from '../summary/answers.ts';
+import {describeCardRemedies} from '../summary/card-lines.ts';
 import {shortTone} from '../summary/findings.ts';
 import {
 	describeTableGap,
@@ -63,6 +64,10 @@ export function failureBlocks(result: Result, screen: Screen): readonly Lines[] 
 		],
 		rare.length === 0
 			? []
-			: [...hanging('  ', describeOutsideLines(short) ?? '', screen).map(dim), ...rare],
+			: [
+					...hanging('  ', describeOutsideLines(short) ?? '', screen).map(dim),
+					...rare,
+					...hanging('  ', describeCardRemedies(result, short.outsideLines) ?? '', screen),
+				],
 	];
 }

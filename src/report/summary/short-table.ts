@@ -37,6 +37,7 @@ import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
 import {listLeadingStatements} from './answers.ts';
+import {listCardLines} from './card-lines.ts';
 import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
 import {describeEvidence} from './line-evidence.ts';
 import {isHardware, nameLine} from './line-names.ts';
@@ -58,7 +59,7 @@ export type ShortTable = {
 	readonly lines: readonly ShortLine[];
 	/** The daemons and cold starts that cost nothing, or no more than their server. Only the whole table has them. */
 	readonly minorLines: readonly ShortLine[];
-	/** What is not in the verdict: the users' own switch, and then the parts that cost more if they fail with their links up, the worst first. */
+	/** What is not in the verdict: the users' own switch, the parts that cost more if they fail with their links up, the worst first, and the guessed cards. */
 	readonly outsideLines: readonly ShortLine[];
 };
 
@@ -79,12 +80,18 @@ export const shortTable = memoize((result: Result): ShortTable => {
 	const silent = groupSilentRows(all.filter(row => addsSilentCost(row, layout))).map(group =>
 		toSilentLine(result, group, layout),
 	);
+	const isMeaningful = ({rows}: ShortLine): boolean =>
+		broken === undefined || rows.some(losesQuorum);
 	const linesOf = (rows: readonly Row[]): readonly ShortLine[] =>
-		listLines(result, rows, layout).filter(
-			line => broken === undefined || line.rows.some(losesQuorum),
-		);
+		listLines(result, rows, layout).filter(isMeaningful);
+	const cards = listCardLines(result, rows =>
+		toCells(
+			layout.hasQuorum && quorumCell(rows),
+			layout.effect && workloadCell(rows, layout.effect),
+		),
+	);
 	const major = listMajorRows(result);
-	const lines = [...linesOf(major), ...silent];
+	const lines = [...linesOf(major), ...silent, ...cards.filter(isMeaningful)];
 	const isOutside = ({tone}: ShortLine): boolean => tone === 'rare';
 	return {
 		columns: [

@@ -3,6 +3,7 @@ import {shortTone} from '../../../report/summary/findings.ts';
 import type {ShortLine, ShortTable} from '../../../report/summary/short-table.ts';
 import {BUYER_STATUS_WORDS, TONE_MARKS} from '../../../report/words.ts';
 import {listStepsOfFailure} from '../../play/failure-modes.ts';
+import {Prose} from '../prose.tsx';
 import {playAlone} from '../visitor-actions.ts';
 import {stage} from '../store.ts';
 
@@ -30,7 +31,7 @@ export function Matrix({
 			</table>
 			<p class="hint">
 				Click a failure to see it happen.
-				{outsideKey !== null && ` ${outsideKey}`}
+				{outsideKey !== null && <Prose text={` ${outsideKey}`} />}
 			</p>
 		</section>
 	);
