@@ -28,10 +28,12 @@ async function cut(design: string, cable: string, mode: string) {
 	return {result, events, resets};
 }
 
-test('the forecast knows the loop', t => {
+test('the forecast knows the loop, and then does not rule out a split brain', t => {
 	const [looping, waiting] = [withoutAdvice(pair(LOOPING)), withoutAdvice(pair('two_node: true'))];
 	t.like(heartbeatOf(looping), {status: 'violated', resetsNodes: true});
 	t.like(heartbeatOf(waiting), {status: 'survived'});
+	t.is(looping.answers.quorum?.splitBrain, 'possible');
+	t.is(waiting.answers.quorum?.splitBrain, 'ruled-out');
 });
 
 test('a run without expectations lasts until a node’s third reset', async t => {

@@ -25,10 +25,10 @@ const TEXT = {
 		'Without `wait_for_all`, nodes that boot meanwhile can form a second cluster with quorum.',
 	loopTitle: 'Two nodes can fence each other in a loop',
 	loop:
-		'With `two_node` and without `wait_for_all`, a fenced node that boots while it is still cut off has quorum alone, and fences the survivor. ' +
-		'That fence loop needs fencing by reboot and a cluster that starts at boot, and was not simulated.',
+		'With `two_node` and `wait_for_all: 0`, a fenced node that boots while it is still cut off has quorum alone, and fences the survivor. ' +
+		'That fence loop needs fencing by reboot and a cluster that starts at boot.',
 	loopGist:
-		'Without `wait_for_all`, a fenced node that boots while cut off can fence the survivor.',
+		'With `wait_for_all: 0`, a fenced node that boots while cut off can fence the survivor.',
 	stopLoop: 'Remove `wait_for_all: 0`, so that a booting node waits for its peer.',
 	stopShrinking: 'Remove `last_man_standing`, or at least set `wait_for_all: 1` beside it.',
 	remedy: 'Remove the options that have no effect, or the ones that disable them.',
@@ -49,7 +49,10 @@ export const quorumConfiguration: Check = {
 	denies: ['quorum', 'users'],
 	harm: null,
 	premises: [],
-	symptoms: null,
+	symptoms: {
+		rank: 1,
+		include: ({id}, {network}) => id === 'split-brain-never' && mayFenceInLoop(network.cluster),
+	},
 	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster === null) {

@@ -26,6 +26,8 @@ const TEXT = {
 	fencedFirst: 'Others start a lost node’s guests only after it has been fenced.',
 	byTimers: 'An isolated node is reset within 70 s; other nodes take its guests after 120 s.',
 	once: (scenarios: number) => `No guest ran on two nodes in ${counted(scenarios, 'scenario')}.`,
+	fenceFailed:
+		'Fencing is on, but did not stop that node in time. Check its timeouts, and that it works while the node is cut off.',
 	remedy: 'Enable fencing: give every node a watchdog, or a device that reliably powers it off.',
 };
 
@@ -64,7 +66,11 @@ export const servicesRunOnce: Check = {
 		const split =
 			cluster?.haFencing === true && !isFencedFirst(cluster) ? findPossibleSplit(cluster) : null;
 		if (longest !== undefined) {
-			return describeOverlaps(overlaps, longest, split === null ? TEXT.remedy : TEXT.oneQuorum);
+			return describeOverlaps(
+				overlaps,
+				longest,
+				split === null ? adviseOnFencing(network) : TEXT.oneQuorum,
+			);
 		}
 		return split === null || split.takes === 'series'
 			? judgeWithoutOverlap(network, guestRuns)
@@ -80,6 +86,13 @@ const isUnfenced = ({cluster}: Network): boolean =>
 	cluster?.haFencing !== true &&
 	!isFencedFirst(cluster) &&
 	cluster?.fencing?.agent !== 'fence_watchdog';
+
+const waitsTooBriefly = ({cluster}: Network): boolean =>
+	cluster?.fencing?.agent === 'fence_watchdog' && !isFencedFirst(cluster);
+
+/** The remedy for a cluster whose fencing is on. */
+const adviseOnFencing = (network: Network): string =>
+	waitsTooBriefly(network) ? TEXT.waitLonger : TEXT.fenceFailed;
 
 function describeOverlaps(
 	overlaps: readonly GuestOverlap[],
@@ -98,13 +111,13 @@ function describeOverlaps(
 	);
 }
 
-function judgeWithoutOverlap({cluster}: Network, guestRuns: readonly ScenarioRun[]): CheckOutcome {
+function judgeWithoutOverlap(network: Network, guestRuns: readonly ScenarioRun[]): CheckOutcome {
 	const values = {twice: 0, scenarios: guestRuns.length};
-	if (cluster?.fencing?.agent === 'fence_watchdog' && !isFencedFirst(cluster)) {
+	if (waitsTooBriefly(network)) {
 		return failed('static', {reason: TEXT.early, remedy: TEXT.waitLonger}, {twice: 0});
 	}
 	return guestRuns.length === 0
-		? passed('static', isFencedFirst(cluster) ? TEXT.fencedFirst : TEXT.byTimers, values)
+		? passed('static', isFencedFirst(network.cluster) ? TEXT.fencedFirst : TEXT.byTimers, values)
 		: passed(evidenceOf(guestRuns), TEXT.once(guestRuns.length), values);
 }
 

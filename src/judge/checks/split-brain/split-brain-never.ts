@@ -4,7 +4,11 @@ import type {Overlap} from '../../../engines/interface/quorum-time.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {awaitsFence, isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {
+	awaitsFence,
+	isFencedFirst,
+	mayFenceInLoop,
+} from '../../../model/network/queries/fencing.ts';
 import {sharesAnything} from '../../impact/judging.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
@@ -22,6 +26,12 @@ const TEXT = {
 	fencedTitle: 'Fencing keeps two partitions from running the same guests',
 	fencedFirst:
 		'Two partitions can have quorum, but one node is fenced before the other starts anything.',
+	loopTitle: 'A fenced node can come back with quorum of its own',
+	loop: {
+		reason:
+			'After each boot of a fenced node that is still cut off, both nodes have quorum until the next fence.',
+		remedy: 'Remove `wait_for_all: 0`, so that a booting node waits for its peer.',
+	},
 	noPartition: 'No partition leaves two sides with quorum.',
 	qdeviceTimers: 'Whether the QDevice can briefly vote for two sides depends on its timers.',
 	neverSeen: (scenarios: number) =>
@@ -50,6 +60,10 @@ export const splitBrainNever: Check = {
 		const {cluster} = input.network;
 		if (cluster === null) {
 			return NO_CLUSTER;
+		}
+		// Neither side starts a guest before its fence is confirmed, so the failure table decides whether this blocks.
+		if (mayFenceInLoop(cluster)) {
+			return {...failed('static', TEXT.loop, {overlaps: 0}), title: TEXT.loopTitle, gate: false};
 		}
 		const runs = input.runs.filter(({events}) => events.length > 0);
 		const overlaps = awaitsFence(cluster) ? [] : overlapsIn(input.network, runs);
