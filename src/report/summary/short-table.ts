@@ -150,7 +150,8 @@ function toSilentLine(result: Result, group: SilentGroup, {hasQuorum, effect}: L
 	const finding = findings.find(
 		candidate => isFatal(candidate) && candidate.checks.some(id => gates.includes(id)),
 	);
-	const damage = isDamaging ? [FORMS.dataAtRisk({})] : [];
+	// The silent costs of earlier releases do not record damage.
+	const damage = isDamaging && group[0].silent.damage === undefined ? [FORMS.dataAtRisk({})] : [];
 	return {
 		tone: finding !== undefined || (isDamaging && result.verdict === 'not-ready') ? 'fail' : 'rare',
 		cells: toCells(
