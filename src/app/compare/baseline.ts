@@ -27,6 +27,7 @@ import {compareBySeeds, type EarlierDesign} from './by-seeds.ts';
 import type {Worse} from './causes.ts';
 import type {JudgedDesign} from './changes.ts';
 import {listNotCompared} from './not-compared.ts';
+import {describeNotJudged} from './not-judged.ts';
 import type {SamplingOptions} from './seed-trials.ts';
 
 export type BaselineOptions = {
@@ -55,7 +56,10 @@ export async function compareWithBaseline(
 	const bySeeds =
 		earlier && (await unlessUnavailable(() => compareBySeeds(proof, earlier, sampling)));
 	const notes = bySeeds?.notes ?? [];
-	const notCompared = listNotCompared(result, options, bySeeds);
+	const notCompared = [
+		...listNotCompared(result, options, bySeeds),
+		...describeNotJudged(earlier, proof),
+	];
 	const engine = {...result.engine, notes: [...result.engine.notes, ...notes]};
 	const pipeline = decideByBaseline({...proof, bySeeds}, options);
 	return {

@@ -1,25 +1,30 @@
 /** BFD of Open vSwitch on a tunnel: what a design says of it, resolved, and what that comes to. */
 import * as z from 'zod';
+import {exercised} from '../../core/key-marks.ts';
 import {duration} from '../../core/fields.ts';
 import {parseDurationMs} from '../../core/units.ts';
 
 /** The defaults are Open vSwitch’s (ovs-vswitchd.conf.db(5), column `bfd` of the table Interface). */
 export const bfdSchema = z
 	.strictObject({
-		minTx: duration(
-			'`min_tx`: the shortest interval at which it sends. Default: `100ms`.',
-		).optional(),
-		minRx: duration(
-			'`min_rx`: the shortest interval at which it wants to receive. Default: `1s`.',
-		).optional(),
-		multiplier: z
-			.int()
-			.min(1)
-			.max(255)
-			.meta({
-				description: '`mult`: missed messages after which the other end is down. Default: 3.',
-			})
-			.optional(),
+		minTx: exercised(
+			duration('`min_tx`: the shortest interval at which it sends. Default: `100ms`.').optional(),
+		),
+		minRx: exercised(
+			duration(
+				'`min_rx`: the shortest interval at which it wants to receive. Default: `1s`.',
+			).optional(),
+		),
+		multiplier: exercised(
+			z
+				.int()
+				.min(1)
+				.max(255)
+				.meta({
+					description: '`mult`: missed messages after which the other end is down. Default: 3.',
+				})
+				.optional(),
+		),
 	})
 	.meta({
 		description:

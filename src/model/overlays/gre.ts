@@ -1,5 +1,6 @@
 /** Ethernet in GRE between two Open vSwitch bridges: a port of each, without a daemon or a state of its own. */
 import * as z from 'zod';
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {bfdColumns, bfdDetectionMs, bfdSchema, resolveBfd} from './_bfd.ts';
 import {
 	backlogQueue,
@@ -24,8 +25,8 @@ const GRE_HEADER_BYTES = 4;
 const KEY_BYTES = 4;
 
 const shape = {
-	between: twoEnds,
-	key: z.int().min(0).max(4_294_967_295).meta({description: 'The GRE key.'}).optional(),
+	between: exercised(twoEnds),
+	key: notJudged(z.int().min(0).max(4_294_967_295).meta({description: 'The GRE key.'}).optional()),
 	bfd: bfdSchema.optional(),
 };
 

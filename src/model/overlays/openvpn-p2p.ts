@@ -1,5 +1,6 @@
 /** OpenVPN between two taps that name each other: no TLS, no encryption, no authentication, so no header of its own. */
 import * as z from 'zod';
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {bug} from '../../core/errors.ts';
 import {isIpv6} from '../../core/address-family.ts';
 import {deviceName, udpPort, wholeSeconds} from '../../core/fields.ts';
@@ -36,16 +37,22 @@ const DEFAULT_PING = '5s';
 const DEFAULT_PING_RESTART = '60s';
 
 const shape = {
-	between: twoEnds,
-	port: udpPort('The UDP port on both ends. Default: 1194.').optional(),
-	ping: wholeSeconds('OpenVPN’s `ping`. Default: `5s`.').optional(),
-	pingRestart: z
-		.union([wholeSeconds('For both ends.'), z.record(deviceName, wholeSeconds('For this end.'))], {
-			error: 'a duration in whole seconds such as `60s`, or a mapping of servers to such durations',
-		})
-		.meta({description: 'OpenVPN’s `ping-restart`. Default: `60s`.'})
-		.optional(),
-	retryPauseMax: retryPauseMaxKey,
+	between: exercised(twoEnds),
+	port: notJudged(udpPort('The UDP port on both ends. Default: 1194.').optional()),
+	ping: exercised(wholeSeconds('OpenVPN’s `ping`. Default: `5s`.').optional()),
+	pingRestart: exercised(
+		z
+			.union(
+				[wholeSeconds('For both ends.'), z.record(deviceName, wholeSeconds('For this end.'))],
+				{
+					error:
+						'a duration in whole seconds such as `60s`, or a mapping of servers to such durations',
+				},
+			)
+			.meta({description: 'OpenVPN’s `ping-restart`. Default: `60s`.'})
+			.optional(),
+	),
+	retryPauseMax: exercised(retryPauseMaxKey),
 };
 
 /** Two ends that name each other, without TLS, encryption or authentication. */

@@ -1,4 +1,5 @@
 /** OpenVPN 2.6 in server mode over tap devices: a star of layer-2 tunnels over UDP. */
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {Netmask} from 'netmask';
 import * as z from 'zod';
 import {bug} from '../../core/errors.ts';
@@ -52,32 +53,42 @@ const DEFAULT_PORT = 1194;
 const ATTEMPT_SILENT_MS_MAX = 30_000;
 
 const shape = {
-	server: reference('The server that the tunnels end at.'),
-	clients: z
-		.array(reference('A server that connects as a client.'))
-		.min(1, {error: 'at least one client'})
-		.max(64, {error: 'at most 64 clients'})
-		.meta({description: 'The servers that connect to it.'}),
-	port: udpPort('The UDP port of the server. Default: 1194.').optional(),
+	server: exercised(reference('The server that the tunnels end at.')),
+	clients: exercised(
+		z
+			.array(reference('A server that connects as a client.'))
+			.min(1, {error: 'at least one client'})
+			.max(64, {error: 'at most 64 clients'})
+			.meta({description: 'The servers that connect to it.'}),
+	),
+	port: notJudged(udpPort('The UDP port of the server. Default: 1194.').optional()),
 	keepalive: z
 		.strictObject({
-			interval: duration('Time between pings in a quiet tunnel.'),
-			timeout: duration('Silence after which a client restarts; the server waits twice as long.'),
+			interval: exercised(duration('Time between pings in a quiet tunnel.')),
+			timeout: exercised(
+				duration('Silence after which a client restarts; the server waits twice as long.'),
+			),
 		})
 		.meta({description: 'OpenVPN’s `keepalive`, in whole seconds. Default: `10s` and `120s`.'})
 		.optional(),
-	retryPauseMax: retryPauseMaxKey,
-	clientToClient: bool(
-		'OpenVPN’s `client-to-client`: whether the server relays between clients. Default: no.',
-	).optional(),
-	multicastRoute: bool('Whether a hook routes 224.0.0.0/4 over the tap. Default: no.').optional(),
-	cipher: z
-		.enum(['AES-256-GCM', 'AES-128-GCM', 'CHACHA20-POLY1305', 'none'])
-		.meta({
-			description:
-				'OpenVPN’s `data-ciphers`; `AES-256-GCM` if not given. With `none` packets are neither encrypted nor authenticated.',
-		})
-		.optional(),
+	retryPauseMax: exercised(retryPauseMaxKey),
+	clientToClient: exercised(
+		bool(
+			'OpenVPN’s `client-to-client`: whether the server relays between clients. Default: no.',
+		).optional(),
+	),
+	multicastRoute: notJudged(
+		bool('Whether a hook routes 224.0.0.0/4 over the tap. Default: no.').optional(),
+	),
+	cipher: exercised(
+		z
+			.enum(['AES-256-GCM', 'AES-128-GCM', 'CHACHA20-POLY1305', 'none'])
+			.meta({
+				description:
+					'OpenVPN’s `data-ciphers`; `AES-256-GCM` if not given. With `none` packets are neither encrypted nor authenticated.',
+			})
+			.optional(),
+	),
 };
 
 export type OpenvpnOptions = {

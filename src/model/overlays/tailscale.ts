@@ -1,4 +1,5 @@
 /** Tailscale is a WireGuard mesh that finds direct paths by itself, and falls back on relays (DERP). */
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {udpPort} from '../../core/fields.ts';
 import {everyPair, memberList, peersFrom} from './_common.ts';
 import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
@@ -14,9 +15,9 @@ const PATH_TRUSTED_MS = 6500;
 const HANDSHAKE_AGAIN_MS = 5000;
 
 const shape = {
-	members: memberList,
-	port: udpPort('tailscaled’s `--port`. Default: 41641.').optional(),
-	relayDelay: relayDelay('`tailscale status` shows `relay`').optional(),
+	members: exercised(memberList),
+	port: notJudged(udpPort('tailscaled’s `--port`. Default: 41641.').optional()),
+	relayDelay: exercised(relayDelay('`tailscale status` shows `relay`').optional()),
 };
 
 type TailscaleOptions = {readonly kind: 'tailscale'; readonly port: number};

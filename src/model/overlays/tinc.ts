@@ -1,5 +1,6 @@
 /** tinc 1.0 with `Mode = switch`: every node is a switch, and frames find their way through the others. */
 import * as z from 'zod';
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {bug} from '../../core/errors.ts';
 import {isIpv6} from '../../core/address-family.ts';
 import {deviceName, reference, udpPort, wholeSeconds} from '../../core/fields.ts';
@@ -53,16 +54,18 @@ const DEFAULT_PORT = 655;
 const PROBING_MS_MAX = 30_000;
 
 const shape = {
-	members: memberList,
-	connectTo: z
-		.record(deviceName, z.array(reference('A server that it connects to.')).max(64))
-		.meta({description: 'tinc’s `ConnectTo`. Default: every server names all others.'})
-		.optional(),
-	port: udpPort('The TCP and UDP port. Default: 655.').optional(),
-	pingInterval: wholeSeconds('tinc’s `PingInterval`. Default: `60s`.').optional(),
-	pingTimeout: wholeSeconds(
-		'tinc’s `PingTimeout`, at most `pingInterval`. Default: `5s`.',
-	).optional(),
+	members: exercised(memberList),
+	connectTo: exercised(
+		z
+			.record(deviceName, z.array(reference('A server that it connects to.')).max(64))
+			.meta({description: 'tinc’s `ConnectTo`. Default: every server names all others.'})
+			.optional(),
+	),
+	port: notJudged(udpPort('The TCP and UDP port. Default: 655.').optional()),
+	pingInterval: exercised(wholeSeconds('tinc’s `PingInterval`. Default: `60s`.').optional()),
+	pingTimeout: exercised(
+		wholeSeconds('tinc’s `PingTimeout`, at most `pingInterval`. Default: `5s`.').optional(),
+	),
 };
 
 type TincSpec = SpecOf<typeof shape>;

@@ -1,5 +1,6 @@
 /** VXLAN of the Linux kernel with a list of peers: every member floods to all others, and nobody passes frames on. */
 import * as z from 'zod';
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {isIpv6} from '../../core/address-family.ts';
 import {udpPort} from '../../core/fields.ts';
 import {
@@ -31,9 +32,9 @@ const VXLAN_HEADER_BYTES = 8;
 const DEFAULT_PORT = 4789;
 
 const shape = {
-	members: memberList,
-	vni: z.int().min(1).max(16_777_215).meta({description: 'The network identifier.'}),
-	port: udpPort('The UDP port. Default: 4789.').optional(),
+	members: exercised(memberList),
+	vni: notJudged(z.int().min(1).max(16_777_215).meta({description: 'The network identifier.'})),
+	port: notJudged(udpPort('The UDP port. Default: 4789.').optional()),
 };
 
 type VxlanOptions = {readonly kind: 'vxlan'; readonly vni: number; readonly port: number};

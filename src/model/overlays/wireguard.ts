@@ -1,4 +1,5 @@
 /** WireGuard, every member with every other: IP packets only, so neither multicast nor bridges. */
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {bug} from '../../core/errors.ts';
 import {addressBits, bracketed} from '../../core/address-family.ts';
 import {udpPort, wholeSeconds} from '../../core/fields.ts';
@@ -30,9 +31,11 @@ import {WIREGUARD_TRAITS, wireguardOverheadBytes, WIREGUARD_TIMES} from './_wire
 const DEFAULT_PORT = 51_820;
 
 const shape = {
-	members: memberList,
-	port: udpPort('The UDP port. Default: 51820.').optional(),
-	persistentKeepalive: wholeSeconds('WireGuard’s `PersistentKeepalive`. Default: off.').optional(),
+	members: exercised(memberList),
+	port: notJudged(udpPort('The UDP port. Default: 51820.').optional()),
+	persistentKeepalive: notJudged(
+		wholeSeconds('WireGuard’s `PersistentKeepalive`. Default: off.').optional(),
+	),
 };
 
 type WireguardOptions = {

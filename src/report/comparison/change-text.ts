@@ -146,6 +146,30 @@ const PROTECTION_WORDS: {
 		`HA no longer retries a failed start of ${formatNameList(names)} (\`maxRestart\`, \`maxRelocate\`).`,
 		`retries a failed start of ${formatNameList(names)}`,
 	],
+	'path-wait'(disks) {
+		const [{wasMs, isMs}] = disks;
+		const stores = listed(disks.map(({store}) => store));
+		const was =
+			wasMs === Infinity
+				? 'waited until a path was back'
+				: `failed after ${formatDurationMs(wasMs)}`;
+		return [
+			`Without a path to ${stores}, writes fail after ${formatDurationMs(isMs)}, which leaves guests read-only. In the baseline they ${was}.`,
+			`lets guests wait longer for a path to ${stores}`,
+		];
+	},
+	'peer-keepalive': names => [
+		`The switches of ${listed(names)} have no \`keepalive\` any more, so both stay active if their peer link fails.`,
+		`has a keepalive between the switches of ${listed(names)}`,
+	],
+	'tie-breaker': ({wasQdevice}) => [
+		`The nodes have an even number of votes, and without ${wasQdevice ? 'the QDevice' : '`auto_tie_breaker`'} nothing decides an even split.`,
+		'decides an even split of the nodes',
+	],
+	'storm-control': names => [
+		`Nothing limits broadcasts at ${listed(names)} any more (\`stormControl\`), so a loop floods the whole network.`,
+		`limits broadcasts at ${listed(names)}`,
+	],
 	encryption({corosync, qdevice}) {
 		const parts = [corosync && 'corosync (`secauth`)', qdevice && 'the QDevice (`tls`)'];
 		return [

@@ -1,5 +1,6 @@
 /** Finds the protections that an edit has removed or weakened. No single failure shows what they are for, so the two designs are read directly. */
 import {groupBy} from '../../../core/group-by.ts';
+import type {Protection} from '../../../core/key-marks.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed, movedGuests} from '../../../model/network/queries/moved-guests.ts';
@@ -16,16 +17,17 @@ import {
 	pairSameGuests,
 	type WithNetwork,
 } from '../../impact/changes/index.ts';
+import {
+	type Edit,
+	pathWait,
+	peerKeepalive,
+	stormControl,
+	tieBreaker,
+	unlessEmpty,
+} from './second-failures.ts';
 
-type Edit = {
-	readonly before: Network;
-	readonly after: Network;
-	/** The guests that both designs have. Removing a guest together with its protection is no regression. */
-	readonly guests: readonly {readonly old: Guest; readonly now: Guest}[];
-};
-
-/** The function that compares each protection. It returns the facts of what was lost, or `null` if nothing was. */
-const PROTECTIONS = {
+/** The rule for each protection that the keys of a design name. It returns the facts of what was lost, or `null` if nothing was. */
+export const PROTECTION_RULES = {
 	'anti-affinity': antiAffinity,
 	backup,
 	'shutdown-policy': shutdownPolicy,
@@ -35,14 +37,18 @@ const PROTECTIONS = {
 	'ceph-copies': cephCopies,
 	'start-retries': startRetries,
 	encryption,
-};
+	'path-wait': pathWait,
+	'peer-keepalive': peerKeepalive,
+	'tie-breaker': tieBreaker,
+	'storm-control': stormControl,
+} satisfies Record<Protection, (edit: Edit) => unknown>;
 
-export type Protection = keyof typeof PROTECTIONS;
+export type {Protection};
 
 export type LostProtection<Kind extends Protection = Protection> = {
 	[Key in Kind]: {
 		readonly protection: Key;
-		readonly lost: NonNullable<ReturnType<(typeof PROTECTIONS)[Key]>>;
+		readonly lost: NonNullable<ReturnType<(typeof PROTECTION_RULES)[Key]>>;
 	};
 }[Kind];
 
@@ -54,7 +60,7 @@ export function findLostProtections(
 		const [old, now] = [guestNamed(before.network, oldName), guestNamed(after.network, name)];
 		return old && now ? {old, now} : [];
 	});
-	return Object.entries(PROTECTIONS).flatMap(([protection, find]) => {
+	return Object.entries(PROTECTION_RULES).flatMap(([protection, find]) => {
 		const lost = find({before: before.network, after: after.network, guests});
 		const status = find === replicationTime ? 'unknown' : 'fail';
 		const facts = {protection, lost} as LostProtection;
@@ -84,12 +90,14 @@ const COSTS: {
 	'replication-time': ({fullMs}) => [{subject: 'full copy', measure: 'estimate', amount: fullMs}],
 	'ceph-copies': ({old, now}) => [{subject: 'fewer copies', measure: 'count', amount: old - now}],
 	'start-retries': names => names.map(lostFor),
+	// The subject has the new wait, so that accepting it covers no other.
+	'path-wait': disks => disks.map(({store, isMs}) => lostFor(`${store} after ${isMs / 1000}s`)),
+	'peer-keepalive': names => names.map(lostFor),
+	'tie-breaker': () => [lostFor('even split')],
+	'storm-control': names => names.map(lostFor),
 	encryption: parts =>
 		Object.entries(parts).flatMap(([part, isLost]) => (isLost ? lostFor(part) : [])),
 };
-
-const unlessEmpty = <Item>([first, ...others]: readonly Item[]) =>
-	first === undefined ? null : ([first, ...others] as const);
 
 /** Lists the pairs of guests that were kept apart and may now share a node. Guests that have no node in common need no rule. */
 function antiAffinity({guests}: Edit) {

@@ -1,5 +1,6 @@
 /** Storage arrays: a chassis with controllers, perhaps mirrored to a second one. */
 import * as z from 'zod';
+import {exercised} from '../../../core/key-marks.ts';
 import {
 	deviceName,
 	duration,
@@ -26,33 +27,42 @@ const controllerSchema = z
 
 const mirrorSchema = z
 	.strictObject({
-		with: deviceName.meta({description: 'The other array.'}),
-		over: z
-			.union(
-				[
-					over('The controllers’ ports for the sync link'),
-					z
-						.array(over('One sync link'))
-						.min(1, {error: 'at least one link'})
-						.max(8, {error: 'at most 8 links'}),
-				],
-				{error: 'the name of a port, or a list with one for each link'},
-			)
-			.meta({
-				description: 'The controllers’ IP port for the sync link (not Fibre Channel), or several.',
-			}),
-		witness: deviceName
-			.meta({
-				description:
-					'The server that decides which array continues without the sync link. Default: none, and only this array ever continues alone.',
-			})
-			.optional(),
-		witnessOver: over(
-			'What the controllers and the witness communicate over, if not the first subnet that they share',
-		).optional(),
-		takeover: duration(
-			'How long I/O pauses until one array continues alone; see the vendor’s figure. Default: 30s, which is an assumption.',
-		).optional(),
+		with: exercised(deviceName.meta({description: 'The other array.'})),
+		over: exercised(
+			z
+				.union(
+					[
+						over('The controllers’ ports for the sync link'),
+						z
+							.array(over('One sync link'))
+							.min(1, {error: 'at least one link'})
+							.max(8, {error: 'at most 8 links'}),
+					],
+					{error: 'the name of a port, or a list with one for each link'},
+				)
+				.meta({
+					description:
+						'The controllers’ IP port for the sync link (not Fibre Channel), or several.',
+				}),
+		),
+		witness: exercised(
+			deviceName
+				.meta({
+					description:
+						'The server that decides which array continues without the sync link. Default: none, and only this array ever continues alone.',
+				})
+				.optional(),
+		),
+		witnessOver: exercised(
+			over(
+				'What the controllers and the witness communicate over, if not the first subnet that they share',
+			).optional(),
+		),
+		takeover: exercised(
+			duration(
+				'How long I/O pauses until one array continues alone; see the vendor’s figure. Default: 30s, which is an assumption.',
+			).optional(),
+		),
 	})
 	.meta({
 		description:
@@ -62,16 +72,18 @@ const mirrorSchema = z
 export const arraySchema = z
 	.strictObject({
 		title: asDescription(text('The array in words.')).optional(),
-		site: reference('Its site: a name under `sites`.').optional(),
-		capacity: size('Usable space for the guests’ disks.').optional(),
+		site: exercised(reference('Its site: a name under `sites`.').optional()),
+		capacity: exercised(size('Usable space for the guests’ disks.').optional()),
 		controllers: z
 			.record(deviceName, controllerSchema)
 			.meta({description: 'Its controllers, the preferred one first.'}),
-		takeover: duration(
-			'How long I/O pauses when a controller fails; see the vendor’s figure. Default: 30s, which is an assumption.',
-		).optional(),
+		takeover: exercised(
+			duration(
+				'How long I/O pauses when a controller fails; see the vendor’s figure. Default: 30s, which is an assumption.',
+			).optional(),
+		),
 		mirror: mirrorSchema.optional(),
-		power: suppliesSchema.optional(),
+		power: exercised(suppliesSchema.optional()),
 		price: purchasePrice,
 		reliability: reliabilitySchema.optional(),
 	})

@@ -1,5 +1,6 @@
 /** The whole design document. */
 import * as z from 'zod';
+import {exercised} from '../../../core/key-marks.ts';
 import {price} from '../../../core/fields.ts';
 import {PROFILES} from '../presets/profiles.ts';
 import {FAILURE_CLASSES, PURPOSES, SURVIVALS} from '../presets/purposes.ts';
@@ -28,11 +29,13 @@ import {asDescription, withoutWork} from './key-effects.ts';
 /** The schema of one name in `/etc/hosts` or the DNS. */
 const hostSchema = z
 	.strictObject({
-		address: address('The address that every server finds for the name.'),
-		except: z
-			.record(deviceName, address('What this server finds instead.'))
-			.meta({description: 'Servers that find another address, in an `/etc/hosts` of their own.'})
-			.optional(),
+		address: exercised(address('The address that every server finds for the name.')),
+		except: exercised(
+			z
+				.record(deviceName, address('What this server finds instead.'))
+				.meta({description: 'Servers that find another address, in an `/etc/hosts` of their own.'})
+				.optional(),
+		),
 	})
 	.meta({description: 'What one server’s name resolves to, by `/etc/hosts` or by the DNS.'});
 
@@ -48,64 +51,78 @@ const premiseSchema = z
 
 const requirementsSchema = z
 	.strictObject({
-		profile: z
-			.enum(Object.keys(PROFILES) as (keyof typeof PROFILES)[])
-			.meta({
-				description:
-					'A platform’s own limits, such as round trips. Default: the stack’s, and in version 2 also idle round trips below 2 ms.',
-			})
-			.optional(),
-		purpose: z
-			.enum(Object.keys(PURPOSES) as (keyof typeof PURPOSES)[])
-			.meta({
-				description:
-					'What the cluster is for, and so which failures it has to survive. Default: derived from what runs on it.',
-			})
-			.optional(),
-		survive: z
-			.partialRecord(z.enum(FAILURE_CLASSES), z.enum(SURVIVALS))
-			.meta({
-				description:
-					'What a failure may cost, where it differs from the purpose. ' +
-					'Failures: `component` (a server, NIC, cable, tunnel, daemon), `shared` (a switch, a power strip), ' +
-					'`site`, `provider`, `array` (a storage box), `cold-start` (a server is missing after a power cut). ' +
-					'Costs: `restart`: guests stay up or restart in time; `run`: other guests stay up, ' +
-					'lost ones can be started; `frozen`: other guests stay up; `accept`: anything but damaged data.',
-			})
-			.optional(),
-		accept: z
-			.record(z.string().max(200), text('Why the owner lives with it.'))
-			.meta({
-				description:
-					'Accepted risks, each with its reason: a single failure such as `switch:core1`, or a check that is not mandatory, such as `check:even-votes`.',
-			})
-			.optional(),
-		maxRtt: duration(
-			'The same as `--max-rtt`: the p99 round trip has to stay below this when idle, after any single failure and under load.',
-		).optional(),
-		lines: z
-			.array(
-				text(
-					'`<metric>: <statistic> <relation> <quantity>`, such as `rtt: p99 < 2ms` (in quotes).',
-				),
-			)
-			.max(50)
-			.meta({
-				description:
-					'Further limits. A line replaces the profile’s line for the same metric and statistic.',
-			})
-			.optional(),
+		profile: exercised(
+			z
+				.enum(Object.keys(PROFILES) as (keyof typeof PROFILES)[])
+				.meta({
+					description:
+						'A platform’s own limits, such as round trips. Default: the stack’s, and in version 2 also idle round trips below 2 ms.',
+				})
+				.optional(),
+		),
+		purpose: exercised(
+			z
+				.enum(Object.keys(PURPOSES) as (keyof typeof PURPOSES)[])
+				.meta({
+					description:
+						'What the cluster is for, and so which failures it has to survive. Default: derived from what runs on it.',
+				})
+				.optional(),
+		),
+		survive: exercised(
+			z
+				.partialRecord(z.enum(FAILURE_CLASSES), z.enum(SURVIVALS))
+				.meta({
+					description:
+						'What a failure may cost, where it differs from the purpose. ' +
+						'Failures: `component` (a server, NIC, cable, tunnel, daemon), `shared` (a switch, a power strip), ' +
+						'`site`, `provider`, `array` (a storage box), `cold-start` (a server is missing after a power cut). ' +
+						'Costs: `restart`: guests stay up or restart in time; `run`: other guests stay up, ' +
+						'lost ones can be started; `frozen`: other guests stay up; `accept`: anything but damaged data.',
+				})
+				.optional(),
+		),
+		accept: exercised(
+			z
+				.record(z.string().max(200), text('Why the owner lives with it.'))
+				.meta({
+					description:
+						'Accepted risks, each with its reason: a single failure such as `switch:core1`, or a check that is not mandatory, such as `check:even-votes`.',
+				})
+				.optional(),
+		),
+		maxRtt: exercised(
+			duration(
+				'The same as `--max-rtt`: the p99 round trip has to stay below this when idle, after any single failure and under load.',
+			).optional(),
+		),
+		lines: exercised(
+			z
+				.array(
+					text(
+						'`<metric>: <statistic> <relation> <quantity>`, such as `rtt: p99 < 2ms` (in quotes).',
+					),
+				)
+				.max(50)
+				.meta({
+					description:
+						'Further limits. A line replaces the profile’s line for the same metric and statistic.',
+				})
+				.optional(),
+		),
 	})
 	.meta({description: 'What the cluster has to survive, and limits for its network.'});
 
 export const designSchema = z
 	.strictObject({
-		schemaVersion: withoutWork(
-			z.literal([1, 2], {error: '2, or 1 for an older design'}).meta({
-				description:
-					'The version of this format. In version 2, idle round trips between nodes have to be below 2 ms, ' +
-					'unless `requirements` has a `profile` or a limit on them. That is the only difference.',
-			}),
+		schemaVersion: exercised(
+			withoutWork(
+				z.literal([1, 2], {error: '2, or 1 for an older design'}).meta({
+					description:
+						'The version of this format. In version 2, idle round trips between nodes have to be below 2 ms, ' +
+						'unless `requirements` has a `profile` or a limit on them. That is the only difference.',
+				}),
+			),
 		),
 		name: asDescription(thingName.meta({description: 'The design’s name in reports and labels.'})),
 		title: asDescription(text('The design in one line. Default: its name.').optional()),
@@ -132,7 +149,7 @@ export const designSchema = z
 				.meta({description: 'Assumptions, repeated in reports.'})
 				.optional(),
 		),
-		unconfirmed: withoutWork(unconfirmedSchema).optional(),
+		unconfirmed: exercised(withoutWork(unconfirmedSchema).optional()),
 		sites: z
 			.record(thingName, siteSchema)
 			.meta({description: 'Places that fail as a whole.'})
@@ -153,7 +170,7 @@ export const designSchema = z
 			.meta({description: 'Lines into providers’ networks.'})
 			.optional(),
 		overlays: z.record(thingName, overlaySchema).meta({description: 'Tunnel networks.'}).optional(),
-		pings: withoutWork(pingsSchema).optional(),
+		pings: exercised(withoutWork(pingsSchema).optional()),
 		hosts: z
 			.record(deviceName, hostSchema)
 			.meta({

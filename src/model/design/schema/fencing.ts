@@ -1,5 +1,6 @@
 /** Pacemaker's fencing: keys are spelt as in its cluster properties, its fence devices and sbd's configuration. */
 import * as z from 'zod';
+import {exercised} from '../../../core/key-marks.ts';
 import {bool, deviceName, duration, reference} from './fields.ts';
 
 const atEach = (value: z.ZodString, what: string) =>
@@ -9,54 +10,72 @@ const atEach = (value: z.ZodString, what: string) =>
 
 export const fencingSchema = z
 	.strictObject({
-		agent: z
-			.enum(['fence_ipmilan', 'fence_sbd', 'fence_watchdog'])
-			.meta({
-				description:
-					'`fence_ipmilan`: over the network to a BMC, and likewise any power switch or hypervisor. ' +
-					'`fence_sbd`: sbd with a shared disk. `fence_watchdog`: ' +
-					'sbd without one, where a node without quorum resets itself. Needed unless `stonith-enabled: false`. ' +
-					'The live lab runs the real Pacemaker with `fence_ipmilan`; sbd is simulated only.',
-			})
-			.optional(),
-		at: atEach(reference('Its place.'), 'a switch, router or provider')
-			.meta({
-				description:
-					'`fence_ipmilan`: the switch, router or provider that the BMCs connect to. Nodes that cannot reach it cannot fence.',
-			})
-			.optional(),
-		independentPower: bool(
-			'`fence_ipmilan`: whether a fence is still confirmed when the node’s site or shared risk has failed, ' +
-				'as with a power switch on another feed. ' +
-				'A BMC loses power with its server. Default: no, unless `at` is a provider.',
-		).optional(),
-		disk: reference('`fence_sbd`: the shared disk, a name under `iscsi`.').optional(),
-		pcmk_delay_base: atEach(duration('How long.'), 'a duration')
-			.meta({
-				description:
-					'How long the others wait before they fence this node, such as `{db1: 10s}`. ' +
-					'Of two nodes that lose contact, the one with the longer delay survives. Default: 0s.',
-			})
-			.optional(),
-		SBD_WATCHDOG_TIMEOUT: duration(
-			'How long the watchdog waits before it resets a hung node. sbd’s `msgwait` is twice that. Default: 5s.',
-		).optional(),
-		'stonith-watchdog-timeout': duration(
-			'`fence_watchdog`: when the others assume a lost node was reset. Default: twice `SBD_WATCHDOG_TIMEOUT`.',
-		).optional(),
-		'stonith-enabled': bool(
-			'Whether lost nodes are fenced before others take their guests. Default: yes.',
-		).optional(),
-		'stonith-timeout': duration(
-			'How long an attempt to fence may take before it fails and is retried. Default: 60s.',
-		).optional(),
-		'no-quorum-policy': z
-			.enum(['stop', 'freeze', 'demote', 'suicide', 'ignore'])
-			.meta({
-				description:
-					'What nodes without quorum do with their guests: end them, let them run, reset themselves, or go on as if they had quorum. Default: `stop`.',
-			})
-			.optional(),
+		agent: exercised(
+			z
+				.enum(['fence_ipmilan', 'fence_sbd', 'fence_watchdog'])
+				.meta({
+					description:
+						'`fence_ipmilan`: over the network to a BMC, and likewise any power switch or hypervisor. ' +
+						'`fence_sbd`: sbd with a shared disk. `fence_watchdog`: ' +
+						'sbd without one, where a node without quorum resets itself. Needed unless `stonith-enabled: false`. ' +
+						'The live lab runs the real Pacemaker with `fence_ipmilan`; sbd is simulated only.',
+				})
+				.optional(),
+		),
+		at: exercised(
+			atEach(reference('Its place.'), 'a switch, router or provider')
+				.meta({
+					description:
+						'`fence_ipmilan`: the switch, router or provider that the BMCs connect to. Nodes that cannot reach it cannot fence.',
+				})
+				.optional(),
+		),
+		independentPower: exercised(
+			bool(
+				'`fence_ipmilan`: whether a fence is still confirmed when the node’s site or shared risk has failed, ' +
+					'as with a power switch on another feed. ' +
+					'A BMC loses power with its server. Default: no, unless `at` is a provider.',
+			).optional(),
+		),
+		disk: exercised(reference('`fence_sbd`: the shared disk, a name under `iscsi`.').optional()),
+		pcmk_delay_base: exercised(
+			atEach(duration('How long.'), 'a duration')
+				.meta({
+					description:
+						'How long the others wait before they fence this node, such as `{db1: 10s}`. ' +
+						'Of two nodes that lose contact, the one with the longer delay survives. Default: 0s.',
+				})
+				.optional(),
+		),
+		SBD_WATCHDOG_TIMEOUT: exercised(
+			duration(
+				'How long the watchdog waits before it resets a hung node. sbd’s `msgwait` is twice that. Default: 5s.',
+			).optional(),
+		),
+		'stonith-watchdog-timeout': exercised(
+			duration(
+				'`fence_watchdog`: when the others assume a lost node was reset. Default: twice `SBD_WATCHDOG_TIMEOUT`.',
+			).optional(),
+		),
+		'stonith-enabled': exercised(
+			bool(
+				'Whether lost nodes are fenced before others take their guests. Default: yes.',
+			).optional(),
+		),
+		'stonith-timeout': exercised(
+			duration(
+				'How long an attempt to fence may take before it fails and is retried. Default: 60s.',
+			).optional(),
+		),
+		'no-quorum-policy': exercised(
+			z
+				.enum(['stop', 'freeze', 'demote', 'suicide', 'ignore'])
+				.meta({
+					description:
+						'What nodes without quorum do with their guests: end them, let them run, reset themselves, or go on as if they had quorum. Default: `stop`.',
+				})
+				.optional(),
+		),
 	})
 	.meta({
 		description:

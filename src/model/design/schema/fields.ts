@@ -1,5 +1,6 @@
 /** The written forms that the design's fields share. Each `error` is the phrase that completes "Write …" in a message. */
 import * as z from 'zod';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {
 	deviceName,
 	form,
@@ -52,8 +53,8 @@ export const address = (description: string) => form(ADDRESS, description);
 export const subnet = (description: string) => form(SUBNET, description);
 
 /** The rent of a server, an uplink or a leased line. */
-export const monthlyPrice = withoutWork(
-	z.number().min(0).meta({description: 'What it costs a month, in euro.'}).optional(),
+export const monthlyPrice = notJudged(
+	withoutWork(z.number().min(0).meta({description: 'What it costs a month, in euro.'}).optional()),
 );
 
 /** The `price` of a part. `compilePrices` finds it in every section of the design. */
@@ -109,13 +110,17 @@ export const vlanTag = (description: string) => wholeNumber(description, {min: 1
 
 export const portVlansSchema = z
 	.strictObject({
-		untagged: vlanTag('The VLAN of frames without a tag. Default: they are dropped.').optional(),
-		tagged: z
-			.union([z.literal('all'), z.array(wholeNumber('A VLAN.', {min: 1, max: 4094})).max(4094)], {
-				error: '`all`, or a list of VLANs from 1 to 4094',
-			})
-			.meta({description: 'The VLANs whose frames pass with their tag. Default: none.'})
-			.optional(),
+		untagged: exercised(
+			vlanTag('The VLAN of frames without a tag. Default: they are dropped.').optional(),
+		),
+		tagged: exercised(
+			z
+				.union([z.literal('all'), z.array(wholeNumber('A VLAN.', {min: 1, max: 4094})).max(4094)], {
+					error: '`all`, or a list of VLANs from 1 to 4094',
+				})
+				.meta({description: 'The VLANs whose frames pass with their tag. Default: none.'})
+				.optional(),
+		),
 	})
 	.meta({
 		description: 'What passes the port: an access port has `untagged` only, a trunk has `tagged`.',

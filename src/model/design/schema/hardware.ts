@@ -1,5 +1,6 @@
 /** The schemas of the hardware: sites, providers, servers, switches, cables and uplinks. */
 import * as z from 'zod';
+import {exercised, notJudged, protecting} from '../../../core/key-marks.ts';
 import {length} from '../../../core/fields.ts';
 import {MEDIA} from '../presets/media.ts';
 import {NETWORK_SCOPES, PROVIDER_PRESETS} from '../presets/providers.ts';
@@ -31,17 +32,19 @@ import {asDescription, withoutWork} from './key-effects.ts';
 export const siteSchema = z
 	.strictObject({
 		title: asDescription(text('The site in words, such as `Paris DC3`.')).optional(),
-		place: withoutWork(
-			z
-				.union([text('A town or a code.'), z.array(z.number()).length(2)], {
-					error: 'a town, a hoster’s location, or coordinates such as `[50.48, 12.34]`',
-				})
-				.meta({
-					description:
-						'Where it is: a city, a hoster’s location such as `fsn1`, coordinates, or its distance from the first site, such as `15km`. ' +
-						'The distance between two sites gives their round trip.',
-				}),
-		).optional(),
+		place: exercised(
+			withoutWork(
+				z
+					.union([text('A town or a code.'), z.array(z.number()).length(2)], {
+						error: 'a town, a hoster’s location, or coordinates such as `[50.48, 12.34]`',
+					})
+					.meta({
+						description:
+							'Where it is: a city, a hoster’s location such as `fsn1`, coordinates, or its distance from the first site, such as `15km`. ' +
+							'The distance between two sites gives their round trip.',
+					}),
+			).optional(),
+		),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
 	})
@@ -49,28 +52,36 @@ export const siteSchema = z
 
 const burstLossSchema = z
 	.strictObject({
-		goodToBad: ratio('Chance that a frame starts a burst.'),
-		badToGood: ratio('Chance that a frame ends it.'),
-		badLoss: ratio('Loss during a burst. Default: 100%.').optional(),
+		goodToBad: exercised(ratio('Chance that a frame starts a burst.')),
+		badToGood: exercised(ratio('Chance that a frame ends it.')),
+		badLoss: exercised(ratio('Loss during a burst. Default: 100%.').optional()),
 	})
 	.meta({description: 'Loss in bursts (Gilbert–Elliott model), on top of `loss`.'});
 
 /** What a line does to frames, in one direction; every key may be left out. */
 const impairmentShape = {
-	oneWayDelay: duration('Delay of a frame in one direction; half of what a ping shows.').optional(),
-	jitter: duration('Spread: each frame takes `oneWayDelay` ± this. At most the delay.').optional(),
-	loss: ratio('Frames lost, independently of each other.').optional(),
+	oneWayDelay: exercised(
+		duration('Delay of a frame in one direction; half of what a ping shows.').optional(),
+	),
+	jitter: exercised(
+		duration('Spread: each frame takes `oneWayDelay` ± this. At most the delay.').optional(),
+	),
+	loss: exercised(ratio('Frames lost, independently of each other.').optional()),
 	burstLoss: burstLossSchema.optional(),
-	duplicate: ratio('Frames that arrive twice.').optional(),
-	reorder: ratio('Frames that are overtaken by later ones.').optional(),
-	corrupt: ratio('Frames with a flipped bit.').optional(),
-	rate: rate('Bandwidth.').optional(),
-	queue: size(
-		'Buffer of the switch port or modem in front of the line; what does not fit is dropped. ' +
-			'Bulk traffic fills it, and corosync waits behind that. Default: 250kB, which is an assumption.',
-	).optional(),
-	mtu: mtuBytes('The largest packet that passes; larger ones are dropped silently.').optional(),
-	multicast: bool('Whether frames to multicast groups pass.').optional(),
+	duplicate: exercised(ratio('Frames that arrive twice.').optional()),
+	reorder: exercised(ratio('Frames that are overtaken by later ones.').optional()),
+	corrupt: exercised(ratio('Frames with a flipped bit.').optional()),
+	rate: exercised(rate('Bandwidth.').optional()),
+	queue: exercised(
+		size(
+			'Buffer of the switch port or modem in front of the line; what does not fit is dropped. ' +
+				'Bulk traffic fills it, and corosync waits behind that. Default: 250kB, which is an assumption.',
+		).optional(),
+	),
+	mtu: exercised(
+		mtuBytes('The largest packet that passes; larger ones are dropped silently.').optional(),
+	),
+	multicast: exercised(bool('Whether frames to multicast groups pass.').optional()),
 };
 
 const mediumSchema = z.enum(MEDIA).meta({
@@ -85,30 +96,38 @@ const reverseSchema = z.strictObject(impairmentShape).meta({
 
 export const providerSchema = z
 	.strictObject({
-		preset: z
-			.enum(Object.keys(PROVIDER_PRESETS) as (keyof typeof PROVIDER_PRESETS)[])
-			.meta({description: 'Supplies all values that are not given here.'}),
+		preset: exercised(
+			z
+				.enum(Object.keys(PROVIDER_PRESETS) as (keyof typeof PROVIDER_PRESETS)[])
+				.meta({description: 'Supplies all values that are not given here.'}),
+		),
 		title: asDescription(text('The provider in words.')).optional(),
-		site: reference('The site of this network, if it has only one.').optional(),
-		kind: z
-			.enum(['routed', 'switched'])
-			.meta({
-				description:
-					'`routed`: layer 3, every server its own segment; `switched`: one layer-2 network.',
-			})
-			.optional(),
-		scope: z
-			.enum(NETWORK_SCOPES)
-			.meta({
-				description:
-					'Who else uses it. `private`: nobody; `public`: other customers, who can read unencrypted traffic; ' +
-					'`internet`: everybody, and it does not fail as a whole. ' +
-					'Default: the preset’s, and `internet` for a provider of that name.',
-			})
-			.optional(),
-		encrypted: bool(
-			'Whether it stands for a VPN that encrypts everything between its uplinks, on routers that the design leaves out. Default: no.',
-		).optional(),
+		site: exercised(reference('The site of this network, if it has only one.').optional()),
+		kind: exercised(
+			z
+				.enum(['routed', 'switched'])
+				.meta({
+					description:
+						'`routed`: layer 3, every server its own segment; `switched`: one layer-2 network.',
+				})
+				.optional(),
+		),
+		scope: exercised(
+			z
+				.enum(NETWORK_SCOPES)
+				.meta({
+					description:
+						'Who else uses it. `private`: nobody; `public`: other customers, who can read unencrypted traffic; ' +
+						'`internet`: everybody, and it does not fail as a whole. ' +
+						'Default: the preset’s, and `internet` for a provider of that name.',
+				})
+				.optional(),
+		),
+		encrypted: exercised(
+			bool(
+				'Whether it stands for a VPN that encrypts everything between its uplinks, on routers that the design leaves out. Default: no.',
+			).optional(),
+		),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
 		...impairmentShape,
@@ -120,12 +139,20 @@ export const providerSchema = z
 
 const resourcesSchema = z
 	.strictObject({
-		cpuCores: wholeNumber('Cores. Guests may overcommit them.', {min: 1, max: 4096}).optional(),
-		memory: memorySize('Main memory, of which the host and each OSD take their share.').optional(),
-		hostMemory: memorySize(
-			'The host’s share, with ZFS’s cache and a Ceph monitor. Default: 2GB, or 3GB with a monitor, which is an assumption.',
-		).optional(),
-		disk: size('Disk space for guests and replicas; on a Ceph host, that of its OSDs.').optional(),
+		cpuCores: exercised(
+			wholeNumber('Cores. Guests may overcommit them.', {min: 1, max: 4096}).optional(),
+		),
+		memory: exercised(
+			memorySize('Main memory, of which the host and each OSD take their share.').optional(),
+		),
+		hostMemory: exercised(
+			memorySize(
+				'The host’s share, with ZFS’s cache and a Ceph monitor. Default: 2GB, or 3GB with a monitor, which is an assumption.',
+			).optional(),
+		),
+		disk: exercised(
+			size('Disk space for guests and replicas; on a Ceph host, that of its OSDs.').optional(),
+		),
 	})
 	.meta({
 		description:
@@ -135,55 +162,69 @@ const resourcesSchema = z
 export const serverSchema = z
 	.strictObject({
 		title: asDescription(text('The server in words.')).optional(),
-		site: reference('Its site: a name under `sites`.').optional(),
-		role: z
-			.enum(['member', 'arbiter', 'firewall', 'bystander'])
-			.meta({
-				description:
-					'`member`: runs corosync (the default with a stack); `arbiter`: runs qnetd only; ' +
-					'`firewall`: routes between the guests on its network and their users behind its ' +
-					'uplinks (a pair shares an entry under `addresses`); `bystander`: none of these.',
-			})
-			.optional(),
-		nodeid: wholeNumber('corosync’s nodeid. Default: numbered in the order of the file.', {
-			min: 1,
-			max: 4_294_967_295,
-		}).optional(),
-		votes: wholeNumber('Votes in votequorum. Default: 1.', {min: 0, max: 1000}).optional(),
+		site: exercised(reference('Its site: a name under `sites`.').optional()),
+		role: exercised(
+			z
+				.enum(['member', 'arbiter', 'firewall', 'bystander'])
+				.meta({
+					description:
+						'`member`: runs corosync (the default with a stack); `arbiter`: runs qnetd only; ' +
+						'`firewall`: routes between the guests on its network and their users behind its ' +
+						'uplinks (a pair shares an entry under `addresses`); `bystander`: none of these.',
+				})
+				.optional(),
+		),
+		nodeid: exercised(
+			wholeNumber('corosync’s nodeid. Default: numbered in the order of the file.', {
+				min: 1,
+				max: 4_294_967_295,
+			}).optional(),
+		),
+		votes: exercised(
+			wholeNumber('Votes in votequorum. Default: 1.', {min: 0, max: 1000}).optional(),
+		),
 		interfaces: z
 			.record(interfaceName, interfaceSchema)
 			.meta({description: 'Its network interfaces.'}),
-		extraStanzas: z
-			.array(
-				z
-					.string()
-					.max(20_000)
-					.regex(/^[\t\n -~\u00a0-\uffff]+$/, {
-						error: 'lines of /etc/network/interfaces without control characters',
-					}),
-			)
-			.max(1000)
-			.meta({
-				description:
-					'Stanzas of /etc/network/interfaces that Ringproof does not model, such as a bridge for guests only. ' +
-					'`export` writes them unchanged; no verdict covers them.',
-			})
-			.optional(),
-		forwards: bool(
-			'Whether it routes for others. Then it may be their gateway. Default: only a firewall does.',
-		).optional(),
-		strictArp: bool(
-			'Whether each NIC answers ARP only for its own addresses (`arp_ignore = 1`, `arp_announce = 2`). Default: no, as in Linux.',
-		).optional(),
-		routes: z
-			.record(subnet('A subnet.'), address('The next hop.'))
-			.meta({
-				description:
-					'Static routes, such as `{10.2.0.0/24: 10.99.0.2}`: a subnet to the server that forwards there, also through a tunnel, or to the router of a provider.',
-			})
-			.optional(),
+		extraStanzas: notJudged(
+			z
+				.array(
+					z
+						.string()
+						.max(20_000)
+						.regex(/^[\t\n -~\u00a0-\uffff]+$/, {
+							error: 'lines of /etc/network/interfaces without control characters',
+						}),
+				)
+				.max(1000)
+				.meta({
+					description:
+						'Stanzas of /etc/network/interfaces that Ringproof does not model, such as a bridge for guests only. ' +
+						'`export` writes them unchanged; no verdict covers them.',
+				})
+				.optional(),
+		),
+		forwards: exercised(
+			bool(
+				'Whether it routes for others. Then it may be their gateway. Default: only a firewall does.',
+			).optional(),
+		),
+		strictArp: exercised(
+			bool(
+				'Whether each NIC answers ARP only for its own addresses (`arp_ignore = 1`, `arp_announce = 2`). Default: no, as in Linux.',
+			).optional(),
+		),
+		routes: exercised(
+			z
+				.record(subnet('A subnet.'), address('The next hop.'))
+				.meta({
+					description:
+						'Static routes, such as `{10.2.0.0/24: 10.99.0.2}`: a subnet to the server that forwards there, also through a tunnel, or to the router of a provider.',
+				})
+				.optional(),
+		),
 		resources: resourcesSchema.optional(),
-		power: suppliesSchema.optional(),
+		power: exercised(suppliesSchema.optional()),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
 		monthlyPriceEur: monthlyPrice,
@@ -196,60 +237,84 @@ const packetsPerSecond = (description: string) =>
 export const switchSchema = z
 	.strictObject({
 		title: asDescription(text('The switch in words.')).optional(),
-		site: reference('Its site: a name under `sites`.').optional(),
-		kind: z
-			.enum(['managed', 'unmanaged', 'linux-bridge', 'openvswitch'])
-			.meta({
-				description:
-					'`unmanaged`: it forwards frames and has no settings. ' +
-					'Default: `managed`. The lab chooses what the switch runs as; ' +
-					'`linux-bridge` or `openvswitch` set that by hand. Without a spanning tree, only `openvswitch` drops BPDUs.',
-			})
-			.optional(),
+		site: exercised(reference('Its site: a name under `sites`.').optional()),
+		kind: notJudged(
+			z
+				.enum(['managed', 'unmanaged', 'linux-bridge', 'openvswitch'])
+				.meta({
+					description:
+						'`unmanaged`: it forwards frames and has no settings. ' +
+						'Default: `managed`. The lab chooses what the switch runs as; ' +
+						'`linux-bridge` or `openvswitch` set that by hand. Without a spanning tree, only `openvswitch` drops BPDUs.',
+				})
+				.optional(),
+		),
 		...bridging,
-		stack: thingName
-			.meta({
-				description:
-					'The stack that it belongs to: its switches act as one, also for bonds, and restart together.',
-			})
-			.optional(),
-		mlag: thingName
-			.meta({
-				description:
-					'The pair that it belongs to (MLAG, vPC, VLT): two switches that are one for bonds, and restart one at a time.',
-			})
-			.optional(),
-		keepalive: bool(
-			'Whether its pair or stack has a heartbeat apart from the peer link (peer keepalive, ' +
-				'backup IP, dual-active detection). If the peer link fails, ' +
-				'the switch that is listed second then shuts its MLAG ports; without it both stay active. Default: no.',
-		).optional(),
-		initDelay: duration(
-			'How long a switch of an MLAG pair keeps its MLAG ports down after a boot, ' +
-				'while its peer runs (reload delay, delay restore). Default: 180s, as on Cumulus Linux.',
-		).optional(),
-		reloadTimer: duration(
-			'How long it keeps them down after a boot if its peer does not appear. Default: 300s, as on Cumulus Linux.',
-		).optional(),
-		lacpIdFallback: bool(
-			'Whether the secondary of an MLAG pair uses its own LACP system id while the primary is dead, as Cumulus Linux does. ' +
-				'All bonds then renegotiate, and forward nothing for 2 s. It needs `keepalive`. Default: no.',
-		).optional(),
-		corosyncPriority: bool(
-			'Whether it sends corosync’s frames ahead of all others (a strict priority queue), so that bulk traffic on its cables does not delay them. Default: no.',
-		).optional(),
+		stack: exercised(
+			thingName
+				.meta({
+					description:
+						'The stack that it belongs to: its switches act as one, also for bonds, and restart together.',
+				})
+				.optional(),
+		),
+		mlag: exercised(
+			thingName
+				.meta({
+					description:
+						'The pair that it belongs to (MLAG, vPC, VLT): two switches that are one for bonds, and restart one at a time.',
+				})
+				.optional(),
+		),
+		keepalive: protecting(
+			['peer-keepalive'],
+			bool(
+				'Whether its pair or stack has a heartbeat apart from the peer link (peer keepalive, ' +
+					'backup IP, dual-active detection). If the peer link fails, ' +
+					'the switch that is listed second then shuts its MLAG ports; without it both stay active. Default: no.',
+			).optional(),
+		),
+		initDelay: exercised(
+			duration(
+				'How long a switch of an MLAG pair keeps its MLAG ports down after a boot, ' +
+					'while its peer runs (reload delay, delay restore). Default: 180s, as on Cumulus Linux.',
+			).optional(),
+		),
+		reloadTimer: notJudged(
+			duration(
+				'How long it keeps them down after a boot if its peer does not appear. Default: 300s, as on Cumulus Linux.',
+			).optional(),
+		),
+		lacpIdFallback: exercised(
+			bool(
+				'Whether the secondary of an MLAG pair uses its own LACP system id while the primary is dead, as Cumulus Linux does. ' +
+					'All bonds then renegotiate, and forward nothing for 2 s. It needs `keepalive`. Default: no.',
+			).optional(),
+		),
+		corosyncPriority: exercised(
+			bool(
+				'Whether it sends corosync’s frames ahead of all others (a strict priority queue), so that bulk traffic on its cables does not delay them. Default: no.',
+			).optional(),
+		),
 		stormControl: z
 			.strictObject({
-				broadcast: packetsPerSecond('Broadcast frames a second and port.').optional(),
-				multicast: packetsPerSecond('Multicast frames a second and port.').optional(),
+				broadcast: protecting(
+					['storm-control'],
+					packetsPerSecond('Broadcast frames a second and port.').optional(),
+				),
+				multicast: exercised(packetsPerSecond('Multicast frames a second and port.').optional()),
 			})
 			.meta({description: 'Limits above which the switch drops frames.'})
 			.optional(),
-		multicast: bool('Whether it forwards frames to multicast groups. Default: yes.').optional(),
-		mtu: mtuBytes(
-			'The largest IP packet that its ports pass. Subtract the Ethernet header if the vendor counts it, as Juniper does. Default: 1500.',
-		).optional(),
-		power: suppliesSchema.optional(),
+		multicast: exercised(
+			bool('Whether it forwards frames to multicast groups. Default: yes.').optional(),
+		),
+		mtu: exercised(
+			mtuBytes(
+				'The largest IP packet that its ports pass. Subtract the Ethernet header if the vendor counts it, as Juniper does. Default: 1500.',
+			).optional(),
+		),
+		power: exercised(suppliesSchema.optional()),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
 	})
@@ -257,39 +322,49 @@ export const switchSchema = z
 
 export const cableSchema = z
 	.strictObject({
-		ends: z
-			.array(reference('`server.interface`, or a switch.'))
-			.length(2, {error: 'a list of two ends such as `[serveur1.eth1, sw1]`'})
-			.meta({description: 'What it connects: `server.interface` or the name of a switch.'}),
+		ends: exercised(
+			z
+				.array(reference('`server.interface`, or a switch.'))
+				.length(2, {error: 'a list of two ends such as `[serveur1.eth1, sw1]`'})
+				.meta({description: 'What it connects: `server.interface` or the name of a switch.'}),
+		),
 		vlans: portVlansSchema
 			.meta({
 				description:
 					'What the switch ports at its ends pass. Default: frames pass as they are, tagged or not.',
 			})
 			.optional(),
-		lag: thingName
-			.meta({
-				description:
-					'The aggregate (LAG, port channel) of cables between switches that it belongs to: they act as one, by LACP.',
-			})
-			.optional(),
-		lacpRate: z
-			.enum(['slow', 'fast'])
-			.meta({
-				description:
-					'With `lag`: the LACP rate at both ends. One cable may state it for its whole LAG. Default: `slow` (a dead link is noticed after 90 s).',
-			})
-			.optional(),
-		medium: mediumSchema.optional(),
-		length: withoutWork(
-			length(
-				'The length of its route. Between two sites, it replaces the distance of their places.',
-			),
-		).optional(),
+		lag: exercised(
+			thingName
+				.meta({
+					description:
+						'The aggregate (LAG, port channel) of cables between switches that it belongs to: they act as one, by LACP.',
+				})
+				.optional(),
+		),
+		lacpRate: exercised(
+			z
+				.enum(['slow', 'fast'])
+				.meta({
+					description:
+						'With `lag`: the LACP rate at both ends. One cable may state it for its whole LAG. Default: `slow` (a dead link is noticed after 90 s).',
+				})
+				.optional(),
+		),
+		medium: exercised(mediumSchema.optional()),
+		length: exercised(
+			withoutWork(
+				length(
+					'The length of its route. Between two sites, it replaces the distance of their places.',
+				),
+			).optional(),
+		),
 		...impairmentShape,
-		serverQueue: size(
-			'What a server’s NIC queues ahead of corosync on this cable. Default: 128kB, which is an assumption.',
-		).optional(),
+		serverQueue: exercised(
+			size(
+				'What a server’s NIC queues ahead of corosync on this cable. Default: 128kB, which is an assumption.',
+			).optional(),
+		),
 		reverse: reverseSchema.optional(),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
@@ -299,12 +374,14 @@ export const cableSchema = z
 
 export const uplinkSchema = z
 	.strictObject({
-		from: reference(
-			'`server.interface`, or a switch. A `vlan` too, for a hoster’s private network (vSwitch, ' +
-				'vRack) on the NIC that has the public line: both are lost with that NIC.',
+		from: exercised(
+			reference(
+				'`server.interface`, or a switch. A `vlan` too, for a hoster’s private network (vSwitch, ' +
+					'vRack) on the NIC that has the public line: both are lost with that NIC.',
+			),
 		),
-		to: reference('A name under `providers`.'),
-		medium: mediumSchema.optional(),
+		to: exercised(reference('A name under `providers`.')),
+		medium: exercised(mediumSchema.optional()),
 		...impairmentShape,
 		reverse: reverseSchema.optional(),
 		reliability: reliabilitySchema.optional(),
@@ -318,14 +395,18 @@ export const sharedRiskSchema = z
 		title: asDescription(
 			text('What is shared, such as `rack 12` or `duct under the street`.'),
 		).optional(),
-		devices: z
-			.array(deviceName)
-			.max(100)
-			.meta({
-				description: 'Servers and switches that fail with it.',
-			})
-			.optional(),
-		cables: z.array(thingName).max(100).meta({description: 'Cables and uplinks.'}).optional(),
+		devices: exercised(
+			z
+				.array(deviceName)
+				.max(100)
+				.meta({
+					description: 'Servers and switches that fail with it.',
+				})
+				.optional(),
+		),
+		cables: exercised(
+			z.array(thingName).max(100).meta({description: 'Cables and uplinks.'}).optional(),
+		),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
 	})

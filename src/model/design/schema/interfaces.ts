@@ -1,5 +1,6 @@
 /** The schema of a server's interfaces: NICs, and the VLANs, bonds and bridges on them. */
 import * as z from 'zod';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {
 	address,
 	addressWithPrefix,
@@ -14,93 +15,121 @@ import {
 
 /** The keys that switches and the bridges in servers share. */
 export const bridging = {
-	spanningTree: z
-		.enum(['none', 'stp', 'rstp'])
-		.meta({description: 'The protocol that blocks loops. Default: `none`.'})
-		.optional(),
-	priority: wholeNumber(
-		'Priority in the election of the spanning tree’s root: the lowest wins. Default: 32768.',
-		{
-			min: 0,
-			max: 61_440,
-		},
-	).optional(),
-	igmpSnooping: bool('Whether it forwards multicast only to ports with listeners.').optional(),
-	igmpQuerier: bool(
-		'Whether it asks for listeners. With snooping and no querier, groups time out.',
-	).optional(),
+	spanningTree: exercised(
+		z
+			.enum(['none', 'stp', 'rstp'])
+			.meta({description: 'The protocol that blocks loops. Default: `none`.'})
+			.optional(),
+	),
+	priority: exercised(
+		wholeNumber(
+			'Priority in the election of the spanning tree’s root: the lowest wins. Default: 32768.',
+			{
+				min: 0,
+				max: 61_440,
+			},
+		).optional(),
+	),
+	igmpSnooping: exercised(
+		bool('Whether it forwards multicast only to ports with listeners.').optional(),
+	),
+	igmpQuerier: exercised(
+		bool(
+			'Whether it asks for listeners. With snooping and no querier, groups time out.',
+		).optional(),
+	),
 };
 
 /** All kinds share one schema, so that an error points at the key and not at the whole interface. */
 export const interfaceSchema = z
 	.strictObject({
-		kind: z
-			.enum(['card', 'vlan', 'bond', 'bridge', 'hba'])
-			.meta({
-				description:
-					'`card` is a NIC. A VLAN, bond or bridge is made of other interfaces. `hba`: a Fibre Channel or SAS port, which has no address. Default: `card`.',
-			})
-			.optional(),
-		address: addressWithPrefix('The address with its prefix length.').optional(),
-		moreAddresses: z
-			.array(addressWithPrefix('An address with its prefix length.'))
-			.max(16)
-			.meta({description: 'Further addresses of this interface.'})
-			.optional(),
-		gateway: address(
-			'The default gateway, in the subnet of this interface. On an uplink it may also be outside a /32 address, or link-local like `fe80::1`.',
-		).optional(),
-		mtu: mtuBytes('The MTU. Default: that of the interfaces below, or 1500.').optional(),
-		of: reference('`vlan`: the interface whose tagged frames it takes.').optional(),
-		tag: vlanTag('`vlan`: the tag.').optional(),
-		ports: z
-			.array(reference('An interface, or the device of an overlay.'))
-			.max(64)
-			.meta({description: '`bond`, `bridge`: its member interfaces.'})
-			.optional(),
-		mode: z
-			.enum([
-				'active-backup',
-				'balance-rr',
-				'balance-xor',
-				'802.3ad',
-				'balance-tlb',
-				'balance-alb',
-				'balance-slb',
-				'balance-tcp',
-				'broadcast',
-			])
-			.meta({
-				description:
-					'`bond`: how the NICs share the traffic. `broadcast` is for a mesh without a switch: every frame goes out of all NICs, and no server forwards.',
-			})
-			.optional(),
-		lacpRate: z
-			.enum(['slow', 'fast'])
-			.meta({
-				description:
-					'`bond` with LACP: how often it sends. Default: `slow` (a dead link is noticed after 90 s). With `balance-slb`, a rate turns LACP on.',
-			})
-			.optional(),
-		switchLacpRate: z
-			.enum(['slow', 'fast'])
-			.meta({
-				description:
-					'`bond` with LACP: the rate that the switch is set to. Each end times out by its own setting. Default: `lacpRate`.',
-			})
-			.optional(),
-		miimon: wholeNumber(
-			'`bond`: how often it checks its links, in milliseconds. With 0 an active-backup bond never fails over. Open vSwitch ignores it. Default: 100.',
-			{min: 0, max: 600_000},
-		).optional(),
-		downdelay: wholeNumber(
-			'`bond`: how long it waits after a link is lost, in milliseconds. It postpones the failover of active-backup. Default: 0.',
-			{min: 0, max: 600_000},
-		).optional(),
-		implementation: z
-			.enum(['linux-bridge', 'openvswitch'])
-			.meta({description: '`bridge`: its software. Default: `linux-bridge`.'})
-			.optional(),
+		kind: exercised(
+			z
+				.enum(['card', 'vlan', 'bond', 'bridge', 'hba'])
+				.meta({
+					description:
+						'`card` is a NIC. A VLAN, bond or bridge is made of other interfaces. `hba`: a Fibre Channel or SAS port, which has no address. Default: `card`.',
+				})
+				.optional(),
+		),
+		address: exercised(addressWithPrefix('The address with its prefix length.').optional()),
+		moreAddresses: exercised(
+			z
+				.array(addressWithPrefix('An address with its prefix length.'))
+				.max(16)
+				.meta({description: 'Further addresses of this interface.'})
+				.optional(),
+		),
+		gateway: exercised(
+			address(
+				'The default gateway, in the subnet of this interface. On an uplink it may also be outside a /32 address, or link-local like `fe80::1`.',
+			).optional(),
+		),
+		mtu: exercised(mtuBytes('The MTU. Default: that of the interfaces below, or 1500.').optional()),
+		of: exercised(reference('`vlan`: the interface whose tagged frames it takes.').optional()),
+		tag: exercised(vlanTag('`vlan`: the tag.').optional()),
+		ports: exercised(
+			z
+				.array(reference('An interface, or the device of an overlay.'))
+				.max(64)
+				.meta({description: '`bond`, `bridge`: its member interfaces.'})
+				.optional(),
+		),
+		mode: exercised(
+			z
+				.enum([
+					'active-backup',
+					'balance-rr',
+					'balance-xor',
+					'802.3ad',
+					'balance-tlb',
+					'balance-alb',
+					'balance-slb',
+					'balance-tcp',
+					'broadcast',
+				])
+				.meta({
+					description:
+						'`bond`: how the NICs share the traffic. `broadcast` is for a mesh without a switch: every frame goes out of all NICs, and no server forwards.',
+				})
+				.optional(),
+		),
+		lacpRate: exercised(
+			z
+				.enum(['slow', 'fast'])
+				.meta({
+					description:
+						'`bond` with LACP: how often it sends. Default: `slow` (a dead link is noticed after 90 s). With `balance-slb`, a rate turns LACP on.',
+				})
+				.optional(),
+		),
+		switchLacpRate: exercised(
+			z
+				.enum(['slow', 'fast'])
+				.meta({
+					description:
+						'`bond` with LACP: the rate that the switch is set to. Each end times out by its own setting. Default: `lacpRate`.',
+				})
+				.optional(),
+		),
+		miimon: exercised(
+			wholeNumber(
+				'`bond`: how often it checks its links, in milliseconds. With 0 an active-backup bond never fails over. Open vSwitch ignores it. Default: 100.',
+				{min: 0, max: 600_000},
+			).optional(),
+		),
+		downdelay: exercised(
+			wholeNumber(
+				'`bond`: how long it waits after a link is lost, in milliseconds. It postpones the failover of active-backup. Default: 0.',
+				{min: 0, max: 600_000},
+			).optional(),
+		),
+		implementation: exercised(
+			z
+				.enum(['linux-bridge', 'openvswitch'])
+				.meta({description: '`bridge`: its software. Default: `linux-bridge`.'})
+				.optional(),
+		),
 		vlans: z
 			.record(interfaceName, portVlansSchema)
 			.meta({
@@ -109,22 +138,24 @@ export const interfaceSchema = z
 			})
 			.optional(),
 		...bridging,
-		extraLines: z
-			.array(
-				z
-					.string()
-					.max(4000)
-					.regex(
-						/^(?!\s*(?:iface|auto|source|source-directory)\s)[\t -~\u00a0-\uffff]*[!-[\]-~\u00a0-\uffff]$/,
-						{error: 'one option on one line, such as `bond-primary eno1`'},
-					),
-			)
-			.max(500)
-			.meta({
-				description:
-					'Further options of its stanza in /etc/network/interfaces, such as `bond-primary eno1`, which `export` writes unless a key contradicts them. ' +
-					'`bond-primary` and those that have a key are modelled. The result names any other that may change a failover.',
-			})
-			.optional(),
+		extraLines: notJudged(
+			z
+				.array(
+					z
+						.string()
+						.max(4000)
+						.regex(
+							/^(?!\s*(?:iface|auto|source|source-directory)\s)[\t -~\u00a0-\uffff]*[!-[\]-~\u00a0-\uffff]$/,
+							{error: 'one option on one line, such as `bond-primary eno1`'},
+						),
+				)
+				.max(500)
+				.meta({
+					description:
+						'Further options of its stanza in /etc/network/interfaces, such as `bond-primary eno1`, which `export` writes unless a key contradicts them. ' +
+						'`bond-primary` and those that have a key are modelled. The result names any other that may change a failover.',
+				})
+				.optional(),
+		),
 	})
 	.meta({description: 'A network interface of a server.'});

@@ -20,25 +20,36 @@ export function withoutWork<Schema extends z.ZodType>(schema: Schema): Schema {
 }
 
 /** Returns the effect that is marked on the key at this path, or on a key above it. */
-export function effectAt(schema: z.core.$ZodType, path: readonly string[]): KeyEffect | undefined {
-	const declared = effects.get(schema)?.effect;
+export const effectAt = (schema: z.core.$ZodType, path: readonly string[]): KeyEffect | undefined =>
+	declaredAt(schema, path, part => effects.get(part)?.effect);
+
+/** Returns the first mark that `read` finds on the way to the key at this path. */
+export function declaredAt<Mark>(
+	schema: z.core.$ZodType,
+	path: readonly string[],
+	read: (schema: z.core.$ZodType) => Mark | undefined,
+): Mark | undefined {
+	const declared = read(schema);
 	if (declared !== undefined) {
 		return declared;
 	}
 	if (schema instanceof z.ZodOptional) {
-		return effectAt(schema.unwrap(), path);
+		return declaredAt(schema.unwrap(), path, read);
 	}
 	if (schema instanceof z.ZodUnion) {
-		return schema.options.map(option => effectAt(option, path)).find(Boolean);
+		return schema.options.map(option => declaredAt(option, path, read)).find(Boolean);
 	}
 	const [key, ...rest] = path;
 	const inner = key === undefined ? undefined : schemaOfKey(schema, key);
-	return inner && effectAt(inner, rest);
+	return inner && declaredAt(inner, rest, read);
 }
 
 function schemaOfKey(schema: z.core.$ZodType, key: string): z.core.$ZodType | undefined {
 	if (schema instanceof z.ZodObject) {
 		return new Map<string, z.core.$ZodType>(Object.entries(schema.shape)).get(key);
+	}
+	if (schema instanceof z.ZodArray) {
+		return schema.element;
 	}
 	return schema instanceof z.ZodRecord ? schema.valueType : undefined;
 }

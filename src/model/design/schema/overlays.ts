@@ -1,5 +1,6 @@
 /** The schema of overlays: the keys that all kinds share, and those that `src/model/overlays` defines for each. */
 import * as z from 'zod';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {duration, rate} from '../../../core/fields.ts';
 import {OVERLAYS} from '../../overlays/index.ts';
 import {address, deviceName, interfaceName, mtuBytes, reference, subnet, text} from './fields.ts';
@@ -9,49 +10,61 @@ import {asDescription, withoutWork} from './key-effects.ts';
 /** The keys that all kinds of overlay share. */
 const commonShape = {
 	title: asDescription(text('The overlay in words.')).optional(),
-	subnet: subnet(
-		'The subnet inside the tunnels; without one all ports belong to bridges.',
-	).optional(),
-	addresses: z
-		.record(deviceName, address('The server’s address inside the tunnels.'))
-		.meta({
-			description:
-				'Server to its address in `subnet`; a server whose tunnel interface belongs to a bridge needs none.',
-		})
-		.optional(),
-	underlay: z
-		.union(
-			[
-				interfaceName,
-				z.record(
-					deviceName,
-					reference('The interface that the tunnel packets of this server leave through.'),
-				),
-			],
-			{error: 'an interface name, or a mapping of servers to interface names'},
-		)
-		.meta({
-			description:
-				'The interface that tunnel packets leave through: one name for all, or one for each server. The interface with the default gateway if not given.',
-		})
-		.optional(),
-	device: interfaceName
-		.meta({
-			description:
-				'The name of the tunnel interface on each server. Default: the first free one (`tap0`, `gre0`, …).',
-		})
-		.optional(),
-	addedRtt: duration(
-		'What the tunnel’s software adds to a round trip through one tunnel, on your hardware. Default: the published range of its kind.',
-	).optional(),
-	rate: withoutWork(
-		rate(
-			'What the tunnel’s software on one server handles for all its peers together, as iperf3 shows it through the tunnel. ' +
-				'Default: an assumption, from published tests of its kind.',
-		),
-	).optional(),
+	subnet: exercised(
+		subnet('The subnet inside the tunnels; without one all ports belong to bridges.').optional(),
+	),
+	addresses: exercised(
+		z
+			.record(deviceName, address('The server’s address inside the tunnels.'))
+			.meta({
+				description:
+					'Server to its address in `subnet`; a server whose tunnel interface belongs to a bridge needs none.',
+			})
+			.optional(),
+	),
+	underlay: exercised(
+		z
+			.union(
+				[
+					interfaceName,
+					z.record(
+						deviceName,
+						reference('The interface that the tunnel packets of this server leave through.'),
+					),
+				],
+				{error: 'an interface name, or a mapping of servers to interface names'},
+			)
+			.meta({
+				description:
+					'The interface that tunnel packets leave through: one name for all, or one for each server. The interface with the default gateway if not given.',
+			})
+			.optional(),
+	),
+	device: notJudged(
+		interfaceName
+			.meta({
+				description:
+					'The name of the tunnel interface on each server. Default: the first free one (`tap0`, `gre0`, …).',
+			})
+			.optional(),
+	),
+	addedRtt: exercised(
+		duration(
+			'What the tunnel’s software adds to a round trip through one tunnel, on your hardware. Default: the published range of its kind.',
+		).optional(),
+	),
+	rate: exercised(
+		withoutWork(
+			rate(
+				'What the tunnel’s software on one server handles for all its peers together, as iperf3 shows it through the tunnel. ' +
+					'Default: an assumption, from published tests of its kind.',
+			),
+		).optional(),
+	),
 	reliability: reliabilitySchema.optional(),
-	mtu: mtuBytes('The MTU of the tunnel interface. Default: the kind’s own default.').optional(),
+	mtu: exercised(
+		mtuBytes('The MTU of the tunnel interface. Default: the kind’s own default.').optional(),
+	),
 };
 
 type Kind = {
@@ -70,7 +83,11 @@ type Schemas<List extends readonly Kind[]> = {readonly [Index in keyof List]: Sc
 /** The schema of each kind of overlay. The cast is needed because TypeScript loses the individual types in `map`. */
 const schemas = OVERLAYS.map(({kind, about, description, shape}: Kind) =>
 	z
-		.strictObject({kind: z.literal(kind).meta({description: about}), ...commonShape, ...shape})
+		.strictObject({
+			kind: exercised(z.literal(kind).meta({description: about})),
+			...commonShape,
+			...shape,
+		})
 		.meta({description}),
 ) as unknown as Schemas<typeof OVERLAYS>;
 

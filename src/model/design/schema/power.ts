@@ -1,5 +1,6 @@
 /** Power feeds, and the supplies with which devices are plugged into them. */
 import * as z from 'zod';
+import {notJudged} from '../../../core/key-marks.ts';
 import {purchasePrice, reference, text} from './fields.ts';
 import {reliabilitySchema} from './reliability.ts';
 import {asDescription} from './key-effects.ts';
@@ -7,12 +8,15 @@ import {asDescription} from './key-effects.ts';
 export const powerFeedSchema = z
 	.strictObject({
 		title: asDescription(text('The feed in words, such as `UPS 1`.')).optional(),
-		kind: z
-			.enum(['ups', 'mains'])
-			.meta({
-				description: '`mains`: a circuit without a UPS. Both fail in the same way. Default: `ups`.',
-			})
-			.optional(),
+		kind: notJudged(
+			z
+				.enum(['ups', 'mains'])
+				.meta({
+					description:
+						'`mains`: a circuit without a UPS. Both fail in the same way. Default: `ups`.',
+				})
+				.optional(),
+		),
 		price: purchasePrice,
 		reliability: reliabilitySchema.optional(),
 	})

@@ -1,5 +1,6 @@
 /** The schema of a part's failure rate and repair time. */
 import * as z from 'zod';
+import {notJudged} from '../../../core/key-marks.ts';
 import {RELIABILITY_PRESETS, type ReliabilityKind} from '../presets/reliability.ts';
 import {duration} from './fields.ts';
 import {withoutWork} from './key-effects.ts';
@@ -7,8 +8,8 @@ import {withoutWork} from './key-effects.ts';
 export const reliabilitySchema = withoutWork(
 	z
 		.strictObject({
-			mtbf: duration('Mean time from a repair to the next failure.'),
-			mttr: duration('Mean time from a failure to its repair.'),
+			mtbf: notJudged(duration('Mean time from a repair to the next failure.')),
+			mttr: notJudged(duration('Mean time from a failure to its repair.')),
 		})
 		.meta({
 			description:

@@ -1,5 +1,6 @@
 /** The cluster stack: corosync's own keys are spelt as in corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
 import * as z from 'zod';
+import {exercised, notJudged, protecting} from '../../../core/key-marks.ts';
 import {STACK_PRESETS} from '../presets/stacks.ts';
 import {
 	address,
@@ -41,98 +42,125 @@ const timerMs = (description: string) =>
 
 const totemSchema = z
 	.strictObject({
-		transport: z
-			.enum(['udp', 'udpu', 'knet'])
-			.meta({description: '`udp`: multicast; `udpu`: unicast; `knet`: kronosnet links.'})
-			.optional(),
-		token: timerMs('Token timeout, before the coefficient.'),
-		token_coefficient: wholeNumber('Added for each node above two. In ms.', {
-			min: 0,
-			max: 60_000,
-		}).optional(),
-		consensus: timerMs('Time to agree on a membership. Default: 1.2 × the effective token.'),
-		join: timerMs('Time between join messages.'),
-		merge: timerMs('Time between checks for other rings.'),
-		send_join: wholeNumber('Random wait before a join message. In ms.', {
-			min: 0,
-			max: 60_000,
-		}).optional(),
-		token_retransmits_before_loss_const: wholeNumber(
-			'Retransmissions before a token counts as lost.',
-			{
+		transport: exercised(
+			z
+				.enum(['udp', 'udpu', 'knet'])
+				.meta({description: '`udp`: multicast; `udpu`: unicast; `knet`: kronosnet links.'})
+				.optional(),
+		),
+		token: exercised(timerMs('Token timeout, before the coefficient.')),
+		token_coefficient: exercised(
+			wholeNumber('Added for each node above two. In ms.', {
+				min: 0,
+				max: 60_000,
+			}).optional(),
+		),
+		consensus: exercised(
+			timerMs('Time to agree on a membership. Default: 1.2 × the effective token.'),
+		),
+		join: exercised(timerMs('Time between join messages.')),
+		merge: exercised(timerMs('Time between checks for other rings.')),
+		send_join: exercised(
+			wholeNumber('Random wait before a join message. In ms.', {
+				min: 0,
+				max: 60_000,
+			}).optional(),
+		),
+		token_retransmits_before_loss_const: exercised(
+			wholeNumber('Retransmissions before a token counts as lost.', {
 				min: 1,
 				max: 1000,
-			},
-		).optional(),
-		link_mode: z
-			.enum(['passive', 'active', 'rr'])
-			.meta({description: 'How knet uses several links. Default: `passive`.'})
-			.optional(),
-		knet_mtu: wholeNumber(
-			'The largest IP packet that knet sends. Default: it discovers the path’s MTU.',
-			{min: 576, max: 65_535},
-		).optional(),
-		secauth: corosyncFlag('Whether messages are encrypted and authenticated.').optional(),
+			}).optional(),
+		),
+		link_mode: exercised(
+			z
+				.enum(['passive', 'active', 'rr'])
+				.meta({description: 'How knet uses several links. Default: `passive`.'})
+				.optional(),
+		),
+		knet_mtu: exercised(
+			wholeNumber('The largest IP packet that knet sends. Default: it discovers the path’s MTU.', {
+				min: 576,
+				max: 65_535,
+			}).optional(),
+		),
+		secauth: protecting(
+			['encryption'],
+			exercised(corosyncFlag('Whether messages are encrypted and authenticated.').optional()),
+		),
 	})
 	.meta({description: 'corosync.conf’s `totem` section.'});
 
 const linkSchema = z
 	.strictObject({
-		over: over('What the link runs over'),
-		knet_link_priority: wholeNumber(
-			'With passive links, the highest is used. Default: 1, which 0 means too.',
-			{
+		over: exercised(over('What the link runs over')),
+		knet_link_priority: exercised(
+			wholeNumber('With passive links, the highest is used. Default: 1, which 0 means too.', {
 				min: 0,
 				max: 255,
-			},
-		).optional(),
-		knet_ping_interval: timerMs('Time between heartbeats. Default: a quarter of the token.'),
-		knet_ping_timeout: timerMs('Silence after which the link is down. Default: half the token.'),
-		knet_pong_count: wholeNumber('Answers after which a link is up again. Default: 2.', {
-			min: 1,
-			max: 127,
-		}).optional(),
-		knet_ping_precision: wholeNumber(
-			'Heartbeats over which the latency is averaged. Default: 2048.',
-			{
+			}).optional(),
+		),
+		knet_ping_interval: exercised(
+			timerMs('Time between heartbeats. Default: a quarter of the token.'),
+		),
+		knet_ping_timeout: exercised(
+			timerMs('Silence after which the link is down. Default: half the token.'),
+		),
+		knet_pong_count: exercised(
+			wholeNumber('Answers after which a link is up again. Default: 2.', {
+				min: 1,
+				max: 127,
+			}).optional(),
+		),
+		knet_ping_precision: notJudged(
+			wholeNumber('Heartbeats over which the latency is averaged. Default: 2048.', {
 				min: 1,
 				max: 1_000_000,
-			},
-		).optional(),
-		mcastaddr: address('The multicast group of the transport udp.').optional(),
-		mcastport: udpPort('The UDP port. Default: 5405 + the link’s number.').optional(),
+			}).optional(),
+		),
+		mcastaddr: notJudged(address('The multicast group of the transport udp.').optional()),
+		mcastport: notJudged(udpPort('The UDP port. Default: 5405 + the link’s number.').optional()),
 	})
 	.meta({description: 'One corosync link (ring).'});
 
 const deviceSchema = z
 	.strictObject({
-		votes: wholeNumber(
-			'Votes of the QDevice. Default: 1 with ffsplit, the nodes’ votes − 1 with lms.',
-			{
+		votes: exercised(
+			wholeNumber('Votes of the QDevice. Default: 1 with ffsplit, the nodes’ votes − 1 with lms.', {
 				min: 1,
 				max: 1000,
-			},
-		).optional(),
+			}).optional(),
+		),
 		net: z
 			.strictObject({
-				host: reference('The QDevice: a server with `role: arbiter`.'),
-				address: address('Its address, if it has several.').optional(),
-				algorithm: z
-					.enum(['ffsplit', 'lms'])
-					.meta({
-						description: 'Default: `ffsplit` for an even number of nodes, `lms` for an odd one.',
-					})
-					.optional(),
-				tie_breaker: z
-					.union([z.enum(['lowest', 'highest']), z.int().min(1)], {
-						error: '`lowest`, `highest` or a nodeid',
-					})
-					.meta({description: 'Whose side wins an even split. Default: `lowest`.'})
-					.optional(),
-				keep_active_partition_tie_breaker: corosyncFlag(
-					'Whether the side that had quorum before wins. Default: yes.',
-				).optional(),
-				tls: corosyncFlag('Whether nodes and QDevice use TLS. Default: no.').optional(),
+				host: protecting(
+					['tie-breaker'],
+					exercised(reference('The QDevice: a server with `role: arbiter`.')),
+				),
+				address: exercised(address('Its address, if it has several.').optional()),
+				algorithm: exercised(
+					z
+						.enum(['ffsplit', 'lms'])
+						.meta({
+							description: 'Default: `ffsplit` for an even number of nodes, `lms` for an odd one.',
+						})
+						.optional(),
+				),
+				tie_breaker: exercised(
+					z
+						.union([z.enum(['lowest', 'highest']), z.int().min(1)], {
+							error: '`lowest`, `highest` or a nodeid',
+						})
+						.meta({description: 'Whose side wins an even split. Default: `lowest`.'})
+						.optional(),
+				),
+				keep_active_partition_tie_breaker: exercised(
+					corosyncFlag('Whether the side that had quorum before wins. Default: yes.').optional(),
+				),
+				tls: protecting(
+					['encryption'],
+					corosyncFlag('Whether nodes and QDevice use TLS. Default: no.').optional(),
+				),
 			})
 			.meta({description: 'corosync.conf’s `net` subsection: the QDevice (qnetd).'}),
 	})
@@ -140,27 +168,36 @@ const deviceSchema = z
 
 const quorumSchema = z
 	.strictObject({
-		expected_votes: wholeNumber('Overrides the sum of the nodes’ votes.', {
-			min: 1,
-			max: 100_000,
-		}).optional(),
-		two_node: corosyncFlag('Quorum of one for two nodes.').optional(),
-		wait_for_all: corosyncFlag(
-			'No quorum after a start until all nodes were seen once.',
-		).optional(),
-		auto_tie_breaker: corosyncFlag('Whether one side of an even split keeps quorum.').optional(),
-		auto_tie_breaker_node: z
-			.union(
-				[z.enum(['lowest', 'highest']), z.array(z.int().min(1)).min(1).max(384), z.int().min(1)],
-				{error: '`lowest`, `highest`, a nodeid or a list of nodeids'},
-			)
-			.meta({description: 'Whose side that is. Default: `lowest`.'})
-			.optional(),
-		last_man_standing: corosyncFlag('Whether expected votes fall as nodes leave.').optional(),
-		last_man_standing_window: timerMs('Time until they fall.'),
-		allow_downscale: corosyncFlag(
-			'Whether expected votes fall when a node shuts down cleanly.',
-		).optional(),
+		expected_votes: exercised(
+			wholeNumber('Overrides the sum of the nodes’ votes.', {
+				min: 1,
+				max: 100_000,
+			}).optional(),
+		),
+		two_node: exercised(corosyncFlag('Quorum of one for two nodes.').optional()),
+		wait_for_all: exercised(
+			corosyncFlag('No quorum after a start until all nodes were seen once.').optional(),
+		),
+		auto_tie_breaker: protecting(
+			['tie-breaker'],
+			exercised(corosyncFlag('Whether one side of an even split keeps quorum.').optional()),
+		),
+		auto_tie_breaker_node: exercised(
+			z
+				.union(
+					[z.enum(['lowest', 'highest']), z.array(z.int().min(1)).min(1).max(384), z.int().min(1)],
+					{error: '`lowest`, `highest`, a nodeid or a list of nodeids'},
+				)
+				.meta({description: 'Whose side that is. Default: `lowest`.'})
+				.optional(),
+		),
+		last_man_standing: exercised(
+			corosyncFlag('Whether expected votes fall as nodes leave.').optional(),
+		),
+		last_man_standing_window: exercised(timerMs('Time until they fall.')),
+		allow_downscale: exercised(
+			corosyncFlag('Whether expected votes fall when a node shuts down cleanly.').optional(),
+		),
 		device: deviceSchema.optional(),
 	})
 	.meta({description: 'corosync.conf’s `quorum` section (votequorum).'});
@@ -183,26 +220,35 @@ const corosyncSchema = z
 
 export const stackSchema = z
 	.strictObject({
-		preset: z
-			.enum(Object.keys(STACK_PRESETS) as (keyof typeof STACK_PRESETS)[])
-			.meta({description: 'Supplies all values that are not given here.'}),
-		clusterName: thingName
-			.meta({description: 'corosync’s cluster_name. Default: the design’s name.'})
-			.optional(),
-		haFencing: bool(
-			'Whether a node with highly available guests resets itself when it loses quorum. Default: yes with Proxmox VE, otherwise no.',
-		).optional(),
+		preset: exercised(
+			z
+				.enum(Object.keys(STACK_PRESETS) as (keyof typeof STACK_PRESETS)[])
+				.meta({description: 'Supplies all values that are not given here.'}),
+		),
+		clusterName: notJudged(
+			thingName
+				.meta({description: 'corosync’s cluster_name. Default: the design’s name.'})
+				.optional(),
+		),
+		haFencing: exercised(
+			bool(
+				'Whether a node with highly available guests resets itself when it loses quorum. Default: yes with Proxmox VE, otherwise no.',
+			).optional(),
+		),
 		fencing: fencingSchema.optional(),
-		haShutdownPolicy: z
-			.enum(['conditional', 'freeze', 'failover', 'migrate'])
-			.meta({
-				description:
-					'What happens to HA guests when their server shuts down cleanly (datacenter.cfg, `ha: ' +
-					'shutdown_policy=…`). `migrate`: they move away first, and return. ' +
-					'`failover`: they stop, and start elsewhere a minute later. `freeze`: they stop until it is back. ' +
-					'`conditional`, the default: `freeze` for a reboot, `failover` for a shutdown.',
-			})
-			.optional(),
+		haShutdownPolicy: protecting(
+			['shutdown-policy'],
+			z
+				.enum(['conditional', 'freeze', 'failover', 'migrate'])
+				.meta({
+					description:
+						'What happens to HA guests when their server shuts down cleanly (datacenter.cfg, `ha: ' +
+						'shutdown_policy=…`). `migrate`: they move away first, and return. ' +
+						'`failover`: they stop, and start elsewhere a minute later. `freeze`: they stop until it is back. ' +
+						'`conditional`, the default: `freeze` for a reboot, `failover` for a shutdown.',
+				})
+				.optional(),
+		),
 		corosync: corosyncSchema.optional(),
 		routing: routingSchema.optional(),
 		ceph: cephSchema.optional(),

@@ -1,48 +1,76 @@
 /** What a design adds to the traffic that follows from its guests and storage. */
 import * as z from 'zod';
+import {exercised, protecting} from '../../../core/key-marks.ts';
 import {bool, duration, over, rateLimit, ratio, reference, wholeNumber} from './fields.ts';
 
 const migrationSchema = z
 	.strictObject({
-		over: over(
-			'The migration network. Default: what the nodes’ names resolve to: ' +
-				'the addresses under `hosts`, else the interface with the default gateway, else `vmbr0`, else the first one',
-		).optional(),
-		limit: rateLimit('Bandwidth limit of each migration.').optional(),
-		workers: wholeNumber('How many run at once on a node (`max_workers`). Default: 4.', {
-			min: 1,
-			max: 1000,
-		}).optional(),
+		over: exercised(
+			over(
+				'The migration network. Default: what the nodes’ names resolve to: ' +
+					'the addresses under `hosts`, else the interface with the default gateway, else `vmbr0`, else the first one',
+			).optional(),
+		),
+		limit: exercised(rateLimit('Bandwidth limit of each migration.').optional()),
+		workers: protecting(
+			['evacuation'],
+			exercised(
+				wholeNumber('How many run at once on a node (`max_workers`). Default: 4.', {
+					min: 1,
+					max: 1000,
+				}).optional(),
+			),
+		),
 	})
 	.meta({description: 'Live migration (datacenter.cfg, `migration` and `bwlimit`).'});
 
 const replicationSchema = z
 	.strictObject({
-		over: over(
-			'The replication network. Proxmox VE has none before version 9, and ignores it. Default: the migration network',
-		).optional(),
-		limit: rateLimit('Bandwidth limit of each job (`rate` in replication.cfg).').optional(),
+		over: exercised(
+			over(
+				'The replication network. Proxmox VE has none before version 9, and ignores it. Default: the migration network',
+			).optional(),
+		),
+		limit: exercised(
+			rateLimit('Bandwidth limit of each job (`rate` in replication.cfg).').optional(),
+		),
 	})
 	.meta({description: 'ZFS replication of the guests that have `replication`.'});
 
 const backupSchema = z
 	.strictObject({
-		to: reference('The backup server: an entry under `servers`, usually with `role: bystander`.'),
-		over: reference(
-			'Its interface that takes the backups. Default: the first one that a node reaches.',
-		).optional(),
-		every: duration('Time between backups. Default: 1d.').optional(),
-		limit: rateLimit('Bandwidth limit of each node (`bwlimit` of the backup job).').optional(),
-		incremental: bool(
-			'Whether only changed data is sent after the first backup, as with Proxmox Backup Server. Default: no.',
-		).optional(),
-		changeDetection: z
-			.enum(['legacy', 'data', 'metadata'])
-			.meta({
-				description:
-					'`pbs-change-detection-mode`. Only with `metadata` does an incremental backup skip reading a container’s unchanged files. Default: `legacy`.',
-			})
-			.optional(),
+		to: protecting(
+			['backup'],
+			exercised(
+				reference('The backup server: an entry under `servers`, usually with `role: bystander`.'),
+			),
+		),
+		over: exercised(
+			reference(
+				'Its interface that takes the backups. Default: the first one that a node reaches.',
+			).optional(),
+		),
+		every: protecting(
+			['backup'],
+			exercised(duration('Time between backups. Default: 1d.').optional()),
+		),
+		limit: exercised(
+			rateLimit('Bandwidth limit of each node (`bwlimit` of the backup job).').optional(),
+		),
+		incremental: exercised(
+			bool(
+				'Whether only changed data is sent after the first backup, as with Proxmox Backup Server. Default: no.',
+			).optional(),
+		),
+		changeDetection: exercised(
+			z
+				.enum(['legacy', 'data', 'metadata'])
+				.meta({
+					description:
+						'`pbs-change-detection-mode`. Only with `metadata` does an incremental backup skip reading a container’s unchanged files. Default: `legacy`.',
+				})
+				.optional(),
+		),
 	})
 	.meta({description: 'A backup job for all guests. All nodes run it at the same time.'});
 
@@ -52,12 +80,19 @@ export const trafficSchema = z
 		replication: replicationSchema.optional(),
 		backup: backupSchema.optional(),
 		guests: z
-			.strictObject({limit: rateLimit('Bandwidth limit of each guest’s NIC (`rate`).').optional()})
+			.strictObject({
+				limit: exercised(rateLimit('Bandwidth limit of each guest’s NIC (`rate`).').optional()),
+			})
 			.meta({description: 'The guests’ own traffic.'})
 			.optional(),
-		changedPerDay: ratio(
-			'The share of each guest’s disk that is rewritten in a day. Without it, replications and incremental backups are timed as full copies and not judged.',
-		).optional(),
+		changedPerDay: protecting(
+			['replication-time'],
+			exercised(
+				ratio(
+					'The share of each guest’s disk that is rewritten in a day. Without it, replications and incremental backups are timed as full copies and not judged.',
+				).optional(),
+			),
+		),
 	})
 	.meta({
 		description:

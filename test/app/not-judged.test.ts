@@ -1,0 +1,81 @@
+/** An edit is judged, weakens a protection, or is listed as not judged. */
+import {readFileSync} from 'node:fs';
+import test from 'ava';
+import {listChanges} from '../../src/app/compare/changes.ts';
+import {describeNotJudged} from '../../src/app/compare/not-judged.ts';
+import {describeChange} from '../../src/report/comparison/change-text.ts';
+import {type Changes, compiled, withKeys} from '../_support/key-edits.ts';
+import {withoutAdvice} from '../_support/without-advice.ts';
+
+const [SAN, PAIR, EVEN] = [
+	'test/fixtures/keys/storage.yaml',
+	'test/fixtures/keys/pacemaker.yaml',
+	'topology/gallery/two-nodes-and-a-pi.yaml',
+].map(file => readFileSync(file, 'utf8')) as [string, string, string];
+
+function sideOf(design: string, changes: Changes) {
+	const designText = withKeys(design, changes);
+	return {designText, network: compiled(designText), result: withoutAdvice(designText)};
+}
+
+const iscsi = (multipath: object, protection = 'cluster-lvm'): Changes => ({
+	'stack/nvme': null,
+	'stack/iscsi': {
+		fast: {
+			target: 'box',
+			initiators: ['n1', 'n2', 'n3'],
+			over: ['sa', 'sb'],
+			protection,
+			multipath,
+		},
+	},
+	'services/db/storage': 'iscsi:fast',
+});
+const retry = (value: unknown): Changes => iscsi({no_path_retry: value});
+const KEEPALIVE = {'switches/sw1/keepalive': true, 'switches/sw2/keepalive': true};
+const NO_DEVICE = {'stack/corosync/quorum/device': null, 'servers/pi/role': 'bystander'};
+const BY_NODE = {...NO_DEVICE, 'stack/corosync/quorum/auto_tie_breaker': true};
+
+test('a protection against a second failure is lost in one direction only (long)', t => {
+	for (const [protection, design, strong, weak] of [
+		['path-wait', SAN, retry('queue'), iscsi({})],
+		['path-wait', SAN, retry(60), retry(2)],
+		['path-wait', SAN, {'stack/nvme/fast/ctrl_loss_tmo': -1}, {}],
+		['path-wait', PAIR, {}, {'stack/iscsi/vms/replacement_timeout': 15}],
+		['peer-keepalive', PAIR, KEEPALIVE, {}],
+		['storm-control', PAIR, {'switches/sw1/stormControl/broadcast': 500}, {}],
+		['tie-breaker', EVEN, {}, NO_DEVICE],
+		['tie-breaker', EVEN, BY_NODE, NO_DEVICE],
+	] as const) {
+		const sides = [sideOf(design, strong), sideOf(design, weak)] as const;
+		const changes = listChanges(...sides, {kinds: ['protection']});
+		t.like(changes, [{protection, direction: 'worse', status: 'fail'}]);
+		t.is(changes.length, 1);
+		t.notRegex(changes.map(describeChange).join(), /undefined|Infinity|NaN/);
+	}
+});
+
+test('a faster change of path, and another way to break a tie, lose no protection', t => {
+	const faster = iscsi({no_path_retry: 'queue', fast_io_fail_tmo: 1});
+	const lost = (design: string, before: Changes, after: Changes) =>
+		listChanges(sideOf(design, before), sideOf(design, after), {kinds: ['protection']});
+	t.deepEqual(lost(SAN, retry('queue'), faster), []);
+	t.deepEqual(lost(EVEN, {}, BY_NODE), []);
+});
+
+test('an edit that nothing judged is listed, and no other', t => {
+	const before = sideOf(PAIR, {});
+	const listed = (changes: Changes) => describeNotJudged(before, sideOf(PAIR, changes));
+	const lines = {'servers/n1/interfaces/bond0/extraLines': ['bond-xmit-hash-policy layer3+4']};
+	const memory = {'services/vm1/memory': '15GiB'};
+	t.deepEqual(listed({...lines, ...memory}), [
+		'Changed, and not judged: servers.n1.interfaces.bond0.extraLines.',
+	]);
+	t.deepEqual(listed(memory), []);
+	t.deepEqual(listed({title: 'Renamed', 'switches/sw1/price': '900 EUR'}), []);
+	t.deepEqual(listed(KEEPALIVE), []);
+	t.regex(listed({'services/vm1/maxRestart': 5}).join(), /services\.vm1\.maxRestart/);
+	// No switch has a spanning tree, so this key changes nothing here.
+	t.regex(listed({'times/edgePort': '30s'}).join(), /times\.edgePort/);
+	t.deepEqual(describeNotJudged(undefined, before), []);
+});
