@@ -4,13 +4,8 @@ import type {arraySchema} from './schema/arrays.ts';
 import type {designSchema} from './schema/design.ts';
 import type {interfaceSchema} from './schema/interfaces.ts';
 import type {overlaySchema} from './schema/overlays.ts';
-import type {
-	cableSchema,
-	providerSchema,
-	serverSchema,
-	switchSchema,
-	uplinkSchema,
-} from './schema/hardware.ts';
+import type {cableSchema, providerSchema, serverSchema, uplinkSchema} from './schema/hardware.ts';
+import type {switchSchema} from './schema/switches.ts';
 import type {floatingAddressSchema, serviceSchema} from './schema/services.ts';
 import type {stackSchema} from './schema/stack.ts';
 

@@ -58,7 +58,7 @@ export function peerKeepalive({before, after}: Edit) {
 
 /** Finds a cluster with an even number of votes in which nothing decides an even split any more. */
 export function tieBreaker({before: {cluster: old}, after: {cluster: now}}: Edit) {
-	if (old === null || now === null || now.qdevice !== null || now.quorum.autoTieBreaker) {
+	if (old === null || now?.qdevice !== null || now.quorum.autoTieBreaker) {
 		return null;
 	}
 	const isEven = sum(now.members.map(({votes}) => votes)) % 2 === 0;

@@ -12,9 +12,9 @@ import {
 	serverSchema,
 	sharedRiskSchema,
 	siteSchema,
-	switchSchema,
 	uplinkSchema,
 } from './hardware.ts';
+import {switchSchema} from './switches.ts';
 import {overlaySchema} from './overlays.ts';
 import {pingsSchema} from './pings.ts';
 import {powerFeedSchema} from './power.ts';

@@ -1,6 +1,6 @@
-/** The schemas of the hardware: sites, providers, servers, switches, cables and uplinks. */
+/** The schemas of the hardware: sites, providers, servers, cables and uplinks. */
 import * as z from 'zod';
-import {exercised, notJudged, protecting} from '../../../core/key-marks.ts';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {length} from '../../../core/fields.ts';
 import {MEDIA} from '../presets/media.ts';
 import {NETWORK_SCOPES, PROVIDER_PRESETS} from '../presets/providers.ts';
@@ -24,7 +24,7 @@ import {
 	thingName,
 	wholeNumber,
 } from './fields.ts';
-import {bridging, interfaceSchema} from './interfaces.ts';
+import {interfaceSchema} from './interfaces.ts';
 import {suppliesSchema} from './power.ts';
 import {reliabilitySchema} from './reliability.ts';
 import {asDescription, withoutWork} from './key-effects.ts';
@@ -230,95 +230,6 @@ export const serverSchema = z
 		monthlyPriceEur: monthlyPrice,
 	})
 	.meta({description: 'A node, or another server that runs daemons.'});
-
-const packetsPerSecond = (description: string) =>
-	wholeNumber(description, {min: 1, max: 100_000_000});
-
-export const switchSchema = z
-	.strictObject({
-		title: asDescription(text('The switch in words.')).optional(),
-		site: exercised(reference('Its site: a name under `sites`.').optional()),
-		kind: notJudged(
-			z
-				.enum(['managed', 'unmanaged', 'linux-bridge', 'openvswitch'])
-				.meta({
-					description:
-						'`unmanaged`: it forwards frames and has no settings. ' +
-						'Default: `managed`. The lab chooses what the switch runs as; ' +
-						'`linux-bridge` or `openvswitch` set that by hand. Without a spanning tree, only `openvswitch` drops BPDUs.',
-				})
-				.optional(),
-		),
-		...bridging,
-		stack: exercised(
-			thingName
-				.meta({
-					description:
-						'The stack that it belongs to: its switches act as one, also for bonds, and restart together.',
-				})
-				.optional(),
-		),
-		mlag: exercised(
-			thingName
-				.meta({
-					description:
-						'The pair that it belongs to (MLAG, vPC, VLT): two switches that are one for bonds, and restart one at a time.',
-				})
-				.optional(),
-		),
-		keepalive: protecting(
-			['peer-keepalive'],
-			bool(
-				'Whether its pair or stack has a heartbeat apart from the peer link (peer keepalive, ' +
-					'backup IP, dual-active detection). If the peer link fails, ' +
-					'the switch that is listed second then shuts its MLAG ports; without it both stay active. Default: no.',
-			).optional(),
-		),
-		initDelay: exercised(
-			duration(
-				'How long a switch of an MLAG pair keeps its MLAG ports down after a boot, ' +
-					'while its peer runs (reload delay, delay restore). Default: 180s, as on Cumulus Linux.',
-			).optional(),
-		),
-		reloadTimer: notJudged(
-			duration(
-				'How long it keeps them down after a boot if its peer does not appear. Default: 300s, as on Cumulus Linux.',
-			).optional(),
-		),
-		lacpIdFallback: exercised(
-			bool(
-				'Whether the secondary of an MLAG pair uses its own LACP system id while the primary is dead, as Cumulus Linux does. ' +
-					'All bonds then renegotiate, and forward nothing for 2 s. It needs `keepalive`. Default: no.',
-			).optional(),
-		),
-		corosyncPriority: exercised(
-			bool(
-				'Whether it sends corosync’s frames ahead of all others (a strict priority queue), so that bulk traffic on its cables does not delay them. Default: no.',
-			).optional(),
-		),
-		stormControl: z
-			.strictObject({
-				broadcast: protecting(
-					['storm-control'],
-					packetsPerSecond('Broadcast frames a second and port.').optional(),
-				),
-				multicast: exercised(packetsPerSecond('Multicast frames a second and port.').optional()),
-			})
-			.meta({description: 'Limits above which the switch drops frames.'})
-			.optional(),
-		multicast: exercised(
-			bool('Whether it forwards frames to multicast groups. Default: yes.').optional(),
-		),
-		mtu: exercised(
-			mtuBytes(
-				'The largest IP packet that its ports pass. Subtract the Ethernet header if the vendor counts it, as Juniper does. Default: 1500.',
-			).optional(),
-		),
-		power: exercised(suppliesSchema.optional()),
-		reliability: reliabilitySchema.optional(),
-		price: purchasePrice,
-	})
-	.meta({description: 'A layer-2 switch.'});
 
 export const cableSchema = z
 	.strictObject({

@@ -15,7 +15,6 @@ import {
 import {fencingSchema} from './fencing.ts';
 import {
 	cephSchema,
-	drbdSchema,
 	glusterSchema,
 	hbaDiskSchema,
 	iscsiSchema,
@@ -23,6 +22,7 @@ import {
 	sanlockSchema,
 	shareSchema,
 } from './storage.ts';
+import {drbdSchema} from './drbd.ts';
 import {routingSchema} from './routing.ts';
 
 /** Keys that corosync refuses beside a quorum device (exec/votequorum.c, votequorum_readconfig). */
