@@ -67,7 +67,7 @@ export function tieBreaker({before: {cluster: old}, after: {cluster: now}}: Edit
 		: null;
 }
 
-export function stormControl({before, after}: Edit) {
+export function stormControl({before, after}: Edit): readonly string[] | null {
 	const limits = (network: Network, wanted: boolean) =>
 		switchesOf(network).flatMap(({id, stormControl: control}) =>
 			(typeof control?.broadcastPacketsPerSecond === 'number') === wanted ? id : [],
