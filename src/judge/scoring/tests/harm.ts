@@ -44,7 +44,7 @@ export type TestHarm = {
 	readonly kind: HarmKind;
 	readonly text: string;
 	readonly symptom: Symptom;
-	/** Ranks harm of one kind: the summed length of outages, or a number of guests. */
+	/** Ranks harm of one kind: the summed length of outages, or a number of guests or nodes. */
 	readonly size?: number;
 	/**
 	 * For each outage or reset, the assumed wait that decided it: with the fastest plausible value, there might have been no harm. `undefined`: no
@@ -328,7 +328,15 @@ function resets(watchedRun: WatchedRun): readonly TestHarm[] {
 	const waits = events.map(({atMs}) => waitBehindHarm(watchedRun, atMs));
 	return first === undefined
 		? []
-		: [{kind: 'reset', text, symptom: {atMs: first.atMs, about: 'reset'}, waits}];
+		: [
+				{
+					kind: 'reset',
+					text,
+					symptom: {atMs: first.atMs, about: 'reset'},
+					size: nodes.length,
+					waits,
+				},
+			];
 }
 
 /** Reports trouble with corosync.conf after the last claim about it. A refused reload keeps quorum, so nothing else would show it. */
