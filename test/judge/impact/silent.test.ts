@@ -52,7 +52,10 @@ test('a hang has a line of its own, and the answers say “outright” and keep 
 	t.notRegex(JSON.stringify(lines.map(({cells}) => cells)), /hangs|stop|unreachable/);
 	t.like(outsideLines, [
 		{tone: 'rare', cells: ['switch1 hangs', 'lost', 'all 3 stop']},
-		{tone: 'rare', cells: ['one of 3 cables goes silent', 'holds', '1 is unreachable']},
+		{
+			tone: 'rare',
+			cells: ['one of 3 cables goes silent', 'holds', 'vm1, vm2 or vm3 is unreachable'],
+		},
 	]);
 });
 

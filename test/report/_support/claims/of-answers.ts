@@ -1,4 +1,5 @@
 /** The answers on quorum and guests, held against the raw events of every run with a single failure. */
+import {countSubject} from './of-rows.ts';
 import {type Aftermath, type GuestFate, readAftermath, splitHistory} from './history.ts';
 import {type Law, readDurationMs, type Reported, testMatches} from './law.ts';
 
@@ -79,10 +80,11 @@ export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 
 	'no node leaves more guests without HA down than the answer says': answerLaw(
 		GUESTS,
-		/stay down: (?:up to |all )?(\d+)[^,]*\(no HA\)/g,
-		(report, count) =>
+		/stay down: ([^(]+) \((?:no HA|local disk)/g,
+		(report, subject = '') =>
 			listAftermaths(report, 'node').every(
-				({guests}) => guests.filter(({state}) => state === 'stopped').length <= Number(count),
+				({guests}) =>
+					guests.filter(({state}) => state === 'stopped').length <= countSubject(subject),
 			),
 	),
 

@@ -72,7 +72,7 @@ function readCount(cell: string, verb: string): number {
 		.reduce((count, subject) => count + countSubject(subject), 0);
 }
 
-function countSubject(words: string): number {
+export function countSubject(words: string): number {
 	const [, number] = /^(?:up to |all )?(\d+)(?: of |$)/.exec(words) ?? [];
 	const [, first, last] = /(\d+)\D* to \D*(\d+)/.exec(words) ?? [];
 	if (number !== undefined || first !== undefined) {
@@ -187,7 +187,8 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 		const lostMs = [...amounts.matchAll(new RegExp(TIME, 'g'))].map(([time]) =>
 			readDurationMs(time),
 		);
-		return intervalsMs.length === 0
+		// A guest that finds no memory starts from no replica.
+		return intervalsMs.length === 0 || !/restart|stays? down/.test(cell)
 			? null
 			: cell.includes('any amount') || Math.max(...intervalsMs) <= Math.max(...lostMs);
 	}),
