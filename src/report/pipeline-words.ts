@@ -1,6 +1,6 @@
 /** A run's status in a few words, where something else than the verdict decided its exit code. */
 import {counted} from '../core/text.ts';
-import {partsOfClaim, type Pipeline, pipelineOf} from '../judge/scoring/pipeline.ts';
+import {type Blocker, partsOfClaim, type Pipeline, pipelineOf} from '../judge/scoring/pipeline.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import type {ClaimResult, TestResult} from '../judge/scoring/tests/schema.ts';
 import {summariseTests} from './test/words.ts';
@@ -83,11 +83,9 @@ export const HOW_TO_ACCEPT = 'To accept it, add this to the design, with your re
 /** Says how to accept these blockers of a comparison, on several lines. It is `null` if they cannot be accepted. */
 export function describeHowToAcceptBlockers(
 	{causes = []}: Pipeline,
-	isMeant: (id: string) => boolean,
+	isMeant: (blocker: Blocker) => boolean,
 ): string | null {
-	const keys = causes.flatMap(({blockers, key}) =>
-		blockers.some(({id}) => isMeant(id)) ? key : [],
-	);
+	const keys = causes.flatMap(({blockers, key}) => (blockers.some(isMeant) ? key : []));
 	return keys.length === 0 ? null : [`${HOW_TO_ACCEPT}:`, ...formatLinesToAccept(keys)].join('\n');
 }
 
@@ -97,5 +95,5 @@ export function describeHowToAcceptClaim(
 	claim: ClaimResult,
 ): string | null {
 	const parts = new Set(partsOfClaim(result, test, claim).map(({id}) => id));
-	return describeHowToAcceptBlockers(pipelineOf(result), id => parts.has(id));
+	return describeHowToAcceptBlockers(pipelineOf(result), ({id}) => parts.has(id));
 }

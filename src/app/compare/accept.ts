@@ -13,7 +13,13 @@ import {
 	writeKey,
 } from './acceptance-keys.ts';
 import {joinFailures} from './blockers.ts';
-import {type Acceptable, groupByCause, listAcceptable, type Worse} from './causes.ts';
+import {
+	type Acceptable,
+	groupByCause,
+	listAcceptable,
+	listFindingsAbout,
+	type Worse,
+} from './causes.ts';
 
 type Decision = Pick<Pipeline, 'blockers' | 'acceptable' | 'causes' | 'accepted' | 'unusedEntries'>;
 
@@ -50,10 +56,16 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 		);
 	const openGroups = groups.filter(({members}) => members.some(member => open.has(member)));
 	const line = worse.isOneEdit === true ? joinKeys(openGroups.map(({key}) => key)) : null;
-	const causes =
-		line === null
-			? openGroups.map(({members, key}) => ({blockers: blockersOf(members), key}))
-			: [{blockers: blockersOf(all), key: line}];
+	const causes = (line === null ? openGroups : [{members: all, key: line}]).map(
+		({members, key}) => ({
+			blockers: blockersOf(members),
+			key,
+			findings: listFindingsAbout(
+				members.filter(member => open.has(member)),
+				result,
+			),
+		}),
+	);
 	const accepted = valid.flatMap(({id, because, keys}) => {
 		const covered = all.filter(
 			regression =>

@@ -3,7 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {type Cost, statusCost} from '../../judge/impact/changes/index.ts';
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {listExpectationCosts} from '../../judge/scoring/changes/of-tests.ts';
-import type {Finding} from '../../judge/scoring/findings/read.ts';
+import {type Finding, isOfCheck, UNTESTED} from '../../judge/scoring/findings/read.ts';
 import {type Blocker, blockerIdOf, listRunExpectations} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {type Regression, regressionsOf} from '../../report/summary/regressions.ts';
@@ -128,3 +128,24 @@ const reports = (finding: Finding, {id, change}: Acceptable): boolean =>
 	(change?.kind === 'answer' && change.after.findings.includes(finding.id)) ||
 	finding.checks.includes(id) ||
 	blockerIdOf(finding) === id;
+
+/**
+ * Lists the findings that are about these regressions. A finding counts only if what it speaks of first got worse, because it may also gather checks and
+ * failures of a flaw that the design had already.
+ */
+export function listFindingsAbout(
+	regressions: readonly Acceptable[],
+	{findings}: Result,
+): readonly string[] {
+	const ids = new Set(regressions.map(({id}) => id));
+	const ofAnswers = regressions.flatMap(({change}) =>
+		change?.kind === 'answer'
+			? change.after.findings.filter(id => !change.before.findings.includes(id))
+			: [],
+	);
+	const isAbout = (finding: Finding): boolean =>
+		ids.has(blockerIdOf(finding)) ||
+		ofAnswers.includes(finding.id) ||
+		ids.has(isOfCheck(finding) ? finding.id : `failure:${finding.failures[0] ?? ''}`);
+	return findings.filter(finding => finding.id !== UNTESTED && isAbout(finding)).map(({id}) => id);
+}

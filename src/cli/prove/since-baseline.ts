@@ -10,12 +10,14 @@ import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {
 	type KeyDifference,
 	listDesignDifferences,
-	listEdits,
+	listEditsAndRenames,
 } from '../../model/design/differences.ts';
 import {verdictText} from '../../report/summary/findings.ts';
 import {testMarkOf} from '../../report/test/words.ts';
 import {scoreWords, TONE_MARKS} from '../../report/words.ts';
 import {describeEdit} from '../compare/design-changes.ts';
+import {listGains} from '../../app/compare/gains.ts';
+import {listed} from '../../core/text.ts';
 
 type SinceBaseline = NonNullable<Result['sinceBaseline']>;
 
@@ -49,13 +51,30 @@ export function describeSinceBaseline(
 		);
 	});
 	const edits =
-		earlier?.designText === undefined
-			? undefined
-			: locateEdits(
-					listEdits(earlier.designText, design.text),
-					expandRanges(readYaml(design.text, design.file)).placeOf,
-				);
-	return {outcomes, ...(edits && {edits: [...edits, ...ofTests]})};
+		earlier?.designText === undefined ? undefined : locateDesignEdits(earlier.designText, design);
+	const gains = earlier && !isOfTests ? listGains(earlier, {network: design.network, result}) : [];
+	return {
+		outcomes,
+		...(gains.length > 0 && {gains}),
+		...(edits && {edits: [...edits, ...ofTests]}),
+	};
+}
+
+/** The renames come last, as one edit for each section. They name no part, so that no error is moved to them. */
+function locateDesignEdits(
+	earlierText: string,
+	{text, file}: Design,
+): NonNullable<SinceBaseline['edits']> {
+	const {edits, renames} = listEditsAndRenames(earlierText, text);
+	const {placeOf} = expandRanges(readYaml(text, file));
+	const ofRenames = [...groupBy(renames, ({path}) => path.slice(0, -1).join('.'))].flatMap(
+		([section, same]) => {
+			const place = placeOf(same[0].path, 'key');
+			const pairs = same.map(({path, was}) => `${was} to ${path.at(-1) ?? ''}`);
+			return place ? {text: `${section}: renamed ${listed(pairs)}`, place, names: []} : [];
+		},
+	);
+	return [...locateEdits(edits, placeOf), ...ofRenames];
 }
 
 const VERDICT = 'Verdict';

@@ -31,6 +31,10 @@ export const pipelineSchema = z.object({
 			z.object({
 				blockers: z.array(findingSchema),
 				key: z.string().describe('The key of `acceptable` that accepts them all.'),
+				findings: z
+					.array(z.string())
+					.optional()
+					.describe('The ids of the findings that are about what got worse.'),
 			}),
 		)
 		.optional()
@@ -83,6 +87,7 @@ export const sinceBaselineSchema = z.object({
 	outcomes: z
 		.array(z.object({subject: z.string(), before: z.string(), after: z.string()}))
 		.describe('The verdict, and each answer or test that changed, in words.'),
+	gains: z.array(z.string()).optional().describe('What got better in the design, in words.'),
 	edits: z
 		.array(
 			z.object({

@@ -5,13 +5,10 @@ import {isMapping} from '../../core/ranges.ts';
 import {specOf} from './load-design.ts';
 import {designSchema} from './schema/design.ts';
 import {effectAt, type KeyEffect} from './schema/key-effects.ts';
+import {separateRenames} from './renames.ts';
+import type {KeyDifference} from './differences.types.ts';
 
-export type KeyDifference = {
-	readonly path: readonly string[];
-	/** The value on each side, or `undefined` if that design lacks the key. */
-	readonly before: unknown;
-	readonly after: unknown;
-};
+export type {KeyDifference};
 
 /** Lists the differences between two designs. A part that `countsAsOne` accepts is one difference, however many of its keys differ. */
 export function listDesignDifferences(
@@ -38,8 +35,19 @@ export function listDesignDifferences(
 }
 
 /** Lists the edits from one design's text to another's. The same change to several parts is one edit. A path's second key names the part. */
-export function listEdits(first: string, second: string) {
-	const differences = listDesignDifferences({before: specOf(first), after: specOf(second)});
+export const listEdits = (first: string, second: string) =>
+	groupEdits(listDifferences(first, second));
+
+/** The same, but a part that was only renamed is no edit. */
+export function listEditsAndRenames(first: string, second: string) {
+	const {renames, others} = separateRenames(listDifferences(first, second));
+	return {renames, edits: groupEdits(others)};
+}
+
+const listDifferences = (first: string, second: string) =>
+	listDesignDifferences({before: specOf(first), after: specOf(second)});
+
+function groupEdits(differences: readonly KeyDifference[]) {
 	const keyOf = ({path, before, after}: KeyDifference): string => {
 		const isWhole = (before === undefined || after === undefined) && isBranch(before ?? after);
 		return JSON.stringify([path.with(1, ''), isWhole ? before === undefined : {before, after}]);

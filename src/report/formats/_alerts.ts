@@ -17,16 +17,12 @@ import {
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
-import {
-	describeAcceptances,
-	describeHowToAcceptBlockers,
-	describeHowToAcceptClaim,
-	NOT_COMPARED,
-} from '../pipeline-words.ts';
+import {describeAcceptances, describeHowToAcceptClaim, NOT_COMPARED} from '../pipeline-words.ts';
 import {placesIn} from '../places.ts';
 import {checkTitle} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
 import {failureText} from '../test/words.ts';
+import {findingTitle, listCauseAlerts} from './_cause-alerts.ts';
 
 export type Alert = Pick<CheckResult, 'title' | 'reason' | 'remedy' | 'evidence'> & {
 	readonly id: string;
@@ -46,11 +42,24 @@ export function alertsOf(input: ReportInput): readonly Alert[] {
 	const expectations = testsOf(result).flatMap(test =>
 		testAlerts(result, test).map(alert => ({...common, ...alert, place: alert.place ?? place})),
 	);
-	// A run of tests says nothing about the design, so its findings raise alerts only if they are regressions.
-	const findings = (pipeline.rule === 'test' ? [] : findingAlerts(input)).filter(
-		({level}) => level === 'error' || testOutcomeOf(result) === null,
+	const causes = (pipeline.rule === 'baseline' ? listCauseAlerts(result) : []).map(cause => ({
+		...common,
+		...cause,
+		...(cause.findings[0] && {
+			evidence: cause.findings[0].evidence,
+			...placesIn(input)(cause.findings[0]),
+		}),
+		level: 'error' as const,
+	}));
+	const ofCauses = new Set(
+		causes.flatMap(cause => [...cause.findings, ...cause.blockers].map(({id}) => id)),
+	);
+	// A run of tests says nothing about the design, so its findings raise no alerts.
+	const findings = (testOutcomeOf(result) === null ? findingAlerts(input) : []).filter(
+		({id}) => !ofCauses.has(id),
 	);
 	const shown = new Set([
+		...ofCauses,
 		...listRunExpectations(result).map(({id}) => id),
 		...findings.flatMap(alert =>
 			alert.level === 'error' ? [...alert.checks, blockerIdOf(alert)] : [],
@@ -60,24 +69,24 @@ export function alertsOf(input: ReportInput): readonly Alert[] {
 		.filter(({id}) => !shown.has(id))
 		.map((blocker): Alert => {
 			const isTest = testsOf(result).some(({name}) => name === blocker.id);
-			return {
-				...common,
-				...blocker,
-				rule: isTest ? 'expectation' : isOfJudgement(blocker) ? 'verdict' : blocker.id,
-				title:
-					pipeline.rule === 'baseline' && !isTest
-						? `Worse than the baseline: ${blocker.id}`
-						: blocker.id,
-				remedy: describeHowToAcceptBlockers(pipeline, id => id === blocker.id),
-				level: 'error',
-			};
+			const rule = isTest ? 'expectation' : isOfJudgement(blocker) ? 'verdict' : blocker.id;
+			return {...common, ...blocker, rule, title: blocker.id, level: 'error'};
 		});
 	const remarks = [
-		...describeAcceptances(result).map(({id, text}) => ({id, title: id, reason: text})),
+		...describeAcceptances(result).map(({id, text}) => ({
+			id,
+			title: 'An entry of acceptRegressions',
+			reason: text,
+		})),
 		...(result.notCompared ?? []).map(reason => ({id: reason, title: NOT_COMPARED, reason})),
 	].map((remark): Alert => ({...common, ...remark, rule: 'verdict', level: 'warning'}));
-	const ofDesign = [...findings, ...others].map(alert => moveToEdit(alert, result));
-	return [...expectations, ...ofDesign, ...remarks];
+	return [
+		...expectations,
+		...causes.map(alert => moveToEdit(alert, result)),
+		...findings,
+		...others,
+		...remarks,
+	];
 }
 
 /** Moves a regression to the edit of the design that caused it: the only one, or the one that has the most names in common with it. */
@@ -88,16 +97,13 @@ function moveToEdit(alert: Alert, {sinceBaseline, design}: Result): Alert {
 		.map(({place, names}) => ({place, shared: names.filter(name => words.has(name)).length}))
 		.filter(({shared}) => shared > 0 || edits.length === 1)
 		.sort((a, b) => b.shared - a.shared);
-	return best && alert.level === 'error' && alert.rule !== 'expectation'
-		? {...alert, place: best.place}
-		: alert;
+	return best ? {...alert, place: best.place} : alert;
 }
 
 /** What blocks or is to decide, and the checks that did not pass and that no finding speaks of. */
 function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'checks'>)[] {
 	const {result} = input;
-	const pipeline = pipelineOf(result);
-	const {blockers, rule} = pipeline;
+	const {blockers, rule} = pipelineOf(result);
 	const placesOf = placesIn(input);
 	const listed = result.findings.filter(({id}) => id !== UNTESTED);
 	const covered = new Set(listed.flatMap(({checks}) => checks));
@@ -108,20 +114,21 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 		({id}) => !id.startsWith('expectation:'),
 	);
 	return [...open, ...uncovered].map(finding => {
-		const {id, state, checks, title, text, acceptance, unanswered, evidence} = finding;
+		const {id, state, checks, text, acceptance, unanswered, evidence} = finding;
 		const isOwn = (blocker: string): boolean =>
 			checks.includes(blocker) || blocker === blockerIdOf(finding);
+		// In a comparison, only the causes of regressions are errors.
 		const fails =
-			(state === 'blocks' || rule !== 'verdict') && blockers.some(blocker => isOwn(blocker.id));
-		const toAccept =
-			fails && rule === 'baseline' ? describeHowToAcceptBlockers(pipeline, isOwn) : acceptance;
+			rule !== 'baseline' &&
+			(state === 'blocks' || rule !== 'verdict') &&
+			blockers.some(blocker => isOwn(blocker.id));
 		return {
 			id,
 			checks,
 			rule: checks[0] ?? 'finding',
-			title: id.startsWith('failures:') ? `The loss of ${title}` : title,
+			title: findingTitle(finding),
 			reason: text,
-			remedy: [formatRemedyWithDrawback(finding), toAccept].filter(Boolean).join(' ') || null,
+			remedy: [formatRemedyWithDrawback(finding), acceptance].filter(Boolean).join(' ') || null,
 			evidence,
 			level: fails ? 'error' : unanswered === true ? 'open' : 'warning',
 			...placesOf(finding),

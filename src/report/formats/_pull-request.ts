@@ -33,7 +33,7 @@ const folded = (title: string, ...blocks: Blocks): SectionBlock => ({
 export function pullRequestDocument(result: Result, whole: Document): Document {
 	const [tone, headline] = headlineOf(result);
 	const title = `${TONE_MARKS[tone]} ${headline}: ${clipped(result.design.title)}`;
-	const {outcomes = [], edits} = result.sinceBaseline ?? {};
+	const {outcomes = [], gains = [], edits} = result.sinceBaseline ?? {};
 	const isOfTests = testOutcomeOf(result) !== null;
 	const rows = outcomes.map(({subject, before, after}) => [subject, before, after]);
 	const allEdits = (edits ?? []).map(({text, place: {file, line}}) => ({
@@ -52,22 +52,26 @@ export function pullRequestDocument(result: Result, whole: Document): Document {
 		wordsLeft -= isShown ? length : 0;
 		return isShown;
 	};
-	// The room goes first to the verdict, then to the edits, what got worse, and the answers.
+	// The room goes first to the verdict, then to the edits, what got worse, the answers, and what got better.
 	const firstRows = rows.slice(0, 1).filter(row => fits(...row));
 	const shownEdits = ownEdits.slice(0, EDITS_MAX).filter(({label, text}) => fits(label, text));
 	const shownLines = lines.filter(({text}) => fits('✕', text));
 	const shownRows = [...firstRows, ...rows.slice(1).filter(row => fits(...row))];
-	const more =
-		[...rows, ...ownEdits, ...lines].length - [...shownRows, ...shownEdits, ...shownLines].length;
+	const allGains = gains.map(text => ({tone: 'pass' as const, text: clipped(text)}));
+	const shownGains = allGains.filter(({text}) => fits('✓', text));
 	return {
 		title,
 		meta,
 		blocks: [
 			table(COLUMNS, shownRows),
-			section('Edits', list(shownEdits)),
+			section('Edits', list(shownEdits), andMore(ownEdits, shownEdits)),
 			aside(edits?.length === 0 ? 'No setting has changed.' : null),
-			section(pipelineOf(result).exitCode === 0 ? 'To know' : 'What got worse', list(shownLines)),
-			aside(more === 0 ? null : `And ${more} more, in the details.`),
+			section(
+				pipelineOf(result).exitCode === 0 ? 'To know' : 'What got worse',
+				list(shownLines),
+				andMore(lines, shownLines),
+			),
+			section('What got better', list(shownGains)),
 			folded(
 				`Details${pipelineOf(result).causes ? ', and the lines to accept' : ''}`,
 				table(
@@ -75,12 +79,18 @@ export function pullRequestDocument(result: Result, whole: Document): Document {
 					rows.filter(row => !shownRows.includes(row)),
 				),
 				...changesSince(result),
+				section('Other gains', list(allGains.filter(gain => !shownGains.includes(gain)))),
 				section('Other edits', list(allEdits.filter(edit => !shownEdits.includes(edit)))),
 			),
 			folded('The whole report', aside(whole.meta), ...whole.blocks),
 		],
 	};
 }
+
+const andMore = (all: readonly unknown[], shown: readonly unknown[]) =>
+	aside(
+		all.length === shown.length ? null : `And ${all.length - shown.length} more, in the details.`,
+	);
 
 const COLUMNS = ['Outcome', 'Before', 'After'];
 

@@ -162,7 +162,7 @@ function findingCase(finding: Finding): JunitCase {
 }
 
 function blockerCase({id, status, reason}: Blocker, pipeline: Pipeline): JunitCase {
-	const details = describeHowToAcceptBlockers(pipeline, other => other === id) ?? '';
+	const details = describeHowToAcceptBlockers(pipeline, other => other.id === id) ?? '';
 	return {name: id, outcome: JUNIT_OUTCOMES[status], message: reason, details};
 }
 
@@ -178,7 +178,7 @@ function checkCase(check: CheckResult, pipeline: Pipeline): JunitCase {
 	const values = valueEntries(check.values).map(([name, value]) => `${name}: ${value}`);
 	const details = [
 		check.remedy === null ? '' : `Remedy: ${shownRemedy(check.remedy)}`,
-		describeHowToAcceptBlockers(pipeline, id => id === check.id) ?? '',
+		describeHowToAcceptBlockers(pipeline, ({id}) => id === check.id) ?? '',
 		`Evidence: ${EVIDENCE_TAGS[check.evidence]}`,
 		`Source: ${check.source}`,
 		...values,

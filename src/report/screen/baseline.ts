@@ -24,7 +24,7 @@ import {
 	passesByAcceptance,
 	removedTestsText,
 } from '../pipeline-words.ts';
-import {type Regression, regressionsOf} from '../summary/regressions.ts';
+import {findingsOfCause, type Regression, regressionsOf} from '../summary/regressions.ts';
 import {type Lines, type Screen, tinted} from './lines.ts';
 import {silentRemedyText} from '../summary/steps.ts';
 
@@ -84,6 +84,7 @@ function groupRegressions(result: Result) {
 	return {
 		causes: causes.map(cause => ({
 			key: cause.key,
+			findings: findingsOfCause(cause, result),
 			regressions: regressionsOf(result, cause.blockers),
 		})),
 		others: regressionsOf(
@@ -110,8 +111,8 @@ export function listCauses(result: Result) {
 function regressionsByCause(result: Result): Blocks {
 	const {causes, others} = groupRegressions(result);
 	return [
-		...causes.flatMap(({key, regressions}, index) => [
-			...describeRegressions(regressions, result),
+		...causes.flatMap(({key, regressions, findings}, index) => [
+			...describeRegressions(regressions, {...result, findings}),
 			section(
 				index === 0 ? HOW_TO_ACCEPT : 'To accept it, add this under `acceptRegressions`',
 				commands(formatLinesToAccept([key]).slice(Math.min(index, 1))),

@@ -61,6 +61,7 @@ export type Expectation = ScenarioResult['expectations'][number] & Pick<Scenario
 
 const MEASURES: Readonly<Record<string, Measure>> = {
 	roundTripMax: 'time',
+	dataLostMax: 'time',
 	membershipsMax: 'figure',
 };
 

@@ -16,7 +16,7 @@ import {
 import type {NotUp} from './not-up.ts';
 import {REQUIRED_FAILURES_CHECK} from './of-failures.ts';
 import {findingOfCheck} from './of-one-check.ts';
-import {isNoted, UNTESTED} from './read.ts';
+import {awaitsRun, isNoted, UNTESTED} from './read.ts';
 import {markAsUntried} from './untried.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
@@ -239,9 +239,6 @@ const keepsOwnFinding = ({id, gate, values}: CheckResult): boolean =>
 	(id === 'ring-under-load' && !gate) ||
 	id === 'spare-links' ||
 	readOutcomeFlags({values}).isLikelyMissed === true;
-
-const awaitsRun = ({awaits, values}: CheckResult): boolean =>
-	awaits === 'run' || readOutcomeFlags({values}).simulatorOnly === true;
 
 function draftUntested(
 	checks: readonly CheckResult[],

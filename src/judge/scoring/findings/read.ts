@@ -59,6 +59,10 @@ export const isNoted = ({status, gate, values}: CheckResult): boolean =>
 	!gate &&
 	readOutcomeFlags({values}).isNote === true;
 
+/** Whether only a run can answer the check. */
+export const awaitsRun = ({awaits, values}: CheckResult): boolean =>
+	awaits === 'run' || readOutcomeFlags({values}).simulatorOnly === true;
+
 /** Whether a finding has the words of a check, and not those of failures. */
 export const isOfCheck = ({id, checks}: Pick<Finding, 'id' | 'checks'>): boolean =>
 	id === checks[0];
