@@ -130,6 +130,12 @@ export type Check = {
 		| ((values: CheckOutcome['values']) => readonly Cost[]);
 	/** Whether the check only reports the impact table, which already weighs measured against simulated runs. */
 	readonly readsTable?: true;
+	/** Whether it judges what failures cost, and so fails with the rows of the impact table. */
+	readonly failsWithRows?: true;
+	/** The shipped scenarios whose question it answers from the design, where a run cannot or need not show it. */
+	readonly answersFor?: readonly string[];
+	/** The risk points of its failure, in place of its category's. A failure that blocks has at least those of any mandatory check. */
+	readonly riskPoints?: number;
 	/** The causes in the impact table that this check also finds. A result reports each cause once, from either the table or the check. */
 	readonly finds?: readonly Cause[];
 	/** Checks whose failure makes this one fail too. It then joins their finding. */

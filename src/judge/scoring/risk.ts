@@ -2,7 +2,7 @@
  * Calculates how much risk a design carries, in points. One point is one server or switch whose failure stops every
  * guest until somebody acts. Points only add up, so that harm is never offset by something that passes.
  */
-import type {CheckId} from '../../model/network/check-ids.ts';
+import {findCheck} from '../checks/index.ts';
 import {
 	countLostGuests,
 	damagesData,
@@ -41,16 +41,6 @@ const CORRUPTS_SHARE = 3;
  */
 const WEIGHT_PER_POINT = 50;
 const MANDATORY_CHECK_POINTS = 2;
-/** These checks are about a cable that fails silently. Together they count less than a cable whose every failure resets a node. */
-const SILENT_CABLE_POINTS: Readonly<Partial<Record<CheckId, number>>> = {
-	'switching-vs-token': 0.05,
-	'switching-vs-watchdog': 0.05,
-};
-/** The points for a design that fails without any fault. They are high, because no failure can add to them. */
-const BROKEN_FROM_THE_START: Readonly<Partial<Record<CheckId, number>>> = {
-	'cluster-forms': 100,
-	'users-reach-services': 10,
-};
 
 export const rowPoints = (network: Network, row: Row): number =>
 	(KIND_FACTORS[failureKind(row)] ?? 1) * lastingShare(network, row);
@@ -81,10 +71,10 @@ export function checkPoints(check: CheckResult): number {
 		return 0;
 	}
 	if (status === 'fail') {
-		return (
-			BROKEN_FROM_THE_START[id] ??
-			(gate ? MANDATORY_CHECK_POINTS : (SILENT_CABLE_POINTS[id] ?? weight / WEIGHT_PER_POINT))
-		);
+		const stated = findCheck(id)?.riskPoints;
+		return gate
+			? Math.max(stated ?? 0, MANDATORY_CHECK_POINTS)
+			: (stated ?? weight / WEIGHT_PER_POINT);
 	}
 	return status === 'unknown' ? weight / WEIGHT_PER_POINT / 2 : 0;
 }

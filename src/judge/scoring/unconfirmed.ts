@@ -7,16 +7,7 @@ import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../impact/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckResult, Result} from './result.types.ts';
-
-/** Checks that judge what failures cost, and so fail with the rows of the impact table. */
-const BY_FAILURES = new Set<CheckId>([
-	'required-failures-survived',
-	'storage-through-every-single-failure',
-	'quorum-through-every-single-failure',
-	'resets-leave-a-cluster',
-	'outage-after-fault',
-	'service-away-after-fault',
-]);
+import {findCheck} from '../checks/index.ts';
 
 export function withOpenQuestions(
 	results: readonly CheckResult[],
@@ -32,7 +23,7 @@ export function withOpenQuestions(
 	return results.map(result => {
 		const entry =
 			open.find(({checks}) => namesCheck(checks, result.id)) ??
-			(BY_FAILURES.has(result.id) ? entryForTable : undefined);
+			(findCheck(result.id)?.failsWithRows === true ? entryForTable : undefined);
 		return result.status === 'fail' && entry !== undefined
 			? {
 					...result,
@@ -65,7 +56,8 @@ export function awaitedEntries<Given extends Entry>(
 		waiting.some(
 			({id}) =>
 				namesCheck(checks, id) ||
-				(BY_FAILURES.has(id) && violated.some(row => matchesAny(failures, row.id))),
+				(findCheck(id)?.failsWithRows === true &&
+					violated.some(row => matchesAny(failures, row.id))),
 		);
 	return result.verdict === 'not-ready'
 		? []

@@ -73,6 +73,7 @@ export const ringAndStorage: Check = {
 	source:
 		'pve-docs, pvecm: a network of its own for corosync, storage only as a fallback of low priority; a full link delays the token and loses packets.',
 	gate: false,
+	answersFor: ['under-load', 'storage-fills-the-ring'],
 	questions: ['latency'],
 	denies: ['quorum', 'users'],
 	harm: null,

@@ -36,6 +36,7 @@ export const ringJitter: Check = {
 	category: 'latency',
 	source: 'The requirement’s own source. Jitter: how far the statistic lies above the median.',
 	gate: true,
+	answersFor: ['steady-state'],
 	questions: [],
 	harm: null,
 	premises: [allNodesMeet],

@@ -45,6 +45,7 @@ export const ringUnderLoad: Check = {
 	source:
 		'pve-docs, pvecm, Migration Network: other traffic on corosync’s network disrupts it. A full queue adds its size over the cable’s rate.',
 	gate: false,
+	answersFor: ['under-load', 'storage-fills-the-ring'],
 	questions: ['latency'],
 	harm: null,
 	premises: [allNodesMeet, distancesAreKnown, linkIsFast],

@@ -30,6 +30,7 @@ export const quorumThroughEverySingleFailure: Check = {
 	source:
 		'votequorum(5): quorum is more than half of the expected votes. One failure that costs it stops the whole cluster.',
 	gate: false,
+	failsWithRows: true,
 	questions: [],
 	harm: null,
 	premises: [clusterHasFormed],

@@ -44,6 +44,7 @@ export const broadcastLoopsKeptOpen: Check = {
 	source:
 		'IEEE 802.1D-2004, 7.1: bridges need a loop-free active topology, as frames have no hop count and multiply at every round.',
 	gate: true,
+	answersFor: ['steady-state'],
 	questions: [],
 	harm: null,
 	premises: [],

@@ -44,6 +44,7 @@ export const multicastWhereNeeded: Check = {
 	source:
 		'corosync.conf(5), transport udp: joins and messages go to a multicast group. Proxmox VE until 6 asked for multicast.',
 	gate: true,
+	answersFor: ['steady-state'],
 	questions: [],
 	harm: null,
 	premises: [],

@@ -23,6 +23,8 @@ export const usersReachServices: Check = {
 	source:
 		'pve-docs, ha-manager: a guest is started on another node only; its bridge, VLAN and gateway have to be there as well.',
 	gate: false,
+	// It fails without any fault, so no failure can add to its points.
+	riskPoints: 10,
 	questions: ['users'],
 	denies: ['users'],
 	harm: null,

@@ -48,6 +48,7 @@ export const outageAfterFault: Check = {
 	source:
 		'Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.',
 	gate: true,
+	failsWithRows: true,
 	questions: [],
 	harm: null,
 	premises: [clusterHasFormed],

@@ -43,6 +43,7 @@ export const resetsLeaveACluster: Check = {
 	source:
 		'pve-docs, pvecm and ha-manager: nodes with active guests fence themselves when they lose quorum, all of them if nobody has it.',
 	gate: false,
+	failsWithRows: true,
 	questions: [],
 	harm: 'every-guest',
 	premises: [clusterHasFormed],

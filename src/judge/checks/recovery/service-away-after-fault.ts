@@ -45,6 +45,7 @@ export const serviceAwayAfterFault: Check = {
 		'The design’s own requirement `service-away`. Proxmox VE needs about 110 to 150 s, ' +
 		'or 180 to 200 s for the guests of the node that was the HA master (pve-ha-manager 5.2.0).',
 	gate: true,
+	failsWithRows: true,
 	questions: [],
 	denies: ['users'],
 	harm: null,

@@ -33,6 +33,8 @@ export const switchingVsToken: Check = {
 		'IEEE 802.1D-1998, 8.6 (STP: 20 s and twice 15 s); 802.1D-2004, 17.21.23 (RSTP: three hellos of 2 s); ' +
 		'802.1AX, 6.4.4 (LACP: three times 1 s or 30 s), against corosync’s token and consensus.',
 	gate: false,
+	// With the other check of a silent cable, it counts less than a cable whose every failure resets a node.
+	riskPoints: 0.05,
 	questions: [],
 	harm: null,
 	premises: [],

@@ -42,6 +42,8 @@ export const switchingVsWatchdog: Check = {
 		'pve-ha-manager, watchdog-mux: 60 s, less a round of 10 s, a retry after 5 s and the time to re-form; ' +
 		'pve-docs, pvecm: LACP slow needs 90 s to fail over, which is more than fencing waits for.',
 	gate: false,
+	// With the other check of a silent cable, it counts less than a cable whose every failure resets a node.
+	riskPoints: 0.05,
 	questions: ['quorum'],
 	harm: 'every-guest',
 	premises: [],

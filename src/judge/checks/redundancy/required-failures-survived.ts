@@ -29,6 +29,7 @@ export const requiredFailuresSurvived: Check = {
 	source:
 		'The design’s requirements (`purpose`, `survive`, `accept`), or the purpose that its guests suggest.',
 	gate: true,
+	failsWithRows: true,
 	questions: [],
 	// The rows of the table say which answers they deny.
 	denies: [],

@@ -39,6 +39,7 @@ export const storageLatency: Check = {
 	category: 'storage',
 	source: `Ceph and Gluster answer a write when every copy has it. ${USUAL_STORAGE_LIMIT.source}`,
 	gate: true,
+	answersFor: ['steady-state'],
 	questions: [],
 	harm: null,
 	premises: [storageIsKnown],

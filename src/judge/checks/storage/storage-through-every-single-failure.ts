@@ -24,6 +24,7 @@ export const storageThroughEverySingleFailure: Check = {
 		'Ceph: without a quorum of monitors no client finds its data. Gluster: ' +
 		'without client quorum no file is written. iSCSI (RFC 3720): a disk is there while a session to its target is.',
 	gate: false,
+	failsWithRows: true,
 	questions: [],
 	harm: null,
 	premises: [],

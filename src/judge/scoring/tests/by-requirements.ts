@@ -14,10 +14,9 @@ import {
 	TARGET_RTT_MS,
 } from '../../../model/network/two-ms.ts';
 import {listUsedAssumptions} from '../../assumptions/index.ts';
-import type {CheckId} from '../../../model/network/check-ids.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import type {Check, CheckInput} from '../../checks/check.types.ts';
-import {CHECKS} from '../../checks/index.ts';
+import {CHECKS, findCheck} from '../../checks/index.ts';
 import {idlePairs} from '../../checks/latency/_latency.ts';
 import {loadDoubts} from '../../checks/latency/_resetting-load.ts';
 import {latencyEffects} from '../../checks/latency/latency-effects.ts';
@@ -112,33 +111,16 @@ function failureAnswer({network, run}: Input, row: Row): RowAnswer {
 		: {status: 'unknown', found: `${found}, but the host was overloaded (${stall})`};
 }
 
-const OF_LOAD: readonly CheckId[] = ['ring-under-load', 'ring-and-storage'];
-
-/** The checks that answer a scenario's own question from the design, where a run cannot or need not show it. */
-const ANSWERED_BY_DESIGN: Readonly<Record<string, readonly CheckId[] | undefined>> = {
-	'steady-state': [
-		'cluster-forms',
-		'broadcast-loops',
-		'multicast-where-needed',
-		'path-mtu',
-		'ring-jitter',
-		'storage-latency',
-		'storage-loss',
-	],
-	'under-load': OF_LOAD,
-	'storage-fills-the-ring': OF_LOAD,
-};
-
 /** The mandatory checks that this run fails or leaves open. What else they find belongs to the design's verdict. */
 function gateAnswers(input: Input): readonly RowAnswer[] {
 	const {scenario, test} = input.run;
 	const usesBothEngines = test?.fromSimulator !== undefined;
-	const asked: readonly string[] = ANSWERED_BY_DESIGN[scenario] ?? [];
 	return CHECKS.filter(check => check.readsTable !== true && check !== ringLatency)
 		.map(check => resultOf(check, input))
 		.filter(
 			({id, evidence, status}) =>
-				evidence !== 'static' || (status === 'fail' && asked.includes(id)),
+				evidence !== 'static' ||
+				(status === 'fail' && findCheck(id)?.answersFor?.includes(scenario) === true),
 		)
 		.filter(result => !(usesBothEngines && readOutcomeFlags(result).simulatorOnly === true))
 		.flatMap(result => answerIfBlocking(result) ?? []);
