@@ -1,6 +1,7 @@
 /** A check that fails for one subject hides no other: harming a second one is red, and an acceptance covers only its own. */
 import test from 'ava';
 import {listChanges} from '../../src/app/compare/changes.ts';
+import {listGains} from '../../src/app/compare/gains.ts';
 import {listKeysToAccept} from '../../src/judge/scoring/pipeline.ts';
 import type {CheckId} from '../../src/model/network/check-ids.ts';
 import {accepting, forecast, gate} from '../_support/pull-requests.ts';
@@ -91,6 +92,7 @@ for (const id of CHECKS) {
 			);
 		}
 		t.false(isWorse(id, at(1, 4), at(4)));
+		t.regex(listGains(forecast(at(1, 4)), forecast(at(4))).join(), /got better for [^.]*1/);
 	});
 
 	test(`${id}: the whole list of acceptances covers its subject and no other`, t => {
