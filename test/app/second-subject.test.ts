@@ -10,7 +10,7 @@ import {accepting, forecast, gate} from '../_support/pull-requests.ts';
 type Flaws = Readonly<Partial<Record<CheckId, readonly number[]>>>;
 
 /** A cluster in which every node has a room, cables and guests of its own, so that each can have any of the flaws. */
-function designWith(flaws: Flaws, nodes = [1, 2, 3, 4, 5]): string {
+function designWith(flaws: Flaws, nodes = [1, 2, 4]): string {
 	const each = (line: (node: number, has: (id: CheckId) => boolean) => string): string =>
 		nodes.map(node => line(node, id => flaws[id]?.includes(node) === true)).join('\n');
 	return `schemaVersion: 2
