@@ -84,7 +84,7 @@ test('checks that no run could answer join the first cause, and advise no run', 
 	const [error, ...others] = errorsOf({...input, result});
 	t.deepEqual(others, []);
 	t.regex(error?.reason ?? '', new RegExp(`could not answer ${open.length} further checks`));
-	t.true(causes.every(({key}) => error?.remedy?.includes(JSON.stringify(key))));
+	t.true(causes.every(({key}) => error?.remedy?.includes(JSON.stringify(key)) === true));
 	t.false(error?.remedy?.includes('ringproof prove'));
 });
 

@@ -31,15 +31,7 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 		members,
 		key: writeKey(members, lists),
 	}));
-	const earlier = readReasons(baseline);
-	const written = [...readReasons(result)].map(([id, because]) => ({
-		id,
-		because,
-		isInBaseline: because === earlier.get(id),
-		lacksReason: because.toUpperCase().replace(/\.$/, '') === REASON_PLACEHOLDER,
-		keys: splitKeys(id).map(key => readKey(key, lists)),
-	}));
-	const entries = withoutRepeatedIds(written);
+	const entries = withoutRepeatedIds(readEntries(baseline, result, lists));
 	const usable = entries.filter(({isInBaseline, lacksReason}) => !isInBaseline && !lacksReason);
 	// An entry that is exceeded has to be replaced, so it accepts nothing meanwhile.
 	const uncovered = listOpen(all, usable);
@@ -100,13 +92,22 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 	};
 }
 
+function readEntries(baseline: Result, result: Result, lists: KeyLists) {
+	const earlier = readReasons(baseline);
+	return [...readReasons(result)].map(([id, because]) => ({
+		id,
+		because,
+		isInBaseline: because === earlier.get(id),
+		lacksReason: because.toUpperCase().replace(/\.$/, '') === REASON_PLACEHOLDER,
+		keys: splitKeys(id).map(key => readKey(key, lists)),
+	}));
+}
+
 /**
  * Leaves out each entry that is only an id if a new key names that id too. `acceptable` lists both, and whoever pastes it whole must not lift the key's
  * limits. A key whose ids cannot be read any more may name any id.
  */
-function withoutRepeatedIds<
-	Entry extends {readonly isInBaseline: boolean; readonly keys: readonly Acceptance[]},
->(entries: readonly Entry[]): readonly Entry[] {
+function withoutRepeatedIds(entries: ReturnType<typeof readEntries>) {
 	const limits = entries.flatMap(({isInBaseline, keys}) =>
 		isInBaseline ? [] : keys.filter(({covers}) => covers),
 	);

@@ -90,6 +90,10 @@ const expectationSchema = z.object({
 		.array(z.string())
 		.optional()
 		.describe('If a limit on all guests or nodes fails: those that miss it.'),
+	measuredByGuest: z
+		.record(z.string(), z.number())
+		.optional()
+		.describe('If several guests miss it: the figure of each one that has one.'),
 	place: z
 		.object({file: z.string(), line: z.int(), column: z.int()})
 		.nullable()

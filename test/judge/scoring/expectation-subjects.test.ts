@@ -1,6 +1,13 @@
 /** An expectation that fails in both designs is compared guest by guest. */
 import test from 'ava';
-import {type Expectation, missesByMore} from '../../../src/judge/scoring/changes/of-tests.ts';
+import {readKey, writeKey} from '../../../src/app/compare/acceptance-keys.ts';
+import {
+	type Expectation,
+	listExpectationCosts,
+	missesByMore,
+} from '../../../src/judge/scoring/changes/of-tests.ts';
+import {edited, HARMFUL_EDITS, TARGET_BRANCH} from '../../_support/pull-requests.ts';
+import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -38,4 +45,40 @@ test('lost data is worse long before it doubles', t => {
 		failing(['db'], {key: 'dataLostMax', measured: minutes * MINUTE_MS});
 	t.true(missesByMore(losing(30), losing(20), same));
 	t.false(missesByMore(losing(21), losing(20), same));
+});
+
+test('a guest that came back late and now stays down is worse, although another did before', t => {
+	const late = (guest: string) =>
+		failing(['db', 'web'], {measuredByGuest: {[guest]: 6 * MINUTE_MS}});
+	t.true(missesByMore(late('web'), late('db'), same));
+	t.false(missesByMore(late('db'), late('db'), same));
+	t.false(missesByMore(late('db'), failing(['db', 'web']), same));
+});
+
+test('a key gives each guest its own amount, and the key of an earlier release still covers all', t => {
+	const guests = Array.from({length: 30}, (_, index) => `vm${index}`);
+	const keyOf = (expectation: Expectation, lists = new Map<string, readonly string[]>()) =>
+		writeKey([{id: 'a test', costs: listExpectationCosts(expectation, '')}], lists);
+	const [allDown, oneLate] = [
+		failing(guests),
+		failing(guests, {measuredByGuest: {vm7: 6 * MINUTE_MS}}),
+	];
+	const accepts = (key: string, now: Expectation): boolean => {
+		const lists = new Map<string, readonly string[]>();
+		keyOf(now, lists);
+		return listExpectationCosts(now, '').every(cost => readKey(key, lists).covers?.(cost) === true);
+	};
+	t.true(accepts(keyOf(allDown), oneLate));
+	t.false(accepts(keyOf(oneLate), allDown));
+});
+
+test('a result has the downtime of the guest that came back, beside the one that did not', async t => {
+	const scenario = `schemaVersion: 2
+steps: [{fault: node-kill, target: 'node:n1'}, {wait: 10min}, {expect: {downtimeMax: 30s}}]`;
+	const design = edited(TARGET_BRANCH, ...HARMFUL_EDITS['no-ha']);
+	const {result} = await proveWithoutAdvice(design, {scenario, seed: 1});
+	const [{hit, measured, measuredByGuest = {}} = failing([])] =
+		result.scenarios[0]?.expectations ?? [];
+	t.deepEqual([hit, measured, Object.keys(measuredByGuest)], [['till', 'dns1'], null, ['dns1']]);
+	t.true((measuredByGuest['dns1'] ?? 0) > 30_000);
 });

@@ -12,6 +12,8 @@ export type ClaimAnswer = {
 	readonly measured?: number;
 	/** The guests or nodes that miss a limit on all of them. */
 	readonly hit?: readonly string[];
+	/** If several guests miss it: the figure of each one that has one. */
+	readonly measuredByGuest?: Readonly<Record<string, number>>;
 	/** Whether the claim is true now, but was false at some time after the first fault. */
 	readonly wasInterrupted?: boolean;
 	/** Whether the claim was true at its moment, and false later. */

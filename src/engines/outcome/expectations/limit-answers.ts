@@ -28,6 +28,7 @@ import {failedStores, isReset, listResetNodes} from '../harm/incidents.ts';
 import {situationAfter} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {slowestMs, timeMs} from '../../../model/network/times.ts';
+import {figuresByGuest} from './by-guest.ts';
 
 /** An expectation, with the part of the history that one of its limits covers. */
 type Covered = Case & {
@@ -232,12 +233,20 @@ function guestsAnswer(
 	const open = outages.filter(({span}) => span.toMs === watched.toMs);
 	const tooLong = outages.filter(({longestMs}) => longestMs > durationMsMax);
 	const hit = [...new Set([...open, ...tooLong].map(({name}) => name))];
+	const ended = tooLong.filter(({name}) => open.every(outage => outage.name !== name));
+	const ofGuests = {
+		hit,
+		...figuresByGuest(
+			hit,
+			ended.map(({name, longestMs}) => [name, longestMs]),
+		),
+	};
 	if (open[0] !== undefined) {
 		const isCutShort = endedUnsettled(covered) && longest.longestMs <= durationMsMax;
 		return {
 			status: isCutShort ? 'unknown' : 'fail',
 			found: `${describeOutages(open)} and had not come back`,
-			hit,
+			...ofGuests,
 			failedAtMs: openAtMs(open[0].span, covered),
 		};
 	}
@@ -250,7 +259,7 @@ function guestsAnswer(
 		status: statusOf(tooLong.length === 0),
 		found: `${describeOutages(shown)}${isBootLeftOut ? ' plus the guest’s own boot' : ''}`,
 		measured: longest.longestMs,
-		hit,
+		...ofGuests,
 		failedAtMs: middleOf(longest.span),
 	};
 	const limited = outages.map(({name, span, longestMs}) => ({

@@ -6,6 +6,7 @@ import {divergedCopies} from '../harm/split-brains.ts';
 import {guestsText} from '../words.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import type {DataClaim} from './claims.ts';
+import {figuresByGuest} from './by-guest.ts';
 
 type Covered = {readonly watched: Span; readonly isCounted: (outage: Span) => boolean};
 
@@ -33,7 +34,11 @@ export function judgeLostData(
 	const figure = lostMs === Infinity ? {} : {measured: lostMs};
 	if (worst !== undefined && tooMuch.length > 0) {
 		const hit = [...new Set(tooMuch.map(({name}) => name))];
-		return {status: 'fail', found, ...figure, hit, failedAtMs: worst.failover.fromMs};
+		const byGuest = figuresByGuest(
+			hit,
+			tooMuch.map(loss => [loss.name, loss.lostMs]),
+		);
+		return {status: 'fail', found, ...figure, hit, ...byGuest, failedAtMs: worst.failover.fromMs};
 	}
 	if (lostMs > durationMsMax) {
 		return {status: 'unknown', found: `${found}; no engine shows how full the send buffer was`};

@@ -67,7 +67,7 @@ const MEASURES: Readonly<Record<string, Measure>> = {
 
 /** Lists what an expectation that is not met costs: its status, its figure, and each guest or node that a limit on all of them has hit. */
 export function listExpectationCosts(
-	{status, key = '', measured, hit, evidence}: Expectation,
+	{status, key = '', measured, hit, measuredByGuest, evidence}: Expectation,
 	subject: string,
 ): readonly Cost[] {
 	if (status !== 'fail' || measured === undefined) {
@@ -75,10 +75,11 @@ export function listExpectationCosts(
 	}
 	const measure = MEASURES[key] ?? 'outage';
 	const worstAmount = measured ?? Infinity;
+	const amounts = new Map(Object.entries(measuredByGuest ?? {}));
 	return (hit ?? [subject]).map(name => ({
 		subject: name,
 		measure,
-		amount: worstAmount,
+		amount: amounts.get(name) ?? worstAmount,
 		worstAmount,
 		evidence,
 	}));

@@ -128,9 +128,14 @@ function toExpectationResult({
 }
 
 /** By how much a claim fails, which a comparison with a baseline needs. */
-const amountOf = ({measured, hit}: JudgedClaim): Pick<ExpectationResult, 'measured' | 'hit'> => ({
+const amountOf = ({
+	measured,
+	hit,
+	measuredByGuest,
+}: JudgedClaim): Pick<ExpectationResult, 'measured' | 'hit' | 'measuredByGuest'> => ({
 	measured: measured ?? null,
 	...(hit && {hit}),
+	...(measuredByGuest && {measuredByGuest}),
 });
 
 /** Such a row has no answer of a guest or node behind it, and still has to decide the exit code. */
