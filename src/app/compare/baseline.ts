@@ -29,6 +29,7 @@ import type {JudgedDesign} from './changes.ts';
 import {listNotCompared} from './not-compared.ts';
 import {describeNotJudged} from './not-judged.ts';
 import type {SamplingOptions} from './seed-trials.ts';
+import {listNewlyUnansweredIds} from './newly-unanswered.ts';
 
 export type BaselineOptions = {
 	readonly baseline: Result;
@@ -93,19 +94,26 @@ type Changed = JudgedDesign & {readonly result: Result; readonly designText?: st
 export function decideByBaseline(changed: Changed, options: BaselineOptions): Pipeline {
 	const {result} = changed;
 	const {baseline, isOutdated = false} = options;
-	const {worse, ...newKnowledgeField} = isOutdated
+	const {worse, newKnowledge} = isOutdated
 		? separateNewKnowledge(changed, options)
-		: {worse: findWorse(changed, options)};
+		: {worse: findWorse(changed, options), newKnowledge: undefined};
 	const {blockers: left, ...acceptance} = acceptRegressions(worse, baseline, result);
 	// What did not run fails a comparison, whatever the baseline says of it.
 	const notRun = [...unfinishedTests(result), ...blockIfNothingRan(result)].filter(test =>
 		left.every(({id}) => id !== test.id),
 	);
+	const lostToUpdate = listNewlyUnansweredIds(result, options);
+	const isExcused = ({id, status}: Blocker): boolean =>
+		status === 'unknown' && lostToUpdate.has(id);
+	const all = [...left, ...notRun];
 	const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
 	return {
-		...concludePipeline('baseline', [...left, ...notRun]),
+		...concludePipeline(
+			'baseline',
+			all.filter(blocker => !isExcused(blocker)),
+		),
 		...acceptance,
-		...newKnowledgeField,
+		...(newKnowledge && {newKnowledge: [...newKnowledge, ...all.filter(isExcused)]}),
 		...(removedTests.length > 0 && {removedTests}),
 	};
 }
@@ -164,7 +172,7 @@ function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
 			...worse,
 			blockers: [...others.filter(({id}) => mayBeEdited.has(id)), ...worse.blockers],
 		},
-		...(isUpdated && {newKnowledge: others.filter(({id}) => !mayBeEdited.has(id))}),
+		newKnowledge: isUpdated ? others.filter(({id}) => !mayBeEdited.has(id)) : undefined,
 	};
 }
 

@@ -12,6 +12,7 @@ import {REQUIREMENTS_KEY} from '../../judge/scoring/tests/schema.ts';
 import {leavesOutScenarios} from './blockers.ts';
 import type {EarlierDesign} from './by-seeds.ts';
 import type {BySeeds} from './changes.ts';
+import {listNewlyUnansweredTests} from './newly-unanswered.ts';
 
 /** Each gap is what was not compared, or `false` if it was, and why. */
 type Gap = readonly [what: string | false, why: string];
@@ -43,6 +44,13 @@ export function listNotCompared(
 			'this run leaves them out',
 		],
 		[listedIfAny(listUnanswered(baseline, result)), 'only the baseline has an answer'],
+		[
+			listedIfAny(
+				listNewlyUnansweredTests(result, options).map(({name}) => name),
+				'the test ',
+			),
+			'this version of Ringproof cannot answer it in either design',
+		],
 		...tableGaps(baseline, result),
 		...(baseline.design.sha256 === result.design.sha256 ? [] : figureGaps(baseline, result)),
 	];
