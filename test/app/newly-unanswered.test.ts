@@ -20,7 +20,7 @@ services: {vm1: {server: n1}}
 const TEST = `schemaVersion: 2
 name: cut
 failOnHarm: true
-steps: [{fault: cable-cut, target: 'cable:n1-a', for: 30s}]
+steps: [{fault: cable-cut, target: 'ring:0', for: 30s}]
 `;
 
 const withBuild = (result: Result, build: string): Result => ({
@@ -43,7 +43,7 @@ const asPassed = (result: Result): Result => ({
 });
 
 test('a test is excused only if it is unchanged, another build answered it, and this one cannot in either design', async t => {
-	const proof = await proveWithoutAdvice(DESIGN, {scenario: TEST, seed: 1});
+	const proof = await proveWithoutAdvice(DESIGN, {scenario: TEST});
 	const now = withBuild(proof.result, 'new');
 	t.is(now.outcome, 'could-not-tell');
 	const passed = withBuild(asPassed(now), 'old');
