@@ -1,6 +1,6 @@
 /** An all-clear says what it covers, and a result says where it ends. */
 import test from 'ava';
-import {check} from '../../src/app/index.ts';
+import {advise, check} from '../../src/app/index.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {describeLimits} from '../../src/report/summary/limits.ts';
@@ -145,6 +145,14 @@ test('after the needed steps, the screen names the failures that still take most
 		result.afterNeededSteps?.outagesLeft?.some(({failures}) => failures.includes('server:n1')),
 	);
 	t.regex(shownSteps(result).outcome.join(' '), /Most guests can still be lost if node n1/);
+});
+
+test('advice says where its all-clear ends (long)', async t => {
+	const {advice} = await advise(
+		JSON.stringify({...PAIR, stack: {...PAIR.stack, corosync: WITHOUT_QDEVICE}}),
+	);
+	t.true(advice.turning.length > 0);
+	t.regex(advice.limits?.at(-1) ?? '', /^Not judged: disks; backups/);
 });
 
 test('when no node is left, neither quorum nor a disk is the cause', t => {

@@ -91,6 +91,8 @@ export type Advice = {
 	/** The answers for the design as it is, and with the chosen set. */
 	readonly answers?: readonly ShownAnswer[];
 	readonly answersAfter?: readonly ShownAnswer[];
+	/** With the chosen set, or else as it is: the failures that still take most guests, an unsupported release, and what was not judged. */
+	readonly limits?: readonly string[];
 	/** Up to three sets that make the design ready in the simulator. The result's next steps come first. */
 	readonly turning: readonly TriedSet[];
 	/** If no set makes the design ready, the one that leaves the fewest problems, provided that any helps. */

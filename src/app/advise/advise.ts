@@ -20,6 +20,9 @@ import {listSpoiledAnswers} from './repair-outcome.ts';
 import {hasToSplit} from './needed-steps.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 import {capScore} from '../../judge/scoring/score.ts';
+import {listLargeOutages} from '../../judge/impact/words/index.ts';
+import {describeScope} from '../../judge/scoring/scope.ts';
+import {describeLimits, describeOutagesLeft} from '../../report/summary/limits.ts';
 import {leadingAnswersOf} from '../../report/summary/answers.ts';
 
 export type AdviseOptions = WorkOptions & {
@@ -102,9 +105,15 @@ function afterChoice(sets: readonly Candidate[], base: Candidate, choose = 1) {
 		answers: listShownAnswers(base),
 		...(chosen && {answersAfter: listShownAnswers(chosen)}),
 		risksLeft: risksLeftIn(chosen ?? base),
+		limits: listLimits(chosen ?? base),
 		...(isAccessUnchecked(base.judgement) && {isAccessUnchecked: true as const}),
 	};
 }
+
+const listLimits = ({judgement, design}: Candidate): readonly string[] => [
+	...describeOutagesLeft(listLargeOutages(judgement)),
+	...describeLimits({...judgement, ...describeScope(design.network, judgement.consequences)}),
+];
 
 const listShownAnswers = ({judgement, design}: Candidate): readonly ShownAnswer[] =>
 	leadingAnswersOf({...judgement, requirements: design.network.requirements}).map(

@@ -28,6 +28,7 @@ export function adviceDocument(advice: Advice, chosen = 1, isForPullRequest?: bo
 			nextStepText(advice),
 			...(turning.length > 0 ? turning.map(suggestionSection) : otherOutcomeBlocks(advice)),
 			section(`With suggestion ${chosen}`, answersTable(advice.answersAfter)),
+			text(advice.limits?.join(' ')),
 			section(
 				`Suggestion ${chosen} as a patch`,
 				commands(patch.slice(0, PATCH_LINES_MAX)),
@@ -76,7 +77,7 @@ function conclusionOf(advice: Advice): string {
 		return `The design is ready. ${oneOrMany(improving, 'This', 'Each of these')} removes or reduces a risk.`;
 	}
 	return verdict === 'ready'
-		? 'The design is ready; no changes needed.'
+		? 'The design is ready; the failures in the verdict need no change.'
 		: 'The design is ready, with risks that are left for you to decide.';
 }
 

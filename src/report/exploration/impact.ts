@@ -28,7 +28,7 @@ export function weakPointsBlock(exploration: Exploration, max: number): Block | 
 					...text('No single point of failure found, but users’ paths were not checked.'),
 					tone: 'unknown',
 				}
-			: {...text('No single points of failure.'), tone: 'pass'};
+			: {...text('No part that the design describes is a single point of failure.'), tone: 'pass'};
 	}
 	const ranked = weakPoints
 		.map(point => explained(point, exploration))

@@ -1,6 +1,6 @@
-/** The lines that end every first screen: an unsupported release, and what was not judged. They advise nothing. */
+/** The lines that say where an all-clear ends: the outages that are left, an unsupported release, and what was not judged. They advise nothing. */
 import {joined, listed} from '../../core/text.ts';
-import {gistOf} from '../../judge/scoring/findings/read.ts';
+import {gistOf, type WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {NotJudged} from '../../judge/scoring/impact.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
@@ -11,11 +11,21 @@ const UNDESCRIBED: Readonly<Record<string, string>> = {
 	site: 'a second site',
 };
 
-export const describeLimits = (result: Result): readonly string[] =>
+type Scoped = WithFindings & Pick<Result, 'notJudged' | 'cards'>;
+
+/** Saved runs of earlier releases do not say what is left. */
+export function describeOutagesLeft(
+	outages: readonly {readonly text: string}[] = [],
+): readonly string[] {
+	const cases = outages.map(({text}) => `if ${text}`);
+	return cases.length === 0 ? [] : [`Most guests can still be lost ${cases.join(', or ')}.`];
+}
+
+export const describeLimits = (result: Scoped): readonly string[] =>
 	[describeEndedSupport(result), describeNotJudged(result)].filter(text => text !== null);
 
 /** Ended support is only a note, but nobody should buy a cluster without knowing of it. */
-function describeEndedSupport(result: Result): string | null {
+function describeEndedSupport(result: Scoped): string | null {
 	const finding = result.findings.find(
 		({id, state}) => id === 'release-supported' && state === 'note',
 	);
@@ -23,7 +33,7 @@ function describeEndedSupport(result: Result): string | null {
 }
 
 /** Returns `null` for a result of an earlier release, which does not hold this. */
-function describeNotJudged({notJudged, cards}: Result): string | null {
+function describeNotJudged({notJudged, cards}: Scoped): string | null {
 	if (notJudged === undefined) {
 		return null;
 	}

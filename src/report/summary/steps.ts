@@ -14,7 +14,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
-import {describeLimits} from './limits.ts';
+import {describeLimits, describeOutagesLeft} from './limits.ts';
 import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isReportedAbove, reasonOf, riskText, listUnreportedRisks} from './risks.ts';
 import {isSilentOutage, losesQuorum, type Row} from '../../judge/impact/index.ts';
@@ -87,7 +87,12 @@ export function shownSteps(result: Result): ShownSteps {
 		outcome: [
 			...(blockersLeft.length > 0
 				? blockersLeft.map(finding => `No repair is known for this: ${mainText(finding, result)}`)
-				: [...outcomeOf(result), ...describeOutagesLeft(result)]),
+				: [
+						...outcomeOf(result),
+						...describeOutagesLeft(
+							result.afterNeededSteps?.blocker === null ? result.afterNeededSteps.outagesLeft : [],
+						),
+					]),
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
@@ -296,15 +301,6 @@ function outcomeOf({afterNeededSteps: after, engine}: Result): readonly string[]
 	const caveat =
 		engine.kind === 'static' ? '' : ' The steps were only forecast, so prove it again.';
 	return [`Then it has no fatal flaw by the forecast${twoMsClause(after) ?? ''}.${caveat}`];
-}
-
-/** Saved runs of earlier releases do not say what is left. */
-function describeOutagesLeft({afterNeededSteps: after}: Result): readonly string[] {
-	const {outagesLeft = [], blocker} = after ?? {};
-	const cases = outagesLeft.map(({text}) => `if ${text}`);
-	return cases.length === 0 || blocker !== null
-		? []
-		: [`Most guests can still be lost ${cases.join(', or ')}.`];
 }
 
 function twoMsClause(after: NonNullable<Result['afterNeededSteps']>): string | null {

@@ -94,5 +94,5 @@ test('without a guest network, the verdict says so and nothing is ticked off as 
 	t.regex(unknown, /\? No single point of failure found, but users’ paths were not checked/);
 	const known = await textOf(shippedText('gallery/company'));
 	t.notRegex(known, /has no guest network/);
-	t.regex(known, /✓ No single points of failure/);
+	t.regex(known, /✓ No part that the design describes is a single point/);
 });

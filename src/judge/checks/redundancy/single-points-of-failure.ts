@@ -20,7 +20,7 @@ const TEXT = {
 export const singlePointsOfFailure: Check = {
 	id: 'single-points-of-failure',
 	titles: {
-		pass: 'No single points of failure',
+		pass: 'No described part is a single point of failure',
 		fail: 'Single points of failure',
 	},
 	category: 'redundancy',
