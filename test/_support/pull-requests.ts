@@ -2,6 +2,7 @@
 import {decideByBaseline} from '../../src/app/compare/baseline.ts';
 import {openDesign} from '../../src/app/design/design.ts';
 import {formatLinesToAccept, REASON_PLACEHOLDER} from '../../src/report/pipeline-words.ts';
+import {describeScope} from '../../src/judge/scoring/scope.ts';
 import {withoutAdvice} from './without-advice.ts';
 
 const guest = (name: string, server: string, more = ''): string =>
@@ -65,7 +66,9 @@ export const HARMLESS_EDITS = {
 
 function forecastAnew(designText: string) {
 	const design = openDesign(designText);
-	return {...design, result: withoutAdvice(design), runs: [], designText, exploration: null};
+	const judged = withoutAdvice(design);
+	const result = {...judged, ...describeScope(design.network, judged.consequences)};
+	return {...design, result, runs: [], designText, exploration: null};
 }
 
 const forecasts = new Map<string, ReturnType<typeof forecastAnew>>();

@@ -104,9 +104,11 @@ test('a design that is not ready is not the better one, although the other has a
 test('a higher score does not make a design that loses more data the better one', t => {
 	const safer = forecast(TARGET_BRANCH);
 	const lossy = forecast(edited(TARGET_BRANCH, ...HARMFUL_EDITS['rare-replication'], CHEAPER));
+	// Only the saved run of an earlier release keeps a planted score, since a design that accepts something is judged again.
+	const {notJudged: _, ...saved} = lossy.result;
 	const betterWith = (lead: number) =>
-		rankDesigns([safer, {...lossy, result: {...lossy.result, score: safer.result.score + lead}}])
-			.better;
+		rankDesigns([safer, {...lossy, result: {...saved, score: safer.result.score + lead}}]).better;
+	t.is(rankDesigns([safer, lossy]).better, 0);
 	t.is(betterWith(0), 0);
 	t.is(betterWith(1), null);
 });

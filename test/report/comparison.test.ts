@@ -1,15 +1,20 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {rankDesigns} from '../../src/app/compare/rank.ts';
+import {init} from '../../src/app/init/init.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {conclusionOf} from '../../src/report/comparison/conclusion.ts';
 import {comparisonDocument} from '../../src/report/comparison/document.ts';
 import {comparisonPage} from '../../src/report/comparison/page.ts';
 import {documentMarkdown} from '../../src/report/document/markdown.ts';
 import {documentText} from '../../src/report/document/terminal.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
+import {shortTable} from '../../src/report/summary/short-table.ts';
 import {loadedDesign} from '../_support/loaded-design.ts';
 import {shippedText} from '../_support/networks.ts';
+import {ACTIVE_BACKUP_OFFICE} from '../_support/office.ts';
 import {tells} from '../_support/tells.ts';
+import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 function compared(first: string, second: string, all = false) {
 	const pair = [check(first, {file: 'a.yaml'}), check(second, {file: 'b.yaml'})] as const;
@@ -72,6 +77,70 @@ test('accepting a risk is no gain', t => {
 	t.notRegex(compared(san, accepted).opening, /avoids|the better one/);
 });
 
+const SAN = shippedText('gallery/company-san');
+const CEPH = shippedText('gallery/company');
+
+test('an accepted outage still counts against its design, and keeps its mark', t => {
+	const byName = SAN.replace('accept: {', '$&"shared-risk:array-san": We have a contract., ');
+	const byClass = SAN.replace('requirements: {', '$&survive: {array: accept}, ');
+	for (const accepted of [byName, byClass]) {
+		const {opening, text} = compared(accepted, CEPH);
+		t.regex(opening, /^“Ceph on an MLAG pair” is the better.*an accepted risk.*storage array/);
+		t.regex(text, /Only in a\.yaml\n[^!✕]*○ If the whole storage array/);
+	}
+});
+
+test('a saved run of an earlier release is not judged again, and its accepted outage counts', t => {
+	const san = check(SAN.replace('accept: {', '$&"shared-risk:array-san": We have a contract., '));
+	const {notJudged: _, ...result} = san.result;
+	const ranked = rankDesigns([{...san, result}, check(CEPH)]);
+	t.is(ranked.unaccepted[0].result, result);
+	t.regex(conclusionOf(ranked).reasons, /^It avoids the loss of a whole storage array/);
+});
+
+const draft = (storage: 'san' | 'ceph'): string =>
+	init({nodes: 3, guests: 6, network: 'redundant', storage, purpose: 'company-ha'}).text;
+
+test('a merit is that of all like nodes, and says what differs (long)', async t => {
+	const options = {scenarios: [findShippedScenario('node-crash')]};
+	const {advantages} = rankDesigns([
+		await proveWithoutAdvice(draft('san'), options),
+		await proveWithoutAdvice(draft('ceph'), options),
+	]);
+	t.like(advantages[0][0], {text: 'pauses running guests for less time if a node fails'});
+});
+
+test('a guess that can decide a verdict is called one in every form', t => {
+	const {text, page} = compared(draft('san'), draft('ceph'));
+	for (const form of [text, page]) {
+		t.regex(form, /Guessed[^]*assumed\s+an\s+array\s+with\s+two\s+controllers/);
+	}
+	t.notRegex(compared(CEPH, CEPH).page, /Guessed/);
+});
+
+test('a switch that hangs has its row, in the words of the design’s own table', t => {
+	const {text, page, pair} = compared(ACTIVE_BACKUP_OFFICE.oneLink, CEPH);
+	const line = shortTable(pair[0].result).outsideLines.find(
+		({rows}) => rows[0]?.silent?.way === 'hung-switch',
+	);
+	for (const form of [text.replaceAll(/\s+/g, ' '), page]) {
+		tells(t, form, ['switch, with its links up', line?.cells.at(-1) ?? 'a line']);
+	}
+});
+
+test('a design whose ports tell no cards is not cleared of a card’s loss', t => {
+	const onOneCard = CEPH.replaceAll(/\beth(\d)/g, 'ens1f$1');
+	t.regex(compared(onOneCard, SAN).page, /\| A network card \| \\~ [^|]*\| Not judged\. \|/);
+});
+
+test('guests on their only disk do not make a design one that loses no data', t => {
+	const local = PI.replaceAll(/, replication: \{[^}]*\}/g, '');
+	t.not(local, PI);
+	const {opening, comparison} = compared(local, PI);
+	t.notRegex(opening, /loses no data/);
+	t.is(comparison.figures.find(({kind}) => kind === 'data-lost')?.ms[0], null);
+});
+
 const withRack = (price: string): string =>
 	`${BACKUP}\nsharedRisks: {rack: {devices: [pbs], price: ${price}}}`;
 
@@ -86,7 +155,11 @@ test('the terminal and the page have both titles and both totals, and say what a
 		tells(t, form, ['Cheap', 'Dear', 'at least 100 EUR', 'at least 1,420 EUR', unpriced]);
 	}
 	const answers = pair.flatMap(({result}) => answersOf(result).map(answer => answer.text));
-	tells(t, page, answers);
+	tells(
+		t,
+		page,
+		pair.flatMap(({result}) => answersOf(result).map(({cause}) => cause)),
+	);
 	tells(t, text.replaceAll(/\s+/g, ' '), answers);
 	t.notRegex(page, /sharedRisks|\.yaml|`/);
 });
@@ -138,7 +211,7 @@ test('a flaw that is gone is a gain in every form, whatever the parts are called
 test('a site that the second design does not name is no gain', t => {
 	const {opening, text, page} = compared(SITES, shippedText('gallery/company'));
 	t.notRegex(opening, /avoids.* site /);
-	t.regex(text, /- site “north” or “south”: down → not there/);
+	t.regex(text, /- site “north” or “south”\n[^-]*a\.yaml[^]*?- b\.yaml: not there/);
 	t.notRegex(page, /Avoids.* site /);
 });
 

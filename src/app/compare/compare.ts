@@ -125,7 +125,7 @@ function compareFigures(resultA: Result, resultB: Result): readonly FigureCompar
 		...((pauseMs(resultA) ?? 0) + (pauseMs(resultB) ?? 0) === 0
 			? []
 			: [{...PAUSE, ms: pauseMs(result)}]),
-		...(dataLostMs(resultA) === 0 && dataLostMs(resultB) === 0
+		...(![resultA, resultB].some(losesWrites)
 			? []
 			: [
 					{
@@ -160,10 +160,19 @@ function pauseMs({consequences, engine}: Result): number | null {
 	return isTimed ? maxOf(pausesMs, 0) : null;
 }
 
-/** How much recent data a failure can lose, or `null` if there is no bound, which a finding reports. */
-function dataLostMs({consequences}: Result): number | null {
-	const lost = dataLostOf(consequences.map(row => readEffect(row).dataLost));
-	return lost.dataLostUnbounded === true ? null : (lost.dataLostMs ?? 0);
+const mostDataLost = ({consequences}: Result) =>
+	dataLostOf(consequences.map(row => readEffect(row).dataLost));
+
+const losesWrites = (result: Result): boolean => Object.keys(mostDataLost(result)).length > 0;
+
+/**
+ * How much recent data a failure can lose, or `null` if there is no bound, which a finding reports. A design with guests on their only disk gets no
+ * zero, since those have no failover.
+ */
+function dataLostMs(result: Result): number | null {
+	const {dataLostMs: ms, dataLostUnbounded} = mostDataLost(result);
+	const lacksCopies = result.consequences.some(row => readEffect(row).guestsWithoutCopy > 0);
+	return dataLostUnbounded === true ? null : (ms ?? (lacksCopies ? null : 0));
 }
 
 function compareFailures(resultA: Result, resultB: Result): readonly FailureComparison[] {

@@ -13,48 +13,51 @@ import {compareBySeeds} from './by-seeds.ts';
 import {type JudgedDesign, listChanges} from './changes.ts';
 import {compareResults} from './compare.ts';
 import type {SamplingOptions} from './seed-trials.ts';
+import {withoutAcceptances} from './unaccepted.ts';
 
 const SIDES = [0, 1] as const;
 
 /** First repeats in both designs the runs that did harm in either, as a pipeline would. */
 export async function rankProofs(
-	[first, second]: Side<ReportInput>,
+	pair: Side<ReportInput>,
 	options: SamplingOptions = {},
 ): Promise<RankedPair> {
-	const canRepeat = [first, second].every(
-		({runs, network}) => runs.length > 0 && isSimulated(network),
-	);
+	const [first, second] = withoutAcceptances(pair);
+	const canRepeat = pair.every(({runs, network}) => runs.length > 0 && isSimulated(network));
 	const repeated = async (proof: ReportInput, other: ReportInput) =>
 		canRepeat ? {...proof, bySeeds: await compareBySeeds(proof, other, options)} : proof;
-	return rankDesigns([await repeated(first, second), await repeated(second, first)]);
+	return rank(pair, [await repeated(first, second), await repeated(second, first)]);
 }
 
-export function rankDesigns(pair: Side<ReportInput & JudgedDesign>): RankedPair {
+export const rankDesigns = (pair: Side<ReportInput>): RankedPair =>
+	rank(pair, withoutAcceptances(pair));
+
+function rank(pair: Side<ReportInput>, unaccepted: Side<ReportInput & JudgedDesign>): RankedPair {
 	const comparison = compareResults(pair[0].result, pair[1].result);
-	const compared = {pair, comparison, changes: listChanges(...pair)};
+	const compared = {pair, unaccepted, comparison, changes: listChanges(...unaccepted)};
 	const advantages = [advantagesOf(compared, 0), advantagesOf(compared, 1)] as const;
 	return {...compared, advantages, better: betterSide(compared, advantages)};
 }
 
 /**
- * Returns the index of the better design, or `null` if neither clearly is. The first of these that applies decides: a verdict of not ready, an advantage
- * that is `severe` (outages or lost data), of `scope` (a design describes more, so nobody wins), of `target` (below 2 ms) or `safer` (a pipeline would
- * reject the other), the price, and a `minor` advantage (speed).
+ * Returns the index of the better design, or `null` if neither clearly is. The first of these that applies decides: a flaw that blocks, accepted or not,
+ * an advantage that is `severe` (outages or lost data), of `scope` (a design describes more, so nobody wins), of `target` (below 2 ms) or `safer` (a
+ * pipeline would reject the other), the price, and a `minor` advantage (speed).
  */
 function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']): 0 | 1 | null {
-	const {comparison, pair} = compared;
+	const {comparison, unaccepted} = compared;
 	const has = (weight: Advantage['weight']) => (side: 0 | 1) =>
 		advantages[side].some(advantage => advantage.weight === weight);
 	const {verdict, knowsUsers} = comparison;
-	const results = [pair[0].result, pair[1].result] as const;
+	const results = [unaccepted[0].result, unaccepted[1].result] as const;
 	// The score also counts the harm that a design makes milder without removing it.
 	const carriesMoreRisk = (side: 0 | 1): boolean =>
 		!SIDES.some(has('scope')) && scoreGain(results[side], results[otherSide(side)]) > 0;
-	const failing = SIDES.filter(side => verdict[side] === 'not-ready');
-	if (failing.length > 0) {
+	const hasOwnFlaw = (side: 0 | 1): boolean => unsharedFindings(compared, side).some(isFatal);
+	if (verdict.includes('not-ready') || SIDES.some(hasOwnFlaw)) {
 		// A verdict that only accepts the same flaw, or applies a looser limit, is no reason.
 		return theOnlySide(
-			side => !failing.includes(side) && unsharedFindings(compared, otherSide(side)).some(isFatal),
+			side => verdict[side] !== 'not-ready' && !hasOwnFlaw(side) && hasOwnFlaw(otherSide(side)),
 		);
 	}
 	if (SIDES.every(has('severe'))) {

@@ -1,7 +1,7 @@
 /** Reading the impact table: its types, and what a stored row means for quorum, storage and guests. */
 export {cardsSchema} from './cards/cards.schema.ts';
 export {findRootCause} from './causes.ts';
-export {type CombinedGroup, combineEffects} from './combined-effect.ts';
+export {type CombinedEffect, type CombinedGroup, combineEffects} from './combined-effect.ts';
 export {
 	addedLosses,
 	comparedCost,

@@ -1,18 +1,28 @@
 /** Lists what speaks for one design against the other. Both sides get the same questions, so the order of the two never changes the outcome. */
 import {stableJson} from '../../core/stable-json.ts';
-import {counted, joined} from '../../core/text.ts';
+import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {losesQuorum, staysDown} from '../../judge/impact/index.ts';
+import {losesQuorum, readEffect, type Row, staysDown} from '../../judge/impact/index.ts';
+import {partName} from '../../judge/impact/words/index.ts';
+import {nameCulprit} from '../../judge/scoring/answers/statements/culprit.ts';
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
-import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
+import {type Finding, isOfCheck, rowsOfFinding} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';
 import {groupFindingsByRepair, describeFinding} from '../sheet/decisions.ts';
-import {plainPartText} from '../sheet/part-names.ts';
+import {kindText, plainPartText} from '../sheet/part-names.ts';
 import {comparedDowntime} from '../summary/downtime.ts';
 import {describeMerit} from './change-text.ts';
 import type {ComparedPair, Comparison, FigureComparison, Side} from './comparison.types.ts';
-import {avoidedFindings, haveOneLimit, listDrawbacks, otherSide} from './differing-findings.ts';
+import {
+	avoidedFindings,
+	EVER_PRESENT,
+	haveOneLimit,
+	isAccepted,
+	listDrawbacks,
+	otherSide,
+} from './differing-findings.ts';
 import {failureKindsOf} from './failure-kinds.ts';
+import {describeMilder, isClearlyLess} from './milder-failure.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 export type Advantage = {
@@ -28,23 +38,21 @@ export type Advantage = {
 	readonly isFigure?: true;
 };
 
-/** The smallest ratio that counts as a difference. The models cannot resolve smaller ones. */
-const RATIO_MIN = 1.2;
-
 /** Failure rates are rough, so a difference in yearly downtime is severe only if one is twice the other, and longer by this many minutes. */
 const SEVERE_MINUTES = 30;
 
 /** Lists a design's advantages by importance: flaws, data, risks, downtime, then speed. */
 export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Advantage[] {
-	const {comparison, pair} = compared;
+	const {comparison, unaccepted: pair} = compared;
 	const {figures, guests, knowsUsers} = comparison;
 	const other = otherSide(side);
 	const [guestCount, others] = [guests[side] ?? 0, guests[other] ?? Infinity];
 	const avoided = avoidedFindings(compared, side);
 	const ofFindings = (state: Finding['state']) =>
 		findingAdvantage(
+			compared,
+			other,
 			avoided.filter(finding => finding.state === state),
-			pair[other],
 		);
 	const isData = ({kind}: FigureComparison): boolean => kind === 'data-lost';
 	const longest = ({ms}: FigureComparison): number => Math.max(ms[0] ?? 0, ms[1] ?? 0);
@@ -61,7 +69,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		...ofFindings('to-decide'),
 		...quorumAdvantage(pair, side, avoided),
 		...(haveSameScope
-			? [...survivalAdvantage(pair, side), ...downtimeAdvantage(comparison, side)]
+			? [...survivalAdvantage(pair, side, avoided), ...downtimeAdvantage(comparison, side)]
 			: []),
 		...targetAdvantage(comparison, side),
 		...scope.map(text => ({weight: 'scope' as const, text})),
@@ -74,7 +82,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 	return [
 		...weighty,
 		...(hasOnlyMinor && haveSameScope && haveSameRequirements(compared)
-			? smallerMerit(drawbacks)
+			? smallerMerit(drawbacks, [pair[side], pair[other]])
 			: []),
 		// A pause differs too much between two runs of one design to speak for either.
 		...figures
@@ -85,19 +93,49 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 }
 
 /** If nothing more important speaks for a design, names one other point in which the other design would be a regression. Checks are the last choice. */
-const smallerMerit = (drawbacks: readonly DesignChange[]): readonly Advantage[] =>
+const smallerMerit = (
+	drawbacks: readonly DesignChange[],
+	designs: Side<ReportInput>,
+): readonly Advantage[] =>
 	drawbacks
 		.filter(
 			change => change.kind !== 'finding' && change.kind !== 'answer' && change.kind !== 'verdict',
 		)
 		.filter(change => change.kind !== 'failure' || change.old !== undefined)
+		// A design that is not asked a question does no better than one that has no answer yet.
+		.filter(
+			change =>
+				change.kind !== 'check' || change.status === 'fail' || change.old?.status === 'pass',
+		)
 		.toSorted((a, b) => Number(a.kind === 'check') - Number(b.kind === 'check'))
 		.slice(0, 1)
-		.map(change => ({weight: 'safer', text: describeMerit(change)}));
+		.map(change => ({
+			weight: 'safer',
+			text:
+				change.kind === 'failure' || change.kind === 'silent'
+					? describeMilderKind(change, designs)
+					: describeMerit(change),
+		}));
 
-/** Whether both designs have the same requirements. One that is asked less, or accepts more, has fewer findings without being safer. */
-function haveSameRequirements({comparison, pair}: ComparedPair): boolean {
-	const [first, second] = pair.map(({network, result}) =>
+/** A change is that of one part, which is often one of several like ones. So the merit is that of its whole kind. */
+function describeMilderKind(
+	{kind, row, old}: DesignChange<'failure' | 'silent'>,
+	[own, other]: Side<ReportInput>,
+): string {
+	const part = kindText(row, other.network);
+	const guests = other.result.users?.guests ?? 0;
+	if (kind === 'silent') {
+		const merit = old === undefined ? 'loses less' : describeMilder([old], [row], guests);
+		return `${merit} if ${part} fails with its links up`;
+	}
+	const ofKind = ({result}: ReportInput) =>
+		result.consequences.filter(candidate => partName(candidate) === partName(row));
+	return `${describeMilder(ofKind(own), ofKind(other), guests)} if ${part} fails`;
+}
+
+/** Whether both designs have the same requirements. One that is asked less has fewer findings without being safer. */
+function haveSameRequirements({comparison, unaccepted}: ComparedPair): boolean {
+	const [first, second] = unaccepted.map(({network, result}) =>
 		stableJson([network.requirements.survival, result.engine.evidence]),
 	);
 	return haveOneLimit(comparison) && first === second;
@@ -111,31 +149,52 @@ function targetAdvantage({latency}: Comparison, side: 0 | 1): readonly Advantage
 		: [];
 }
 
-function findingAdvantage(findings: readonly Finding[], other: ReportInput): readonly Advantage[] {
+/** `side` is that of the design which has these findings. */
+function findingAdvantage(
+	compared: ComparedPair,
+	side: 0 | 1,
+	findings: readonly Finding[],
+): readonly Advantage[] {
+	const design = compared.unaccepted[side];
 	const known = findings.filter(({unanswered}) => unanswered !== true);
-	const [first] = known.length > 0 ? known : findings;
+	const named = known.length > 0 ? known : findings;
+	const [first] = named;
 	if (first === undefined) {
 		return [];
 	}
-	const {length} = known.length > 0 ? known : findings;
-	const worst = other.result.consequences.find(({id}) => id === first.failures[0]);
-	const what =
-		isOfCheck(first) || worst === undefined
-			? `“${first.title}”`
-			: `the loss of ${plainPartText(worst, other)}`;
-	const which =
-		length === 1 ? `${nounOf(first, 1)} (${what})` : `${nounOf(first, length)} (such as ${what})`;
-	const details = groupFindingsByRepair(findings).map(
-		([finding]) =>
-			`Avoids ${nounOf(finding, 1)} of the other: ${describeFinding(finding, other.result)}`,
-	);
-	return [{weight: 'severe', text: `avoids ${which}`, details}];
+	const lossOf = (finding: Finding): string | undefined => {
+		const [row, ...others] = isOfCheck(finding) ? [] : rowsOfFinding(finding, design.result);
+		return row && `the loss of ${nameParts([row, ...others], design)}`;
+	};
+	const nounFor = (group: readonly Finding[]): string =>
+		nounOf(
+			group,
+			group.every(finding => isAccepted(compared, side, finding)),
+		);
+	const what = lossOf(first) ?? `“${first.title}”`;
+	const details = groupFindingsByRepair(findings).map(([finding]) => {
+		const loss = lossOf(finding);
+		const words = loss === undefined ? describeFinding(finding, design.result) : `${loss}.`;
+		return `Avoids ${nounFor([finding])} of the other: ${words}`;
+	});
+	const text = `avoids ${nounFor(named)} (${oneOrMany(named, '', 'such as ')}${what})`;
+	return [{weight: 'severe', text, details}];
 }
 
-function nounOf({state, unanswered}: Finding, count: number): string {
-	const noun = unanswered === true ? 'open question' : state === 'blocks' ? 'flaw' : 'risk';
-	return count === 1 ? `${unanswered === true ? 'an' : 'a'} ${noun}` : counted(count, noun);
+function nounOf(findings: readonly Finding[], areAccepted: boolean): string {
+	const {state, unanswered} = findings[0] ?? {};
+	const open = unanswered === true ? 'open question' : state === 'blocks' ? 'flaw' : 'risk';
+	const noun = areAccepted ? 'accepted risk' : open;
+	return findings.length === 1
+		? `${/^[ao]/.test(noun) ? 'an' : 'a'} ${noun}`
+		: counted(findings.length, noun);
 }
+
+/** Names all of these parts, so that none stands for its like. */
+const nameParts = (rows: readonly [Row, ...Row[]], design: ReportInput): string =>
+	rows.length === 1 || rows[0].class === 'cold-start'
+		? plainPartText(rows[0], design)
+		: nameCulprit(rows, design.result.consequences).name;
 
 /** A failure that harms guests in both designs is a finding of both, but it is milder in the one that keeps quorum. */
 function quorumAdvantage(
@@ -148,28 +207,57 @@ function quorumAdvantage(
 	const milder = pair[side].result.consequences.filter(
 		row => staysDown(row) && !losesQuorum(row) && !reported.has(row.id),
 	);
-	const worse = other.result.consequences.find(
+	const [worse, ...others] = other.result.consequences.filter(
 		row => losesQuorum(row) && milder.some(({id}) => id === row.id),
 	);
 	return worse === undefined
 		? []
-		: [{weight: 'severe', text: `keeps quorum if ${plainPartText(worse, other)} fails`}];
+		: [{weight: 'severe', text: `keeps quorum if ${nameParts([worse, ...others], other)} fails`}];
 }
 
-/** An accepted risk is no finding, but a design that survives it is still the better one. */
-function survivalAdvantage(pair: Side<ReportInput>, side: 0 | 1): readonly Advantage[] {
-	const parts = failureKindsOf(pair)
-		.filter(
-			({outcomes}) =>
-				outcomes[side]?.tone === 'pass' && outcomes[otherSide(side)]?.tone === 'accepted',
-		)
-		.map(({part}) => part);
-	const text = `survives the loss of ${joined(parts, 'or')}`;
-	const details = [`Survives the loss of ${joined(parts, 'or')}, which the other does not.`];
-	return parts.length === 0 ? [] : [{weight: 'severe', text, details}];
+/** Guests have to run on some machine, so a design that has no such part has another in its place. */
+const HOSTS: ReadonlySet<string> = new Set(['node', 'server']);
+
+/** An outage that no avoided finding reports, such as one that the purpose allows, counts too: if this design survives it, or has no such part. */
+function survivalAdvantage(
+	pair: Side<ReportInput>,
+	side: 0 | 1,
+	avoided: readonly Finding[],
+): readonly Advantage[] {
+	const reported = new Set(avoided.flatMap(({failures}) => failures));
+	const outages = failureKindsOf(pair).flatMap(({part, outcomes}) => {
+		const {tone = 'pass', rows = []} = outcomes[otherSide(side)] ?? {};
+		const isOutage = ['fail', 'risk', 'accepted'].includes(tone) && rows.some(lasts);
+		return isOutage && !rows.some(({id}) => reported.has(id))
+			? {part, tone, rows, own: outcomes[side]}
+			: [];
+	});
+	const judged = new Set(pair[side].result.consequences.map(partName));
+	const isLacking = (row: Row): boolean =>
+		judged.size > 0 && [EVER_PRESENT, HOSTS, judged].every(parts => !parts.has(partName(row)));
+	const claim = (verb: string, kinds: typeof outages, end: string): readonly Advantage[] => {
+		const text = `${verb} the loss of ${joined(
+			kinds.map(({part}) => part),
+			'or',
+		)}`;
+		const details = [`${capital(text)}, ${end}.`];
+		return kinds.length === 0 ? [] : [{weight: 'severe', text, details}];
+	};
+	return [
+		...claim(
+			'survives',
+			outages.filter(({own}) => own?.tone === 'pass'),
+			'which the other does not',
+		),
+		...claim(
+			'avoids',
+			outages.filter(({tone, rows}) => tone === 'accepted' && rows.every(isLacking)),
+			'which the other allows',
+		),
+	];
 }
 
-const isClearlyLess = (value: number, other: number): boolean => other > RATIO_MIN * value;
+const lasts = (row: Row): boolean => readEffect(row).longestOutageMs === null;
 
 /** Compares the yearly downtimes, if both count the same failures. */
 function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advantage[] {

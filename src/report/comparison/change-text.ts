@@ -34,15 +34,11 @@ export function describeChange(change: DesignChange): string {
 
 /** The same change as a merit of the other design, worded to follow its name. */
 export function describeMerit(
-	change: DesignChange<'protection' | 'failure' | 'silent' | 'harm' | 'link' | 'check'>,
+	change: DesignChange<'protection' | 'harm' | 'link' | 'check'>,
 ): string {
 	switch (change.kind) {
 		case 'protection':
 			return describeProtection(change)[1];
-		case 'failure':
-			return `loses less if ${withoutRepeatedKind(change.row)} fails`;
-		case 'silent':
-			return `loses less if ${withoutRepeatedKind(change.row)} fails with its links up`;
 		case 'harm':
 			return `suffers less in the test “${change.title}”`;
 		case 'link':
@@ -122,7 +118,7 @@ const PROTECTION_WORDS: {
 	evacuation: ([{node, durationMs}]) => [
 		`Evacuating ${node} takes at least ${formatDurationMs(durationMs)} by the forecast. ` +
 			`Its shutdown is forced after ${formatDurationMs(SHUTDOWN_LIMIT_MS)}, which stops the guests that have not left.`,
-		`evacuates the guests of ${node} before a shutdown is forced`,
+		'evacuates a node’s guests before its shutdown is forced',
 	],
 	'replication-time': ({fullMs, everyMs}) => [
 		fullMs === Infinity

@@ -100,6 +100,8 @@ export type FailureComparison = {
 /** Two designs with all that differs from the first to the second. */
 export type ComparedPair = {
 	readonly pair: Side<ReportInput>;
+	/** The same designs, judged as if they accepted nothing. The changes and the advantages are theirs. */
+	readonly unaccepted: Side<ReportInput>;
 	readonly comparison: Comparison;
 	readonly changes: readonly DesignChange[];
 };

@@ -7,6 +7,7 @@ import {describeVerdict} from '../words.ts';
 import type {Advantage} from './advantages.ts';
 import type {ComparedPair, Comparison, Conclusion, Side} from './comparison.types.ts';
 import {listDrawbacks, otherSide} from './differing-findings.ts';
+import {describeDecidingGuesses} from './caveats.ts';
 import {cheaperSide, costText} from './price.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
@@ -40,11 +41,20 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 		comparison.verdict.every(verdict => verdict !== 'not-ready') &&
 		advantages[better].every(({weight}) => weight === 'minor' || weight === 'target');
 	const reasons = [
-		claimText('It', isAsSafe ? ['is no less safe', ...winner.slice(0, 1)] : winner, clause),
+		claimText(
+			'It',
+			isAsSafe
+				? ['is no less safe in the failures that were judged', ...winner.slice(0, 1)]
+				: winner,
+			clause,
+		),
 		note,
 		missesTwoMs(pair[better].result) ? null : missedTargetText(comparison, better),
 		claimText('The other', others, null),
 		readinessText(pair, ['The better one', 'the other'], better),
+		describeDecidingGuesses(pair[better]) === ''
+			? null
+			: 'The better one’s verdict may rest on a guess.',
 		goalsText(pair),
 	];
 	const price = cheaperSide(comparison) === otherSide(better) ? ', at a higher price' : '';

@@ -4,11 +4,22 @@ import {isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {partName} from '../../judge/impact/words/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, rowsOfFinding} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	findingsByFailure,
+	isOfCheck,
+	isOpenFinding,
+	rowsOfFinding,
+} from '../../judge/scoring/findings/read.ts';
 import type {ComparedPair, Comparison} from './comparison.types.ts';
 
 /** Every cluster depends on these, whether or not its design names them. So a design that leaves one out gets no credit for avoiding its loss. */
-const EVER_PRESENT: ReadonlySet<string> = new Set(['site', 'firewall', 'uplink', 'power feed']);
+export const EVER_PRESENT: ReadonlySet<string> = new Set([
+	'site',
+	'firewall',
+	'uplink',
+	'power feed',
+]);
 
 /** Whether both verdicts hold round trips to the same limit. */
 export const haveOneLimit = ({latency: [first, second]}: Comparison): boolean =>
@@ -47,9 +58,18 @@ export function avoidedFindings(compared: ComparedPair, side: 0 | 1): readonly F
 	const other = otherSide(side);
 	const judged = new Set(compared.pair[side].result.consequences.map(partName));
 	return unsharedFindings(compared, other).filter(finding => {
-		const [worst = ''] = rowsOfFinding(finding, compared.pair[other].result).map(partName);
+		const [worst = ''] = rowsOfFinding(finding, compared.unaccepted[other].result).map(partName);
 		return !EVER_PRESENT.has(worst) || judged.has(worst);
 	});
+}
+
+/** Whether a finding of `findExclusiveFindings` is one that its design accepts. */
+export function isAccepted({pair}: ComparedPair, side: 0 | 1, finding: Finding): boolean {
+	const {result} = pair[side];
+	const stated = isOfCheck(finding)
+		? [result.findings.find(({id}) => id === finding.id)]
+		: finding.failures.map(id => findingsByFailure(result).get(id));
+	return stated.length > 0 && stated.every(own => own === undefined || !isOpenFinding(own));
 }
 
 export const otherSide = (side: 0 | 1): 0 | 1 => (side === 0 ? 1 : 0);

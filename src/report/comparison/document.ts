@@ -3,10 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {priceText} from '../../core/money.ts';
 import {counted} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {damagesData, freezesCluster, staysDown} from '../../judge/impact/index.ts';
-import {CONSEQUENCE_WORDS, failuresText} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {failureKind} from '../../model/network/failure-ids.ts';
 import {aside, facts, list, section, table} from '../document/blocks.ts';
 import type {Blocks, Document, ListItem} from '../document/document.types.ts';
 import {findingItem} from '../sections/findings.ts';
@@ -18,13 +15,7 @@ import {namesText} from '../summary/order.ts';
 import type {TradeOff} from '../summary/trade-off.ts';
 import {EVIDENCE_TAGS, scoreText, describeVerdict, CHECK_STATUS_WORDS} from '../words.ts';
 import {describeMerit} from './change-text.ts';
-import type {
-	CheckComparison,
-	Comparison,
-	FailureComparison,
-	FigureComparison,
-	Side,
-} from './comparison.types.ts';
+import type {CheckComparison, Comparison, FigureComparison, Side} from './comparison.types.ts';
 import {
 	conclusionOf,
 	haveOtherGoals,
@@ -32,7 +23,9 @@ import {
 	NOT_COMPARED,
 	type RankedPair,
 } from './conclusion.ts';
-import {haveOneLimit, findExclusiveFindings} from './differing-findings.ts';
+import {haveOneLimit, findExclusiveFindings, isAccepted} from './differing-findings.ts';
+import {listDifferingFailures} from './differing-failures.ts';
+import {describeDecidingGuesses, describeGaps} from './caveats.ts';
 import {hasPrices, totalCell} from './price.ts';
 
 type Options = {
@@ -55,8 +48,13 @@ export function comparisonDocument(
 	const {tradeOff, checks, evidence} = comparison;
 	const results = [pair[0].result, pair[1].result] as const;
 	const {headline, reasons} = conclusionOf(ranked);
-	const findings = [findExclusiveFindings(ranked, 0), findExclusiveFindings(ranked, 1)];
+	const findings = ([0, 1] as const).map(side =>
+		findExclusiveFindings(ranked, side).map(finding =>
+			isAccepted(ranked, side, finding) ? {...finding, state: 'accepted' as const} : finding,
+		),
+	);
 	const names = distinctFileNames(comparison);
+	const failures = listDifferingFailures(ranked, names);
 	const isComplete = all || isPage;
 	const max = isComplete ? Infinity : ITEMS_MAX;
 	// A finding says better than its check what is wrong.
@@ -73,6 +71,7 @@ export function comparisonDocument(
 		blocks: [
 			table(['', ...names], [...quoteRows(comparison), ...figureRows(comparison, results, all)]),
 			aside(notesOf(comparison, all).join(' ')),
+			section('Guessed', list(guessItems(ranked, names))),
 			...answerSections(results, names),
 			...findings.map((sideFindings, side) =>
 				section(
@@ -83,16 +82,27 @@ export function comparisonDocument(
 					),
 				),
 			),
-			section('When this fails', list(failureItems(ranked), max)),
+			section('When this fails', list(failures.inVerdict, max)),
+			section('Rarer failures', list(failures.outside)),
 			section('Beyond single failures', list(merits, max)),
 			section('Checks', list(shown.map(checkItem), max)),
 			tradeOff === undefined ? null : section('Hardware', list(hardwareTexts(tradeOff), max)),
 			section('Changed in the design', list(changes, max)),
+			aside(describeGaps(pair, names)),
 			aside(
 				`Evidence: ${[...new Set(evidence)].map(kind => EVIDENCE_TAGS[kind]).join(' and ')}. ${NOT_COMPARED}${isComplete ? '' : ` ${rest}`}`,
 			),
 		],
 	};
+}
+
+function guessItems({pair}: RankedPair, names: Side<string>): readonly ListItem[] {
+	const [first = '', second = ''] = pair.map(describeDecidingGuesses);
+	const items =
+		first === second
+			? [{label: 'Both', text: first}]
+			: [first, second].map((text, side) => ({label: names[side], text}));
+	return items.filter(({text}) => text !== '');
 }
 
 /** Each question with the stored answer of each design, or with one answer if both have the same. */
@@ -195,48 +205,6 @@ function latencyNotes(comparison: Comparison, all: boolean): readonly string[] {
 				]),
 	];
 }
-
-function failureItems({comparison, changes}: RankedPair): readonly ListItem[] {
-	const costlier = new Set(
-		changes.flatMap(change => (change.kind === 'failure' ? change.row.id : [])),
-	);
-	// Leave out a part that only one design has, if it was only renamed or that design survives its loss.
-	const telling = comparison.failures.filter(
-		({id, consequence}) => !consequence.includes(null) || costlier.has(id),
-	);
-	const groups = groupBy(telling, failure =>
-		JSON.stringify([failureKind(failure), changeOf(failure)]),
-	);
-	return [...groups.values()].map(rows => ({...changeOf(rows[0]), label: failuresText(rows, [])}));
-}
-
-/** Describes how a failure's cost changes from the first design (index 0) to the second (index 1). The tone is that of the second. */
-function changeOf(failure: FailureComparison): ListItem {
-	const {consequence, violated, worse, unknown} = failure;
-	const [before, after] = consequence.map((sideConsequence, side) => {
-		const word = sideConsequence === null ? 'not there' : CONSEQUENCE_WORDS[sideConsequence];
-		return unknown[side] === true ? `${word} or worse` : word;
-	});
-	const isOpen = unknown[1] && worse[1] === null;
-	const cost = {consequence: consequence[1] ?? 'unnoticed'};
-	const isHarm = freezesCluster(cost) ? worse[1] !== null : staysDown(cost) || damagesData(cost);
-	// A longer pause within the goal is no risk. A part that is gone is no gain, since the design may only have left it out.
-	const harmless = consequence[1] === null || worse[1] !== null ? null : 'pass';
-	return {
-		tone: violated[1] ? 'fail' : isOpen ? 'unknown' : isHarm ? 'risk' : harmless,
-		text:
-			before === after
-				? sameKindText(failure)
-				: `${before} → ${after}${isOpen ? ': part of the cost is unknown' : ''}`,
-	};
-}
-
-const sameKindText = ({worse: [first, second]}: FailureComparison): string =>
-	second === null
-		? first === null
-			? 'part of the cost is unknown'
-			: 'better'
-		: `worse (${second})`;
 
 function checkItem({title, status, reason, change, gate}: CheckComparison): ListItem {
 	const words = status.map(word => (word === null ? 'not asked' : CHECK_STATUS_WORDS[word]));

@@ -1,28 +1,30 @@
 /** What the failure of each kind of part does in two designs. Two quotes seldom name their parts alike, so they are matched by kind. */
 import {groupBy} from '../../core/group-by.ts';
-import {type Row} from '../../judge/impact/index.ts';
+import type {Row} from '../../judge/impact/index.ts';
 import {
 	chooseEffectColumn,
 	FORMS,
 	quorumCell,
 	workloadCell,
 } from '../../judge/impact/words/index.ts';
+import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
-import {BUYER_STATUS_WORDS} from '../words.ts';
-import {isHardware} from '../summary/line-names.ts';
 import type {Tone} from '../summary/answer.types.ts';
-import {findingsByRow, toneOf, toneRank} from '../summary/failure-table.ts';
-import type {Side} from './comparison.types.ts';
+import {toneRank} from '../summary/failure-table.ts';
 import {isAllowedByPurpose} from '../summary/findings.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
-import {listLeadingStatements} from '../summary/answers.ts';
+import {isHardware} from '../summary/line-names.ts';
+import {type ShortLine, shortTable} from '../summary/short-table.ts';
+import {BUYER_STATUS_WORDS} from '../words.ts';
+import type {Side} from './comparison.types.ts';
 
-type Outcome = {
+export type Outcome = {
 	readonly tone: Tone;
 	readonly effect: string;
-	readonly status: string;
-	readonly isOfNode: boolean;
+	/** The word for its mark, or `null` if the mark or the row's name says all. */
+	readonly status: string | null;
+	readonly rows: readonly Row[];
 };
 
 export type ComparedFailureKind = {
@@ -32,48 +34,98 @@ export type ComparedFailureKind = {
 	readonly outcomes: Side<Outcome | null>;
 };
 
-/** Lists the kinds that either design has, the worst first. */
-export function failureKindsOf([first, second]: Side<ReportInput>): readonly ComparedFailureKind[] {
-	const [firstOutcomes, secondOutcomes] = [outcomesOf(first), outcomesOf(second)];
+const CARD = 'a network card';
+
+/** What stands beside a `~` line that only the other design has. */
+export function describeMissingLine(part: string, result: Result): string {
+	const {cards} = result;
+	const isOpen = part === CARD && (cards === undefined || cards.areUnknown === true);
+	return isOpen || shortTable(result).lines.length === 0 || isAccessUnchecked(result)
+		? 'Not judged.'
+		: 'Its result shows no extra harm.';
+}
+
+export const describeOutcome = ({effect, status}: Outcome): string =>
+	status === null ? effect : `${effect} ${status}.`;
+
+/** Lists the kinds of hardware that either design has, the worst first. */
+export const failureKindsOf = (pair: Side<ReportInput>): readonly ComparedFailureKind[] =>
+	sideBySide(outcomesOf(pair[0]), outcomesOf(pair[1]));
+
+/** The same for the `~` lines of the designs' tables, and for a part that blocks by failing with its links up. */
+export const outsideKindsOf = (pair: Side<ReportInput>): readonly ComparedFailureKind[] =>
+	sideBySide(outsideOutcomesOf(pair[0].result), outsideOutcomesOf(pair[1].result));
+
+type Outcomes = ReadonlyMap<string, Outcome>;
+
+function sideBySide(first: Outcomes, second: Outcomes): readonly ComparedFailureKind[] {
 	const worstRank = ({outcomes}: ComparedFailureKind): number =>
-		Math.min(...outcomes.map(outcome => toneRank(outcome?.tone ?? 'pass')));
-	return [...new Set([...firstOutcomes.keys(), ...secondOutcomes.keys()])]
+		Math.min(...outcomes.map(outcome => toneRank(outcome?.tone ?? 'rare')));
+	return [...new Set([...first.keys(), ...second.keys()])]
 		.map((part): ComparedFailureKind => ({
 			part,
-			outcomes: [firstOutcomes.get(part) ?? null, secondOutcomes.get(part) ?? null],
+			outcomes: [first.get(part) ?? null, second.get(part) ?? null],
 		}))
 		.sort((a, b) => worstRank(a) - worstRank(b));
 }
 
-/** The cells of the short table in one text. Quorum is named only where it does not simply hold. */
-function describeCells(rows: readonly Row[], {consequences, users}: Result): string {
-	const column = chooseEffectColumn(consequences, users?.guests ?? 0);
-	const quorum = quorumCell(rows).filter(text => column === null || text !== FORMS.quorum('holds'));
-	return [
-		...(quorum.length === 0 ? [] : [`Quorum: ${quorum.join('; ')}.`]),
-		...(column === null ? [] : [`${column.title}: ${workloadCell(rows, column).join('; ')}.`]),
-	].join(' ');
+function outcomesOf({result, network}: ReportInput): Outcomes {
+	const kinds = groupBy(result.consequences.filter(isHardware), row => kindText(row, network));
+	return new Map([...kinds].map(([part, rows]) => [part, outcomeOf(rows, result)]));
 }
 
-function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome> {
-	const findings = findingsByRow(result);
-	const isBroken = listLeadingStatements(result).some(statement => statement.isBroken === true);
-	const toneOfRow = (row: Row): Tone => {
-		const tone = toneOf(row, findings.get(row.id));
-		return tone === 'pass' && isBroken ? 'unknown' : tone;
-	};
-	const rated = result.consequences
-		.filter(isHardware)
-		.map(row => ({row, tone: toneOfRow(row)}))
-		.sort((a, b) => toneRank(a.tone) - toneRank(b.tone));
+/** What these failures do at worst, with the mark of their worst line in the design's own table. That has no lines for what is broken from the start. */
+export function outcomeOf(rows: readonly Row[], result: Result): Outcome {
+	const {lines, minorLines, outsideLines} = shortTable(result);
+	const ids = new Set(rows.map(({id}) => id));
+	const worst = [...lines, ...minorLines, ...outsideLines]
+		.filter(line => !line.isSilent && line.rows.some(({id}) => ids.has(id)))
+		.sort((a, b) => rankOfLine(a) - rankOfLine(b))[0];
+	const tone = worst?.tone ?? 'unknown';
+	const column = chooseEffectColumn(result.consequences, result.users?.guests ?? 0);
+	const effect = joinCells([
+		['Quorum', quorumCell(rows).join('; ')],
+		...(column === null ? [] : [[column.title, workloadCell(rows, column).join('; ')] as const]),
+	]);
+	const isAllowed = isAllowedByPurpose(worst?.finding) || tone === 'note';
+	const status = isAllowed ? 'Allowed' : BUYER_STATUS_WORDS[tone];
+	return {tone, effect, status: tone === 'pass' ? null : status, rows};
+}
+
+/** A kind gets no tick while one of its parts has a `~`. */
+const rankOfLine = ({tone}: ShortLine): number => (tone === 'pass' ? Infinity : toneRank(tone));
+
+/** The cells of a line in one text, each after its column's title. Quorum is named only where it does not simply hold. */
+function joinCells(cells: readonly (readonly [title: string, text: string])[]): string {
+	return cells
+		.filter(([, text]) => text !== '' && (cells.length === 1 || text !== FORMS.quorum('holds')))
+		.map(([title, text]) => `${title}: ${text}.`)
+		.join(' ');
+}
+
+function outsideOutcomesOf(result: Result): Outcomes {
+	const {columns, lines, outsideLines} = shortTable(result);
+	const ids = new Set(result.consequences.map(({id}) => id));
+	// The users' own switch is in the table of consequences, and so in the row of its kind.
+	const others = [...lines, ...outsideLines].filter(
+		({isSilent, rows}) => isSilent || !rows.some(row => ids.has(row.id)),
+	);
+	const kinds = groupBy(others, nameOutsideKind);
 	return new Map(
-		[...groupBy(rated, ({row}) => kindText(row, network))].map(([part, ofKind]) => {
-			const [{tone, row: worst}] = ofKind;
-			const rows = ofKind.map(({row}) => row);
-			const effect = describeCells(rows, result);
-			const isAllowed = isAllowedByPurpose(findings.get(worst.id));
-			const status = isAllowed || tone === 'note' ? 'Allowed' : BUYER_STATUS_WORDS[tone];
-			return [part, {tone, effect, status, isOfNode: worst.part === 'node'}];
+		[...kinds].map(([part, [{tone, cells, rows}]]) => {
+			const effect = joinCells(
+				cells.map((text, index) => [columns[index] ?? '', text] as const).slice(1),
+			);
+			return [part, {tone, effect, status: BUYER_STATUS_WORDS[tone], rows}];
 		}),
 	);
+}
+
+function nameOutsideKind({isSilent, rows}: ShortLine): string {
+	if (!isSilent) {
+		return CARD;
+	}
+	return rows[0]?.silent?.way === 'hung-switch'
+		? 'a switch, with its links up'
+		: 'a cable, with its link up';
 }

@@ -7,8 +7,7 @@ import type {ReportInput} from '../report.types.ts';
 import {evidenceText, termsText} from '../sheet/answers.ts';
 import {briefOf} from '../sheet/brief.ts';
 import {describeClusterPurchase} from '../sheet/purchase.ts';
-import {describeTableGap} from '../summary/short-table.ts';
-import type {Tone} from '../summary/answer.types.ts';
+import type {QuestionAnswer, Tone} from '../summary/answer.types.ts';
 import {answersOf} from '../summary/answers.ts';
 import {shortTone} from '../summary/findings.ts';
 import {type HardwareItem, hardwareOf} from '../summary/hardware.ts';
@@ -18,7 +17,14 @@ import {dayAndMinute, shownScore} from '../words.ts';
 import type {Comparison, Side} from './comparison.types.ts';
 import {conclusionOf, distinctFileNames, NOT_COMPARED, type RankedPair} from './conclusion.ts';
 import {haveOneLimit} from './differing-findings.ts';
-import {type ComparedFailureKind, failureKindsOf} from './failure-kinds.ts';
+import {
+	type ComparedFailureKind,
+	describeMissingLine,
+	describeOutcome,
+	failureKindsOf,
+	outsideKindsOf,
+} from './failure-kinds.ts';
+import {describeDecidingGuesses, describeGaps} from './caveats.ts';
 import {totalCell} from './price.ts';
 
 type Pair = Side<ReportInput>;
@@ -27,7 +33,7 @@ type Cell = {readonly text: string; readonly note?: string | undefined; readonly
 /** Letters would clash with titles such as `Quote B`. */
 const SIDES = ['First', 'Second'] as const;
 
-/** The most advantages of each design that fit the page. */
+/** The most advantages of a design that fit the page. It is one fewer if both designs have some. */
 const ADVANTAGES_MAX = 4;
 
 const NOTHING: Cell = {text: '–'};
@@ -48,8 +54,8 @@ export function comparisonPage(ranked: RankedPair, all = false): Document {
 			table(['Design', ...headingsOf(comparison)], overviewRows(comparison, pair)),
 			aside(standardText(comparison, pair)),
 			...advantageSections(ranked, all),
-			failureTable(all ? kinds : kinds.filter(isTelling)),
-			aside(gapsText(pair)),
+			failureTable(all ? kinds : kinds.filter(isTelling), pair),
+			aside(scopeText(ranked)),
 			partsTable(pair),
 		],
 	};
@@ -57,6 +63,7 @@ export function comparisonPage(ranked: RankedPair, all = false): Document {
 
 /** Only what concerns outages or lost data gets a tick. */
 function advantageSections({better, advantages}: RankedPair, all: boolean): Blocks {
+	const max = ADVANTAGES_MAX - Number(advantages.every(({length}) => length > 0));
 	const sections = advantages.map((sideAdvantages, side) =>
 		section(
 			`In favour of the ${side === 0 ? 'first' : 'second'}`,
@@ -67,15 +74,22 @@ function advantageSections({better, advantages}: RankedPair, all: boolean): Bloc
 						text: words,
 					})),
 				),
-				all ? Infinity : ADVANTAGES_MAX,
+				all ? Infinity : max,
 			),
 		),
 	);
+	return better === 1 ? sections.toReversed() : sections;
+}
+
+function scopeText({pair, advantages}: RankedPair): string {
 	const hasFigures = advantages.flat().some(({isFigure}) => isFigure === true);
 	return [
-		...(better === 1 ? sections.toReversed() : sections),
-		aside(`${hasFigures ? 'Downtime and transfer times are forecast. ' : ''}${NOT_COMPARED}`),
-	];
+		hasFigures && 'Downtime and transfer times are forecast.',
+		NOT_COMPARED,
+		describeGaps(pair, SIDES),
+	]
+		.filter(Boolean)
+		.join(' ');
 }
 
 /** Designs with the same title are told apart by their files. */
@@ -102,13 +116,15 @@ const noteRow = (title: string, notes: readonly (string | null)[]): TableRow =>
 
 function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
 	const goals = pair.map(({result}) => describeGoalForBuyer(result));
+	const evidence = pair.map(({result}) => evidenceText(result));
+	const guesses = pair.map(describeDecidingGuesses);
 	const answers = pair.map(({result}) => answersOf(result));
-	const questions = [...groupBy(answers.flat(), ({id}) => id)].map(([id, [{question}]]) =>
+	const questions = [...groupBy(answers.flat(), ({id}) => id)].map(([id, [{label}]]) =>
 		rowOf(
-			question,
+			label,
 			answers.map(sideAnswers => {
 				const answer = sideAnswers.find(candidate => candidate.id === id);
-				return answer ? {tone: answer.tone, text: answer.text} : NOTHING;
+				return answer ? {tone: answer.tone, text: answerCell(answer)} : NOTHING;
 			}),
 		),
 	);
@@ -119,14 +135,15 @@ function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
 		),
 		{...rowOf('Total', totals?.map(totalCell) ?? [NOTHING, NOTHING]), isTotal: true},
 		rowOf('Verdict', pair.map(verdictCell)),
+		...(guesses.some(Boolean) ? [noteRow('Guessed', guesses)] : []),
 		...questions,
 		...(goals[0] === goals[1] ? [] : [noteRow('Goal', goals)]),
-		noteRow(
-			'Evidence',
-			pair.map(({result}) => evidenceText(result)),
-		),
+		...(evidence[0] === evidence[1] ? [] : [noteRow('Evidence', evidence)]),
 	];
 }
+
+const answerCell = ({word, cause}: QuestionAnswer): string =>
+	[capital(word), cause].filter(Boolean).join(/^(?:if|in|within|for) /.test(cause) ? ' ' : ': ');
 
 /** A design that is not ready says why. */
 function verdictCell(input: ReportInput): Cell {
@@ -139,11 +156,12 @@ function verdictCell(input: ReportInput): Cell {
 	};
 }
 
-/** Names a goal that both designs have, and warns of different limits. Different goals are reported in the conclusion. */
+/** Names the evidence and the goal that both designs have, and warns of different limits. Different goals are reported in the conclusion. */
 function standardText(comparison: Comparison, [first, second]: Pair): string {
 	const goal = describeGoalForBuyer(first.result);
 	const isShared = goal === describeGoalForBuyer(second.result);
 	return [
+		evidenceText(first.result) === evidenceText(second.result) && evidenceText(first.result),
 		isShared && goal,
 		!haveOneLimit(comparison) && 'The two verdicts apply different limits to round trips.',
 		termsText(first.result) ?? termsText(second.result),
@@ -158,32 +176,27 @@ function standardText(comparison: Comparison, [first, second]: Pair): string {
  */
 const isTelling = ({outcomes: [first, second]}: ComparedFailureKind): boolean =>
 	[first, second].some(
-		outcome => outcome !== null && (outcome.tone !== 'pass' || outcome.isOfNode),
+		outcome => outcome !== null && (outcome.tone !== 'pass' || outcome.rows[0]?.part === 'node'),
 	) ||
 	(first !== null && second !== null && first.effect !== second.effect);
 
-const failureTable = (kinds: readonly ComparedFailureKind[]): TableBlock =>
-	table(
-		['If this fails', ...SIDES],
-		kinds.map(({part, outcomes}) =>
-			rowOf(
-				capital(part),
-				outcomes.map(outcome => {
-					if (outcome === null) {
-						return NOTHING;
-					}
-					const {tone, effect, status} = outcome;
-					return {tone: shortTone(tone), text: tone === 'pass' ? effect : `${effect} ${status}.`};
-				}),
+function failureTable(kinds: readonly ComparedFailureKind[], pair: Pair): TableBlock {
+	const toRow = ({part, outcomes}: ComparedFailureKind, missing?: readonly string[]): TableRow =>
+		rowOf(
+			capital(part),
+			outcomes.map((outcome, side) =>
+				outcome === null
+					? {text: missing?.[side] ?? NOTHING.text}
+					: {tone: shortTone(outcome.tone), text: describeOutcome(outcome)},
 			),
+		);
+	const outside = outsideKindsOf(pair).map(kind =>
+		toRow(
+			kind,
+			pair.map(({result}) => describeMissingLine(kind.part, result)),
 		),
 	);
-
-/** What the table of failures does not cover. If that is the same for both designs, it is said once. */
-function gapsText(pair: Pair): string {
-	const gaps = pair.map(({result}) => describeTableGap(result) ?? '');
-	const labelled = gaps.flatMap((words, side) => (words === '' ? [] : `${SIDES[side]}: ${words}`));
-	return gaps[0] === gaps[1] ? (gaps[0] ?? '') : labelled.join(' ');
+	return table(['If this fails', ...SIDES], [...kinds.map(kind => toRow(kind)), ...outside]);
 }
 
 function partsTable(pair: Pair): TableBlock {

@@ -13,6 +13,7 @@ import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {listLeadingStatements} from './answers.ts';
 import {shortTable} from './short-table.ts';
 import type {StoredAnswer} from '../../judge/scoring/answers/schema.ts';
+import {findLeadingLoad} from '../../judge/scoring/answers/statements/slower-figures.ts';
 import type {Statement} from '../../judge/scoring/answers/statements/statement.ts';
 
 /** The findings that are to decide. The checks without an answer count only where they alone make the verdict "with risks". */
@@ -80,7 +81,8 @@ function tells(statement: Statement, finding: Finding, {answers}: Result): boole
 
 /** A risk's line. The sizes of buffers are left to the details. */
 export function riskText(finding: Finding, result: Result): string {
-	const cause = result.answers.latency?.loaded?.cause ?? null;
+	const {latency} = result.answers;
+	const cause = (latency && findLeadingLoad(latency))?.cause ?? null;
 	const hasGist = result.checks.some(({id, gist}) => id === finding.id && gist !== undefined);
 	return finding.id === 'ring-under-load' &&
 		finding.unanswered === true &&
