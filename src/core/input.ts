@@ -119,7 +119,8 @@ export const withoutEntities = (line: string): string =>
 export function withoutLineNumbers(lines: readonly string[], numbered: RegExp): readonly string[] {
 	const numbers = lines.filter(line => line !== '').map(line => Number(numbered.exec(line)?.[1]));
 	const consecutive = numbers.filter((number, index) => number - 1 === numbers[index - 1]).length;
-	return consecutive > 0.7 * numbers.length ? lines.map(line => line.replace(numbered, '')) : lines;
+	const isNumbered = consecutive >= 2 && consecutive > 0.7 * (numbers.length - 1);
+	return isNumbered ? lines.map(line => line.replace(numbered, '')) : lines;
 }
 
 /** Refuses RTF, which TextEdit and WordPad write unless they are told otherwise. */

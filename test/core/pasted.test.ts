@@ -57,6 +57,12 @@ for (const [what, text] of Object.entries(UNDONE)) {
 	});
 }
 
+test('the shortest scenario loses its line numbers too', t => {
+	t.like(readYaml('1 schemaVersion: 2\n2 steps:\n3   - wait: 1s\n', 'a.yaml').value, {
+		steps: [{wait: '1s'}],
+	});
+});
+
 test('what only looks pasted keeps its meaning', t => {
 	for (const title of ['a [CODE]b[/CODE]', 'root@pve1:~$ ls', 'a &amp; b', '“Quoted”']) {
 		t.like(readYaml(`name: a\ntitle: ${title}\n`, 'a.yaml').value, {title});
