@@ -1,6 +1,6 @@
 /** What the pages send a reader to is there: links and their headings, files, commands and their options. */
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
-import {dirname, join, normalize} from 'node:path';
+import {dirname, join, normalize, sep} from 'node:path';
 import test from 'ava';
 import {commandLine} from '../../scripts/docs/man-page.ts';
 import {RingproofError} from '../../src/core/errors.ts';
@@ -69,6 +69,23 @@ for (const {path, text} of PAGES) {
 		);
 	});
 }
+
+/** The page on the architecture names files and folders from within their part, such as `words/forms.ts` or `judge/impact`. */
+test('docs/architecture.md: every path that it names is the end of one that is there', t => {
+	const paths = ['src', 'test', 'scripts', 'lab', 'topology'].flatMap(folder =>
+		readdirSync(folder, {recursive: true, encoding: 'utf8'}).map(
+			name => `/${folder}/${name.replaceAll(sep, '/')}`,
+		),
+	);
+	const named = inlineCode(readFileSync('docs/architecture.md', 'utf8'))
+		.filter(code => /^[\w./-]+$/.test(code) && /\/|\.(tsx?|mjs|c|yaml)$/.test(code))
+		.map(code => code.replace(/\/$/, ''));
+	t.true(named.includes('judge/impact') && named.includes('errors.ts'));
+	t.deepEqual(
+		named.filter(name => !paths.some(path => path.endsWith(`/${name}`))),
+		[],
+	);
+});
 
 /** By command: what its help says. */
 const helps = new Map<string, string>();
