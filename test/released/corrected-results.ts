@@ -54,6 +54,12 @@ export const CORRECTED_RESULTS: readonly Correction[] = [
 	},
 	{
 		version: '0.12.0',
+		changelog: 'A printed acceptance names its subject and amount',
+		// Only these keys are new. The ids beside them have to stay.
+		paths: ['pipeline.acceptable[* => *]', '*regressions[* => *]'],
+	},
+	{
+		version: '0.12.0',
 		changelog: 'The first screen has four answers, each with a mark, a word and a cause',
 		paths: ['answers.guests.deniedBy'],
 		calls: /switch-goes-unnoticed/,

@@ -149,6 +149,14 @@ test('a new exit code can be a correction, but a refusal cannot', t => {
 	);
 });
 
+test('a call that works again differs only in its exit code', t => {
+	const released = {'call a': {exitCode: 65}, 'call b': comparable(ANSWER)};
+	const today = {...released, 'call a': comparable(ANSWER)};
+	t.deepEqual(findDifferences(released, today), [
+		{call: 'call a', path: 'exitCode', before: 65, after: 0},
+	]);
+});
+
 test('a line counts only in the section of its own release', t => {
 	const line = '- **A check\n  fails** sooner.';
 	t.deepEqual(missingInChangelog([CORRECTION], `## 0.10.0 (today)\n${line}`), []);

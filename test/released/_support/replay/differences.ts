@@ -1,4 +1,5 @@
 /** Finds where today's outcomes differ from a release's. */
+import {EXIT} from '../../../../src/core/errors.ts';
 import {isMapping} from '../../../../src/core/ranges.ts';
 import {SENTENCE} from './comparable.ts';
 import type {Outcomes} from './recordings.ts';
@@ -29,9 +30,16 @@ export function findDifferences(released: Outcomes, today: Outcomes): readonly D
 		before === undefined && !path.endsWith(']') && !known.has(fieldOf(call, withoutItems(path)));
 	return calls
 		.flatMap(([call, outcome]) =>
-			changesIn(outcome, today[call], '').map(change => ({call, ...change})),
+			changesOfCall(outcome, today[call]).map(change => ({call, ...change})),
 		)
 		.filter(difference => !isNewField(difference));
+}
+
+/** A call that was refused had no answer, so the fields of today's are no differences. */
+function changesOfCall(before: unknown, after: unknown): readonly Change[] {
+	const changes = changesIn(before, after, '');
+	const ofExitCode = changes.filter(({path}) => path === 'exitCode');
+	return ofExitCode.some(change => change.before === EXIT.invalidInput) ? ofExitCode : changes;
 }
 
 const below = (path: string, field: string): string => (path === '' ? field : `${path}.${field}`);
