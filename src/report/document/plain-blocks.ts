@@ -103,6 +103,14 @@ function plainRow({
 	return {
 		tone,
 		cells: [first, ...texts],
-		details: shownBlocks(details).filter(block => block.kind === 'text'),
+		details: plainBlocks(details).flatMap(listTexts),
 	};
+}
+
+/** A cell has no room for other blocks than texts, and a list is a text for each item. */
+function listTexts(block: PlainBlock): readonly PlainItem[] {
+	if (block.kind === 'list') {
+		return block.items;
+	}
+	return block.kind === 'text' ? [block] : [];
 }

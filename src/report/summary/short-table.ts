@@ -229,7 +229,8 @@ function listLines(
 	const kinds = [...groupBy(shown, keyOf).values()].map(rows => {
 		const isSurvived = toneOfRow(rows[0]) === 'pass';
 		// Without a guest network, nothing shows which switches and cables the users need.
-		const isAccessOpen = isSurvived && rows[0].part !== 'node' && isAccessUnchecked(result);
+		const isAccessOpen =
+			isSurvived && isHardware(rows[0]) && rows[0].part !== 'node' && isAccessUnchecked(result);
 		const isPauseOpen =
 			isSurvived && rows.some(row => readEffect(row).storage?.isPauseUnknown === true);
 		const doubt = isAccessOpen ? [FORMS.effect('access-unknown')] : [];

@@ -31,7 +31,6 @@ export {
 	type EffectColumn,
 	listLostGuests,
 	listStoppedWork,
-	type LostGuests,
 	quorumCell,
 	type ShortCell,
 	workloadCell,

@@ -139,7 +139,7 @@ function listGuestEffects(rows: readonly Row[], combined: CombinedEffect, facts:
 }
 
 /** Guests that these failures take from their users for good, with the statement that a cell makes of them. */
-export type LostGuests = {
+type LostGuests = {
 	readonly outcome: 'stop' | 'stay down' | 'unreachable';
 	readonly count: Count;
 	readonly causes: readonly ShownCause[];
