@@ -73,7 +73,7 @@ export function listExpectationCosts(
 	if (status !== 'fail' || measured === undefined) {
 		return status === 'pass' ? [] : [statusCost(status, subject)];
 	}
-	const measure = MEASURES[key] ?? 'outage';
+	const measure = MEASURES[key.split('.')[0] ?? key] ?? 'outage';
 	const worstAmount = measured ?? Infinity;
 	const amounts = new Map(Object.entries(measuredByGuest ?? {}));
 	return (hit ?? [subject]).map(name => ({

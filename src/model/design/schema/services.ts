@@ -165,11 +165,13 @@ export const serviceSchema = z
 				'Whether the cluster starts it elsewhere when its server is lost. Default: no.',
 			).optional(),
 		),
-		failback: bool(
-			'Whether it returns after a repair: to its `server`, or to the servers of the highest priority in its `group`. ' +
-				'Default: yes where the `group` has priorities, otherwise no. ' +
-				'Unless this is `false`, a guest in Proxmox VE also returns after maintenance, and from a server outside its `group`.',
-		).optional(),
+		failback: exercised(
+			bool(
+				'Whether it returns after a repair: to its `server`, or to the servers of the highest priority in its `group`. ' +
+					'Default: yes where the `group` has priorities, otherwise no. ' +
+					'Unless this is `false`, a guest in Proxmox VE also returns after maintenance, and from a server outside its `group`.',
+			).optional(),
+		),
 		group: exercised(
 			z
 				.union(
@@ -199,12 +201,14 @@ export const serviceSchema = z
 				{min: 0, max: 1000},
 			).optional(),
 		),
-		vmid: withoutWork(
-			wholeNumber(
-				'Its number in Proxmox VE, by which the HA manager orders the guests that it restarts. Default: the next free one, in the design’s order. ' +
-					'Without it, the commands of a plan look the guest up by its name.',
-				{min: 100, max: 999_999_999},
-			).optional(),
+		vmid: notJudged(
+			withoutWork(
+				wholeNumber(
+					'Its number in Proxmox VE, by which the HA manager orders the guests that it restarts. Default: the next free one, in the design’s order. ' +
+						'Without it, the commands of a plan look the guest up by its name.',
+					{min: 100, max: 999_999_999},
+				).optional(),
+			),
 		),
 		maxRelocate: protecting(
 			['start-retries'],
@@ -240,6 +244,3 @@ export const serviceSchema = z
 		...usersShape,
 	})
 	.meta({description: 'A virtual machine or container.'});
-
-exercised(serviceSchema.shape.failback);
-notJudged(serviceSchema.shape.vmid);
