@@ -38,12 +38,15 @@ for (let seed = 1501; seed < 1501 + DRAWS; seed += 1) {
 			hasRules: false,
 			memory: 'ample',
 		});
-		const {result} = await proveWithoutAdvice(design);
+		const proof = await proveWithoutAdvice(design);
+		const {result} = proof;
 		const nodes = ['node1', 'node2', 'node3'];
 		const rows = result.consequences.filter(({part}) => part === 'node');
 		const times = rows.map(row => Math.max(...restartsOf(row).map(({lastsMs}) => lastsMs ?? 0)));
 		t.is(rows.length, nodes.length);
 		t.is(new Set(times).size, 1, times.join());
+		// A bound leaves nothing for other seeds to find.
+		t.false(proof.runs.some(run => run.scenario === 'node-crash' && run.seeds !== undefined));
 
 		const node = nodes[1 + (seed % 2)] ?? '';
 		const kill = {fault: 'node-kill', target: `node:${node}`};

@@ -10,6 +10,7 @@ import {HARM_MS} from '../../engines/outcome/thresholds.ts';
 import {allowedInterruptionMs} from './demands.ts';
 import {observedLosses} from './observed/cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
+import {isSlowestFailover} from './observed/slowest-failover.ts';
 
 /** The largest share of a limit that the run used without exceeding it, from 0 to 1. */
 export function ratioOfLimitUsed(network: Network, run: ScenarioRun): number {
@@ -34,7 +35,8 @@ function outageLimitRatios(network: Network, observation: ObservedFault): readon
 	const limitsOf = (name: string) =>
 		lines.filter(({metric}) => metric === name).map(({value}) => value);
 	const interrupted = observedLosses(network, observation).filter(
-		({consequence}) => consequence === 'interrupted',
+		({consequence, lastsMs}) =>
+			consequence === 'interrupted' && !isSlowestFailover(network, lastsMs),
 	);
 	const awayMs = maxOf(
 		interrupted.map(({lastsMs}) => lastsMs ?? 0),

@@ -17,6 +17,7 @@ import {
 import {maxOf} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
+import {timeMs} from '../../../model/network/times.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 
 type Outages = {
@@ -52,6 +53,12 @@ export function longestOutageMs(
 	});
 	return maxOf(lengthsMs, 0);
 }
+
+/** Whether an outage is just the slowest failover, with or without the guest's boot. No other timing makes that longer. */
+export const isSlowestFailover = (network: Network, lastsMs: number | null): boolean =>
+	[0, timeMs(network, 'guest-boot')].some(
+		bootMs => Math.round((lastsMs ?? 0) - bootMs) === SLOWEST_FAILOVER_MS,
+	);
 
 /** When a guest started on another node in the run, and when it does at the latest. */
 type Failover = {readonly startMs: number; readonly latestMs: number};
