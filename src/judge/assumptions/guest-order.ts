@@ -42,10 +42,10 @@ export function findGuestOrderThreshold(network: Network): AssumptionThreshold |
 		text:
 			`If the HA manager restarts the guests of ${joined(nameRanges(worst.lost))} in another order, ` +
 			`${worst.node} may lack ${formatGiB(worst.lackingBytes)} of memory. ` +
-			`They fit in any order with ${Math.ceil(neededBytes / GIB)} GiB on ${joined(nameRanges(short))}.`,
+			`That risk ends with ${Math.ceil(neededBytes / GIB)} GiB on ${joined(nameRanges(short))}.`,
 		question:
 			haManagerOf(network) === 'pacemaker'
 				? 'Add that memory, or rank the nodes in each guest’s `group`.'
-				: 'Write each HA guest’s `vmid`. New guests fit if you number them in the design’s order.',
+				: 'Write each HA guest’s `vmid`. Number new guests in the design’s order, as the forecast does.',
 	};
 }
