@@ -339,7 +339,8 @@ test.serial('the summary of a large change stays within 200 words, and folds the
 		{'d.yaml': `${NEAR}services:\n${guests('highlyAvailable: true, replication: {to: [n3]}')}`},
 		{'d.yaml': `${FAR}services:\n${guests('kind: container')}`},
 	]);
-	t.regex(opening, /\| Verdict \|.*What got worse.*more, in the details/s);
+	t.regex(opening, /\| Verdict \|.*Edits.*And 11 more, in the details.*What got worse/s);
+	t.notRegex(opening, /What got worse.*more, in the details/s);
 	t.regex(folded, /YOUR REASON.*guest11\.memory/s);
 });
 

@@ -64,6 +64,7 @@ export function pullRequestDocument(result: Result, whole: Document): Document {
 		meta,
 		blocks: [
 			table(COLUMNS, shownRows),
+			andMore(rows, shownRows),
 			section('Edits', list(shownEdits), andMore(ownEdits, shownEdits)),
 			aside(edits?.length === 0 ? 'No setting has changed.' : null),
 			section(
