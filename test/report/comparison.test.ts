@@ -1,3 +1,4 @@
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {rankDesigns} from '../../src/app/compare/rank.ts';
@@ -10,6 +11,7 @@ import {documentMarkdown} from '../../src/report/document/markdown.ts';
 import {documentText} from '../../src/report/document/terminal.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {shortTable} from '../../src/report/summary/short-table.ts';
+import {companyDesign} from '../_support/company-design.ts';
 import {loadedDesign} from '../_support/loaded-design.ts';
 import {shippedText} from '../_support/networks.ts';
 import {ACTIVE_BACKUP_OFFICE} from '../_support/office.ts';
@@ -131,6 +133,18 @@ test('a switch that hangs has its row, in the words of the design’s own table'
 test('a design whose ports tell no cards is not cleared of a card’s loss', t => {
 	const onOneCard = CEPH.replaceAll(/\beth(\d)/g, 'ens1f$1');
 	t.regex(compared(onOneCard, SAN).page, /\| A network card \| \\~ [^|]*\| Not judged\. \|/);
+});
+
+test('guests that stop count against a design, although the other has no guest network', t => {
+	t.regex(
+		compared(companyDesign(3, 6), SAN).opening,
+		/avoids a risk \(the loss of the whole storage/,
+	);
+});
+
+test('a design without guests is not one that loses no data', t => {
+	const bricks = readFileSync('test/fixtures/statements/two-bricks.yaml', 'utf8');
+	t.notRegex(compared(bricks, PI).opening, /loses no data/);
 });
 
 test('guests on their only disk do not make a design one that loses no data', t => {

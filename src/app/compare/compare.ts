@@ -4,7 +4,7 @@ import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
 import {findCostlierFailures, hidesCost} from '../../judge/impact/changes/index.ts';
-import {CONSEQUENCES, dataLostOf, readEffect} from '../../judge/impact/index.ts';
+import {CONSEQUENCES, damagesData, dataLostOf, readEffect} from '../../judge/impact/index.ts';
 import {findWorseFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
 import type {
@@ -166,13 +166,15 @@ const mostDataLost = ({consequences}: Result) =>
 const losesWrites = (result: Result): boolean => Object.keys(mostDataLost(result)).length > 0;
 
 /**
- * How much recent data a failure can lose, or `null` if there is no bound, which a finding reports. A design with guests on their only disk gets no
- * zero, since those have no failover.
+ * How much recent data a failure can lose, or `null` if there is no bound, which a finding reports. A design gets no zero if it has no guests, if
+ * some are on their only disk, or if a failure damages data.
  */
 function dataLostMs(result: Result): number | null {
 	const {dataLostMs: ms, dataLostUnbounded} = mostDataLost(result);
-	const lacksCopies = result.consequences.some(row => readEffect(row).guestsWithoutCopy > 0);
-	return dataLostUnbounded === true ? null : (ms ?? (lacksCopies ? null : 0));
+	const isShownSafe =
+		result.users?.guests !== 0 &&
+		!result.consequences.some(row => damagesData(row) || readEffect(row).guestsWithoutCopy > 0);
+	return dataLostUnbounded === true ? null : (ms ?? (isShownSafe ? 0 : null));
 }
 
 function compareFailures(resultA: Result, resultB: Result): readonly FailureComparison[] {

@@ -2,6 +2,7 @@
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
+import {readEffect} from '../../judge/impact/index.ts';
 import {partName} from '../../judge/impact/words/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
@@ -49,9 +50,7 @@ export function findExclusiveFindings(compared: ComparedPair, side: 0 | 1): read
 
 /** The findings of one design that the other could show too, and does not. */
 export const unsharedFindings = (compared: ComparedPair, side: 0 | 1): readonly Finding[] =>
-	findExclusiveFindings(compared, side).filter(
-		finding => !isOutOfSight(finding, compared.comparison, side),
-	);
+	findExclusiveFindings(compared, side).filter(finding => !isOutOfSight(finding, compared, side));
 
 /** The other design's findings that count in favour of this one. */
 export function avoidedFindings(compared: ComparedPair, side: 0 | 1): readonly Finding[] {
@@ -75,10 +74,18 @@ export function isAccepted({pair}: ComparedPair, side: 0 | 1, finding: Finding):
 export const otherSide = (side: 0 | 1): 0 | 1 => (side === 0 ? 1 : 0);
 
 /** Whether the other design cannot show this side's finding: it has no guest network, a looser limit, no cluster that forms, or no run. */
-function isOutOfSight(finding: Finding, comparison: Comparison, side: 0 | 1): boolean {
+function isOutOfSight(
+	finding: Finding,
+	{comparison, unaccepted}: ComparedPair,
+	side: 0 | 1,
+): boolean {
 	const {knowsUsers, evidence, checks} = comparison;
 	const other = otherSide(side);
-	const isOtherBlind = knowsUsers[side] && !knowsUsers[other];
+	// Guests that stop are seen without a guest network too.
+	const stopsGuests = rowsOfFinding(finding, unaccepted[side].result).some(
+		row => readEffect(row).guests.stopped !== null,
+	);
+	const isOtherBlind = knowsUsers[side] && !knowsUsers[other] && !stopsGuests;
 	const isOtherBroken = checks.some(
 		({id, status}) => id === ('cluster-forms' satisfies CheckId) && status[other] === 'fail',
 	);
