@@ -1,15 +1,7 @@
 /** Quotes the sentences that a row stores. */
 import {findCell, staysDown} from '../consequence.ts';
-import type {Consequence, Row} from '../consequence.types.ts';
+import type {Row} from '../consequence.types.ts';
 import {readEffect} from '../effect.ts';
-
-export const CONSEQUENCE_WORDS: Readonly<Record<Consequence, string>> = {
-	unnoticed: 'stays up',
-	frozen: 'frozen',
-	interrupted: 'interrupted',
-	down: 'down',
-	corrupts: 'data at risk',
-};
 
 /** Describes why users cannot reach guests that are still running, or returns `null` if they can. */
 export const describeUnreachable = (row: Row): string | null =>

@@ -1,6 +1,6 @@
 /** The words for failures and for what they cost. */
 export {countGuests} from './amounts.ts';
-export {CONSEQUENCE_WORDS, describeLastingLoss, describeRow, describeUnreachable} from './cells.ts';
+export {describeLastingLoss, describeRow, describeUnreachable} from './cells.ts';
 export {
 	alternatives,
 	anyOfNames,
