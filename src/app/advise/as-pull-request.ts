@@ -50,7 +50,8 @@ export async function judgeAsPullRequest(
 		...set,
 		...(lostFailover !== undefined && {lostFailover}),
 		...(harm !== '' && {harm}),
-		regressions: listKeysToAccept(result.pipeline),
+		regressions: result.pipeline.acceptable ?? [],
+		keysToAccept: listKeysToAccept(result.pipeline),
 	};
 }
 
