@@ -1,6 +1,7 @@
 /** An all-clear says what it covers, and a result says where it ends. */
 import test from 'ava';
-import {advise, check} from '../../src/app/index.ts';
+import {advise, check, prove} from '../../src/app/index.ts';
+import {listLargeOutages} from '../../src/judge/impact/words/large-outages.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {describeLimits} from '../../src/report/summary/limits.ts';
@@ -188,4 +189,34 @@ test('a risk that only a step tells of has its mark there', t => {
 	} as const;
 	const result = {...pair, findings: [...findings, risk], nextSteps: [...nextSteps, step]};
 	t.regex(screenOf(result), /Key: .*! to decide.*Oil them\. Free\. ! Fans hum\./);
+});
+
+const answerOf = (result: Result, question: string): string =>
+	answersOf(result).find(({id}) => id === question)?.text ?? '';
+
+test('the answer on guests says when a failure that it does not name takes more of them', t => {
+	const result = checkPair({
+		services: {
+			books: {...GUEST, server: 'n1'},
+			'test1..3': {server: 'n2', memory: '1GiB', network: 'vmbr0'},
+		},
+	});
+	t.regex(answerOf(result, 'users'), /^.*books.*also takes? guests, up to 3\./);
+});
+
+test('an outage that is left says when it is only that of the users’ own switch', t => {
+	const result = checkPair({services: {books: {...BOOKS, users: ['left']}}});
+	t.is(
+		listLargeOutages(result).find(({failures}) => failures.includes('switch:left'))?.text,
+		'switch “left” fails (their users are on it)',
+	);
+});
+
+test('no split brain is only said of outright failures, if a silent one damages data (long)', async t => {
+	const {result} = await prove(JSON.stringify(PAIR));
+	const consequences = result.consequences.map(row =>
+		row.silent ? {...row, silent: {...row.silent, damage: 'diverged' as const}} : row,
+	);
+	t.notRegex(answerOf(result, 'split-brain'), /outright/);
+	t.regex(answerOf({...result, consequences}, 'split-brain'), /outright/);
 });

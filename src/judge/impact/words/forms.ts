@@ -186,8 +186,8 @@ export const FORMS = {
 			`${culprit === null ? 'Then' : capital(ifFails(culprit))}, ${lost}.`,
 	),
 	moreFailures: form(
-		({count}: {count: number}) =>
-			`${counted(count, 'other failure')} also ${oneOrMany(count, 'takes', 'take')} guests.`,
+		({count, most}: {count: number; most?: string | undefined}) =>
+			`${counted(count, 'other failure')} also ${oneOrMany(count, 'takes', 'take')} guests${most === undefined ? '' : `, ${most}`}.`,
 	),
 
 	// The cells of the table

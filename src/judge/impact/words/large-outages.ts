@@ -1,9 +1,10 @@
 /** Names the failures that take more than half of the guests from their users, whether they are allowed or outside the verdict. */
 import type {Row} from '../consequence.types.ts';
-import {countLostGuests} from '../effect.ts';
+import {countLostGuests, isOnlyOfOwnUsers} from '../effect.ts';
 import {countSilentlyLostGuests} from '../silent/harm.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import {partsText, withoutRedundantDaemons} from './failure-names.ts';
+import {CAUSES} from './form-values.ts';
 import {groupSilentRows, nameSilentGroup} from './silent.ts';
 
 type Outage = {readonly failures: readonly string[]; readonly text: string};
@@ -23,10 +24,16 @@ export function listLargeOutages({consequences: all, users}: Judged): readonly O
 		all.filter(row => !outright.includes(row) && isMost(countSilentlyLostGuests(row))),
 	);
 	const idsOf = (rows: readonly Row[]): readonly string[] => rows.map(({id}) => id);
-	return [
-		...(outright.length === 0
+	const nameOutright = (rows: readonly Row[], cause: string): readonly Outage[] =>
+		rows.length === 0
 			? []
-			: [{failures: idsOf(outright), text: `${partsText(outright, all)} fails`}]),
+			: [{failures: idsOf(rows), text: `${partsText(rows, all)} fails${cause}`}];
+	return [
+		...nameOutright(
+			outright.filter(row => !isOnlyOfOwnUsers(row)),
+			'',
+		),
+		...nameOutright(outright.filter(isOnlyOfOwnUsers), ` (${CAUSES['own-users']})`),
 		...silent.map(group => ({failures: idsOf(group), text: nameSilentGroup(group, all)})),
 	];
 }

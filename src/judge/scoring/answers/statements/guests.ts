@@ -199,11 +199,22 @@ function stateOwnUsers(judged: AnswerInput, mark: Mark): readonly FormText[] {
 const listOutages = ({consequences}: AnswerInput): readonly Row[] =>
 	withoutRedundantDaemons(consequences.filter(takesGuests));
 
-/** Counts all failures that the answer does not name, if some of them need the same decision or repair. */
+/** Counts all failures that the answer does not name, if some of them need the same decision or repair, or take more guests. */
 function countMore(judged: AnswerInput, named: readonly Row[], mark: Mark): readonly FormText[] {
 	const others = listOutages(judged).filter(
 		row => row.class !== 'cold-start' && !named.includes(row),
 	);
+	const total = judged.users?.guests ?? 0;
+	const mostOf = (rows: readonly Row[]): number =>
+		maxOf(
+			rows.map(row => countLostGuests(row, total)),
+			0,
+		);
+	const most = mostOf(others);
+	if (most > mostOf(named)) {
+		const all = most === total ? 'all ' : '';
+		return [FORMS.moreFailures({count: others.length, most: `up to ${all}${most}`})];
+	}
 	return mark === 'accepted' || listRowsWithMark(judged, others, mark).length === 0
 		? []
 		: [FORMS.moreFailures({count: others.length})];

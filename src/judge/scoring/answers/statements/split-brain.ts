@@ -99,13 +99,18 @@ function stateWithQuorum(
 	if (open !== undefined) {
 		return stateOpenCheck(open, 'workload-not-run');
 	}
-	const isOutright = consequences.some(({silent}) => silent?.quorum === 'split');
-	return {
-		mark: 'pass',
-		word: 'none',
-		cause: isOutright ? FORMS.anyPart({isOutright, parts: countParts(consequences)}) : undefined,
-	};
+	return stateNone(consequences, consequences.some(splitsSilently));
 }
+
+const splitsSilently = ({silent}: Row): boolean =>
+	silent?.quorum === 'split' || silent?.damage !== undefined;
+
+/** `isOutright` limits the tick to parts that fail outright. */
+const stateNone = (rows: readonly Row[], isOutright: boolean): Said => ({
+	mark: 'pass',
+	word: 'none',
+	cause: isOutright ? FORMS.anyPart({isOutright, parts: countParts(rows)}) : undefined,
+});
 
 /**
  * Without corosync, a tick needs a run that cut the network. A floating address has no votes, and two holders that stop hearing each other both
@@ -122,13 +127,7 @@ function stateWithoutQuorum({consequences}: AnswerInput, open: CheckResult | und
 		return unknownFor('older-version');
 	}
 	const hasAddresses = consequences.some(row => readEffect(row).addresses !== null);
-	return {
-		mark: 'pass',
-		word: 'none',
-		cause: hasAddresses
-			? FORMS.anyPart({isOutright: true, parts: countParts(consequences)})
-			: undefined,
-	};
+	return stateNone(consequences, hasAddresses || consequences.some(splitsSilently));
 }
 
 const isCutOfRun = ({id, evidence}: Row): boolean =>
