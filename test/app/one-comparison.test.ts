@@ -193,9 +193,12 @@ test('compare sees the harm that only a run outside the table shows (long)', asy
 test('the lines that advice prints are those that its pull request needs (long)', async t => {
 	const before = ACTIVE_BACKUP_OFFICE.oneLink;
 	const {advice, changedText} = await advise(before);
-	const ids = advice.improving[0]?.regressions;
+	const ids = advice.improving[0]?.keysToAccept;
 	const {exitCode, accepted = []} = await provenGate(before, accepting(changedText ?? '', ids));
 	t.is(exitCode, 0);
 	t.not(accepted.length, 0);
 	t.deepEqual(new Set(accepted.map(({id}) => id)), new Set(ids));
+	const listed = advice.improving[0]?.regressions ?? [];
+	t.deepEqual(listed.slice(0, ids?.length), ids);
+	t.true(listed.length > (ids?.length ?? 0), 'the ids follow the keys');
 });

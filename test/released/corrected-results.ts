@@ -6,6 +6,57 @@ import type {Correction} from './_support/replay/corrections.ts';
 
 export const CORRECTED_RESULTS: readonly Correction[] = [
 	{
+		version: '0.13.0',
+		changelog: "A failover by Proxmox VE's HA manager counts 205 s",
+		paths: [
+			'answers.guests.restartWithinS',
+			'consequences[*].cells[guests].lastsMs',
+			'consequences[*].cells[users].lastsMs',
+			'consequences[*].cells[*].shares[*].lastsMs',
+			'tests[*].claims[requirements].measured',
+			'guestDowntime',
+			'yearlyDowntime',
+			'*tradeOff.downtime',
+		],
+	},
+	{
+		version: '0.13.0',
+		changelog: 'A fault is held until every node that was reset has booted',
+		paths: [
+			'checks[services-come-back].values',
+			'checks[outage-after-fault].values',
+			'checks[comes-together-again].values.slowestMs',
+		],
+	},
+	{
+		version: '0.13.0',
+		changelog: "A test's headline names its worst harm",
+		paths: ['tests[split-brain].harm[*].kind'],
+	},
+	{
+		version: '0.13.0',
+		changelog: 'A ramp runs until its clock reaches 720 h',
+		paths: ['exitCode', 'tests[week-long-ramp].unwatched'],
+		calls: /week-long-ramp/,
+	},
+	{
+		version: '0.13.0',
+		changelog: '`pipeline.acceptable` lists the ids again',
+		paths: ['pipeline.acceptable[failure:*]'],
+	},
+	{
+		version: '0.13.0',
+		changelog: 'It no longer says that a design loses no data in a failover',
+		paths: ['figures[3].ms', 'conclusion.better'],
+		calls: /^compare/,
+	},
+	{
+		version: '0.13.0',
+		changelog: 'A draft that puts all users at one switch lists that among its assumptions',
+		paths: ['questions'],
+		calls: /^init\(\)/,
+	},
+	{
 		version: '0.12.0',
 		changelog: 'A missing answer is a risk.',
 		paths: [
