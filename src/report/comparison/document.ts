@@ -148,7 +148,9 @@ function figureRows(
 		[typical.label, ...typical.texts],
 	];
 	// Guests notice the storage's pause, so it is shown even if both designs have it.
-	const shown = figures.filter(figure => all || figure.kind === 'pause' || isTelling(figure));
+	const shown = figures.filter(
+		figure => all || figure.kind === 'pause' || isTelling(figure) || isLossOfOneSide(figure),
+	);
 	return [
 		...rows.filter(([, first, second]) => all || first !== second),
 		...shown.map(figure => figureRow(figure, all)),
@@ -162,11 +164,18 @@ const isTelling = ({kind, ms: [first, second]}: FigureComparison): boolean =>
 	second !== null &&
 	Math.abs(first - second) > 0.05 * Math.max(first, second);
 
-function figureRow({title, ms, limitedBy}: FigureComparison, all: boolean): readonly string[] {
+/** Lost data is shown even if the other design has no figure for it. */
+const isLossOfOneSide = ({kind, ms}: FigureComparison): boolean =>
+	kind === 'data-lost' && ms.includes(null) && ms.some(Boolean);
+
+function figureRow(
+	{kind, title, ms, limitedBy}: FigureComparison,
+	all: boolean,
+): readonly string[] {
 	const cells = ms.map((sideMs, side) => {
 		const limit = all ? (limitedBy[side] ?? null) : null;
 		if (sideMs === null || sideMs === 0) {
-			return sideMs === 0 ? 'none' : '–';
+			return sideMs === 0 ? 'none' : kind === 'data-lost' ? 'unknown' : '–';
 		}
 		return formatDurationMs(sideMs) + (limit === null ? '' : `, limited by ${limit}`);
 	});
