@@ -25,7 +25,7 @@ The samples are small, so a better figure need not show progress. These earlier 
 - **Tests:** 1 of 20 passed falsely, and 3 of 18 pull requests got the wrong colour.
 - **The lab:** 1 of 20 drafts of 3 to 8 nodes had no verdict after 15 min. Of 12 designs, it refuted a row on quorum in 1, and of another 12, "Ready" in 1.
   On storage and virtual IPs, the simulator was too optimistic in 4 of 36 faults, and by 14 to 37 s in 3 of 8 long ones.
-- **Models and code:** 21 of 51 assumptions differed from the source, and 4 of 311 files were misread. The nearest tests noticed 139 of 300 planted mistakes.
+- **Models and code:** 21 of 51 assumptions differed from the source, 5 of 60 clusters overflowed in the HA manager's bench, and 4 of 311 files were misread. The nearest tests noticed 139 of 300 planted mistakes.
 
 These times were compared singly:
 
