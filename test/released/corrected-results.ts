@@ -42,7 +42,8 @@ export const CORRECTED_RESULTS: readonly Correction[] = [
 	{
 		version: '0.13.0',
 		changelog: '`pipeline.acceptable` lists the ids again',
-		paths: ['pipeline.acceptable[failure:*]'],
+		paths: ['pipeline.acceptable', '*regressions'],
+		onlyAdds: true,
 	},
 	{
 		version: '0.13.0',

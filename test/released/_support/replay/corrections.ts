@@ -12,6 +12,8 @@ export type Correction = {
 	readonly paths: readonly string[];
 	/** The calls that it is limited to. */
 	readonly calls?: RegExp;
+	/** Whether it covers only what was missing before, so that a lost id still shows. */
+	readonly onlyAdds?: true;
 };
 
 /** By the version of the release that they differ from. */
@@ -43,9 +45,10 @@ export function holdAgainst(corrections: readonly Correction[], differences: Dif
 	const unlisted = Object.entries(differences).flatMap(([release, found]) =>
 		found.flatMap(difference => {
 			const covering = rules.filter(
-				({version, pattern, calls}) =>
+				({version, pattern, calls, onlyAdds}) =>
 					isEarlier(release, version) &&
 					pattern.test(difference.path) &&
+					(onlyAdds !== true || difference.before === undefined) &&
 					(calls?.test(difference.call) ?? true),
 			);
 			for (const rule of covering) unused.delete(rule);
