@@ -50,6 +50,9 @@ export type TerminalOptions = {
 
 const NAMED_LINES_MAX = 7;
 
+/** Only a title that is a whole paragraph is cut. */
+const TITLE_LINES_MAX = 3;
+
 const notJudgedText = (result: Result): string =>
 	`That does not judge the design as a whole; \`${formatCommand('prove', result.design)}\` without \`--scenario\` does.`;
 
@@ -170,16 +173,21 @@ function headlineParts(result: Result, screen: Screen) {
 	return {start, evidence, spare: screen.width - word.length - points.length - evidence.length};
 }
 
-/** Renders the verdict's headline. The design's title is the first to be cut on a narrow screen. */
+/** Renders the verdict's headline. A title that does not fit into it goes beneath. */
 function headline(result: Result, screen: Screen): Lines {
-	const {paint, width} = screen;
 	const {start, evidence, spare} = headlineParts(result, screen);
-	const room = {...screen, width: spare - 4};
-	const titled = (on: Screen): string =>
-		clipped(hanging('', result.design.title, on), 1, on).join('');
-	return room.width < 16
-		? [start, paint.dim(`${titled({...screen, width: width - evidence.length - 2})}, ${evidence}`)]
-		: [`${start}  ${titled(room).padEnd(room.width)}  ${paint.dim(evidence)}`];
+	const room = spare - 4;
+	const [title = '', more] = hanging('', result.design.title, {
+		...screen,
+		width: Math.max(1, room),
+	});
+	if (room > 0 && more === undefined) {
+		return [`${start}  ${title.padEnd(room)}  ${screen.paint.dim(evidence)}`];
+	}
+	return [
+		...(spare < 2 ? [start, screen.paint.dim(evidence)] : reminder(result, screen)),
+		...clipped(hanging('', result.design.title, screen), TITLE_LINES_MAX, screen),
+	];
 }
 
 /** Repeats the verdict at the end of a long screen, without the design's title. */

@@ -150,8 +150,8 @@ test('a design without guests is not one that loses no data', t => {
 test('guests on their only disk do not make a design one that loses no data', t => {
 	const local = PI.replaceAll(/, replication: \{[^}]*\}/g, '');
 	t.not(local, PI);
-	const {opening, comparison, page} = compared(local, PI);
-	t.regex(page, /Data lost in a failover \| unknown \| 15.min/);
+	const {opening, comparison, text} = compared(local, PI);
+	t.regex(text, /Data lost in a failover +unknown +15.min/);
 	t.notRegex(opening, /loses no data/);
 	t.is(comparison.figures.find(({kind}) => kind === 'data-lost')?.ms[0], null);
 });

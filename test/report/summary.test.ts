@@ -8,6 +8,7 @@ import {html} from '../../src/report/formats/html.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
 import {findLine, listWholeTable} from './_support/whole-table.ts';
+import {answersOf} from '../../src/report/summary/answers.ts';
 import {shortTone} from '../../src/report/summary/findings.ts';
 import {hardwareOf} from '../../src/report/summary/hardware.ts';
 import {orderOf} from '../../src/report/summary/order.ts';
@@ -29,7 +30,7 @@ async function texts(input: ReportInput): Promise<readonly string[]> {
 	);
 }
 
-test('every format has the three questions first, the same count of scenarios, and the reset of all nodes', async t => {
+test('every format has the answers first, the same count of scenarios, and the reset of all nodes', async t => {
 	const proof = await company;
 	const {verdict, scenarios, otherHarm = []} = proof.result;
 	const ran = scenarios.filter(({status}) => status === 'completed').length;
@@ -39,9 +40,7 @@ test('every format has the three questions first, the same count of scenarios, a
 	t.is(harm?.resets.length, 5);
 	for (const text of await texts(proof)) {
 		const places = [
-			'Is latency below',
-			'Does quorum hold',
-			'Do the guests stay available?',
+			...answersOf(proof.result).map(answer => answer.text.replaceAll(/\s+/g, ' ')),
 			'What each failure costs',
 			`${harm?.title}: ${harm?.text}`,
 		].map(words => text.indexOf(words));

@@ -1,5 +1,7 @@
+import {readFileSync} from 'node:fs';
 import {stripVTControlCharacters} from 'node:util';
 import test from 'ava';
+import {check} from '../../src/app/index.ts';
 import {DRAFT_DEFAULTS} from '../../src/judge/scoring/findings/draft.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {hostileInput} from '../_support/hostile.ts';
@@ -14,6 +16,22 @@ test('without colour no escape sequence is written, not even one from a name', t
 		// oxlint-disable-next-line no-control-regex -- the absence of control characters is what is tested
 		t.notRegex(text, /[\u0000-\u0009\u000B-\u001F\u007F-\u009F\u202E]/);
 	}
+});
+
+test('a title that does not fit beside the verdict stands whole beneath it', t => {
+	const title = 'Two servers in the cellar of the office, with the firewall as a guest';
+	for (const width of [40, 80]) {
+		const titled = {...result, design: {...result.design, title}};
+		const text = terminalSummary(titled, {width, colour: false, reportPath: null});
+		t.true(text.replaceAll(/\s+/g, ' ').includes(title), text);
+	}
+});
+
+test('an optional remedy takes one line, and the details describe it (long)', t => {
+	const pair = check(readFileSync('topology/gallery/drbd-pair.yaml', 'utf8')).result;
+	const options = {width: 80, colour: false, reportPath: null};
+	t.regex(terminalSummary(pair, options), /^ {2}Optional, against a hung switch: a purchase.*\.$/m);
+	t.regex(terminalSummary(pair, {...options, verbose: true}), /Optional, against[^]*MLAG/);
 });
 
 test('colour changes no word', t => {
@@ -44,7 +62,8 @@ test('every finding that blocks is shown, and a long screen repeats the verdict'
 	);
 	t.true(reasons.every(reason => text.includes(reason)));
 	t.regex(text, /Reason 30\.\s+Not ready/);
-	t.is(terminalSummary(result, options).match(/Not ready/g)?.length, 1);
+	const short = {...result, design: {...result.design, title: 'Office'}};
+	t.is(terminalSummary(short, options).match(/Not ready/g)?.length, 1);
 });
 
 test('no risk is left out, however many there are', t => {

@@ -69,6 +69,8 @@ export type FactsBlock = {readonly kind: 'facts'; readonly facts: readonly Fact[
 export type ListItem = {
 	readonly text: string;
 	readonly label?: string | undefined;
+	/** Words that the text begins with. A page shows them like a label, and leaves out `label`, which they would repeat. */
+	readonly opening?: string | undefined;
 	/** In a page, the id that the label leads to. */
 	readonly link?: string | undefined;
 	readonly tone?: Tone | null | undefined;

@@ -131,8 +131,11 @@ const linked = (words: string, link: string | undefined): Markup =>
 	link === undefined ? prose(words) : markup`<a href="#${link}">${prose(words)}</a>`;
 
 function itemWords(item: ListItem): Markup {
-	const {label, link} = item;
+	const {label, opening, link} = item;
 	const text = taggedText(item);
+	if (opening !== undefined) {
+		return markup`<strong>${linked(opening, link)}</strong>${prose(text.slice(opening.length))}`;
+	}
 	if (label === undefined) {
 		return prose(text);
 	}

@@ -7,10 +7,10 @@ import {dimmed, hanging, type Lines, marked, type Screen} from './lines.ts';
 const INDENT = '   ';
 
 export function stepLines(result: Result, screen: Screen): Lines {
-	const {needed, outcome, recommended, closing, limits} = shownSteps(result);
+	const {needed, outcome, recommended, closing, optional, limits} = shownSteps(result);
 	const under = (heading: string, lines: Lines): Lines =>
 		lines.length === 0 ? [] : [screen.paint.bold(heading), ...lines];
-	const ending = [...closing, ...limits];
+	const ending = [...closing, ...(optional === null ? [] : [optional.line]), ...limits];
 	const steps = [
 		...under('Needed', [
 			...needed.flatMap(step => linesOf(step, screen)),

@@ -12,9 +12,10 @@ import {EVIDENCE_WORDS} from '../words.ts';
 export function answerList(result: Result): List {
 	const bar = drawing(latencyBars(result.answers.latency));
 	return list(
-		leadingAnswersOf(result).map(({id, tone, question, text}) => ({
+		leadingAnswersOf(result).map(({id, tone, question, opening, text}) => ({
 			tone,
 			label: question,
+			opening,
 			link: sectionOf(id, result),
 			text,
 			details: id === 'latency' ? [bar] : [],

@@ -22,6 +22,8 @@ export type QuestionAnswer = {
 	readonly cause: string;
 	/** The same as a sentence that stands alone. */
 	readonly text: string;
+	/** The words that `text` begins with, without their punctuation. */
+	readonly opening: string;
 	/** The figures and failures behind the answer, for the engineer. */
 	readonly facts: readonly Fact[];
 };

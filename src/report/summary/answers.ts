@@ -4,6 +4,7 @@ import {listStatements} from '../../judge/scoring/answers/statements/index.ts';
 import {
 	type Statement,
 	toCause,
+	toOpening,
 	toSentence,
 	toWord,
 } from '../../judge/scoring/answers/statements/statement.ts';
@@ -47,6 +48,7 @@ const toAnswer = (judged: JudgedWithAnswers, statement: Statement): QuestionAnsw
 	word: toWord(statement),
 	cause: toCause(statement),
 	text: toSentence(statement),
+	opening: toOpening(statement).replace(/[.:]$/, ''),
 	facts: listFacts(judged, statement).filter(({text}) => text !== ''),
 });
 

@@ -35,6 +35,8 @@ export type ShownStep = {
 	readonly drawback: string | null;
 };
 
+type OptionalRemedy = {readonly text: string; readonly line: string};
+
 export type ShownSteps = {
 	/** The risks that neither the table, an answer nor a step reports. */
 	readonly otherRisks: readonly {readonly tone: Tone; readonly text: string}[];
@@ -42,8 +44,10 @@ export type ShownSteps = {
 	/** The blockers that have no step, what the design is after the needed steps, and what can be done without them. */
 	readonly outcome: readonly string[];
 	readonly recommended: readonly ShownStep[];
-	/** Says that the failures in the verdict need no purchase, and what a witness or a remedy for silent failures would add. */
+	/** Says that the failures in the verdict need no purchase, and what a witness would add. */
 	readonly closing: readonly string[];
+	/** The remedy for a silent failure: whole, and in one line for the first screen. */
+	readonly optional: OptionalRemedy | null;
 	/** An unsupported release, and what was not judged. */
 	readonly limits: readonly string[];
 };
@@ -96,9 +100,8 @@ export function shownSteps(result: Result): ShownSteps {
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
-		closing: [purchaseNote, witnessText(result), silentRemedyText(result)].filter(
-			text => typeof text === 'string',
-		),
+		closing: [purchaseNote, witnessText(result)].filter(text => typeof text === 'string'),
+		optional: describeSilentRemedy(result, false),
 		limits: result.named === true ? [] : describeLimits(result),
 	};
 }
@@ -127,7 +130,10 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 }
 
 /** Names the tried remedy for a part that takes quorum or every guest if it fails with its links up. It is no step, since no requirement asks for it. */
-export function silentRemedyText(result: Result, isForAnyCost = false): string | null {
+export const silentRemedyText = (result: Result, isForAnyCost = false): string | null =>
+	describeSilentRemedy(result, isForAnyCost)?.text ?? null;
+
+function describeSilentRemedy(result: Result, isForAnyCost: boolean): OptionalRemedy | null {
 	const {silentRemedy: remedy, consequences, users} = result;
 	const mended = consequences.filter(
 		row =>
@@ -140,10 +146,14 @@ export function silentRemedyText(result: Result, isForAnyCost = false): string |
 	const part = mended.some(({silent}) => silent?.way === 'hung-switch')
 		? 'a hung switch'
 		: 'a silent cable';
-	const price = remedy.toBuy.length === 0 ? 'Free.' : `To buy: ${describePurchase(remedy)}.`;
-	return withDrawback(`Optional, against ${part}: ${remedy.text} ${price}`, {
-		drawback: remedy.drawback ?? undefined,
-	});
+	const isFree = remedy.toBuy.length === 0;
+	const price = isFree ? 'Free.' : `To buy: ${describePurchase(remedy)}.`;
+	return {
+		text: withDrawback(`Optional, against ${part}: ${remedy.text} ${price}`, {
+			drawback: remedy.drawback ?? undefined,
+		}),
+		line: `Optional, against ${part}: ${isFree ? 'a free remedy' : 'a purchase'}, which the details describe.`,
+	};
 }
 
 /** A missing answer can still call for a purchase, so only a result with every answer rules that out. */

@@ -18,7 +18,7 @@ import {assessment, proved} from './judging.ts';
 import {Matrix} from './matrix.tsx';
 
 /** The result's next steps, as the terminal and the report list them. */
-function Steps({needed, outcome, recommended, closing, limits}: ShownSteps) {
+function Steps({needed, outcome, recommended, closing, optional, limits}: ShownSteps) {
 	return (
 		<section class="steps" aria-label="Next steps">
 			{needed.length + outcome.length > 0 && <h2>Needed</h2>}
@@ -28,7 +28,7 @@ function Steps({needed, outcome, recommended, closing, limits}: ShownSteps) {
 			))}
 			{recommended.length > 0 && <h2>Recommended</h2>}
 			<NumberedSteps steps={recommended} />
-			{[...closing, ...limits].map(text => (
+			{[...closing, ...(optional === null ? [] : [optional.text]), ...limits].map(text => (
 				<Paragraph key={text} text={text} />
 			))}
 		</section>

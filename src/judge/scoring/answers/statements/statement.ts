@@ -31,15 +31,23 @@ export type Statement = {[Asked in Question]: StatementOn<Asked>}[Question];
 export const toWord = ({word, tolerance}: Statement): string =>
 	tolerance === undefined ? word : `${word} (${tolerance})`;
 
+/** The words that its sentence begins with. */
+export function toOpening({question, word}: Statement): string {
+	const openings: Readonly<Record<string, string>> = ANSWER_WORDS[question];
+	return openings[word] ?? '';
+}
+
 /** What a column shows beside the word. */
 export function toCause({cause, remarks = [], repeatsQuorum}: Statement): string {
 	const first = repeatsQuorum === true ? FORMS.reason('as-quorum') : cause;
 	return [first, remarks.join(' ')].filter(Boolean).join('. ');
 }
 
-export function toSentence({question, word, cause, tolerance, remarks = []}: Statement): string {
-	const openings: Readonly<Record<string, string>> = ANSWER_WORDS[question];
-	const first = [openings[word], cause, tolerance && `(${tolerance})`].filter(Boolean).join(' ');
+export function toSentence(statement: Statement): string {
+	const {cause, tolerance, remarks = []} = statement;
+	const first = [toOpening(statement), cause, tolerance && `(${tolerance})`]
+		.filter(Boolean)
+		.join(' ');
 	return [first.replace(/[.:]?$/, '.'), ...remarks].join(' ');
 }
 
