@@ -1,6 +1,6 @@
 /** An all-clear says what it covers, and a result says where it ends. */
 import test from 'ava';
-import {advise, check, prove} from '../../src/app/index.ts';
+import {advise, check, prove, report} from '../../src/app/index.ts';
 import {listLargeOutages} from '../../src/judge/impact/words/large-outages.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
@@ -77,6 +77,79 @@ test('backups stop with their server, and are then no longer among what is not j
 	const result = checkPair({traffic: {...PAIR.traffic, backup: {to: 'vote', every: '1d'}}});
 	t.deepEqual(stopsOf(result, 'server:vote'), ['backups', 'failover']);
 	t.notRegex(describeLimits(result).join(), /backups/);
+});
+
+const effectOf = (result: Result, id: string): string => findLine(result, id)?.cells.at(-1) ?? '';
+
+const BACKED_UP = {traffic: {...PAIR.traffic, backup: {to: 'vote', every: '1d'}}};
+
+test('backups stop on the node that is left, if a failure takes the other with their server', t => {
+	const sharedRisks = {rack: {devices: ['n1', 'vote']}};
+	const stack = {
+		...PAIR.stack,
+		corosync: {links: PAIR.stack.corosync.links, quorum: {two_node: true}},
+	};
+	for (const services of [PAIR.services, {books: BOOKS}]) {
+		const result = checkPair({...BACKED_UP, sharedRisks, stack, services});
+		t.deepEqual(stopsOf(result, 'shared-risk:rack'), ['backups']);
+		t.deepEqual(stopsOf(result, 'server:n1'), []);
+	}
+});
+
+test('beside lost guests, the whole table says what stops', async t => {
+	const sharedRisks = {duct: {cables: ['a1', 'b1']}};
+	const proof = check(JSON.stringify({...PAIR, ...BACKED_UP, sharedRisks}));
+	t.regex(await report(proof, 'markdown'), /books is unreachable; .*some backups stop/);
+	t.notRegex(screenOf(proof.result), /some backups stop/);
+});
+
+test('failover that stops for the guests of one node is said', t => {
+	t.is(effectOf(pair, 'daemon:n1/corosync-qdevice'), 'keep running; no failover for some guests');
+});
+
+const checkMirror = (fencing: string): Result =>
+	checkPair({
+		power: {feed1: {}, feed2: {}},
+		servers: {'n1..2': {...NODE, power: 'feed$n'}},
+		switches: {left: {power: 'feed1'}, right: {power: 'feed2'}},
+		cables: {...PAIR.cables, toVote: undefined},
+		stack: {
+			preset: 'rhel-ha',
+			corosync: {links: PAIR.stack.corosync.links, quorum: {two_node: true}},
+			fencing: {agent: 'fence_ipmilan', at: 'left'},
+			drbd: {r0: {nodes: ['n1', 'n2'], over: 'eth2', fencing}},
+		},
+		services: {'vm1..2': {...GUEST, server: 'n$n', storage: 'drbd:r0'}},
+	});
+
+test('DRBD stops replicating without its link, and failover stops if the peer is then barred', t => {
+	t.deepEqual(stopsOf(checkMirror('resource-and-stonith'), 'cable:direct'), [
+		'replication',
+		'failover',
+	]);
+	t.deepEqual(stopsOf(checkMirror('dont-care'), 'cable:direct'), ['replication']);
+});
+
+test('only the switch of the fence devices stops failover, whichever feed a switch is on', t => {
+	const result = checkMirror('resource-and-stonith');
+	t.regex(effectOf(result, 'switch:left'), /no failover until it is back$/);
+	t.deepEqual(stopsOf(result, 'switch:right'), []);
+});
+
+test('Gluster stops replicating to a brick that is cut off, unless that is an arbiter', t => {
+	const checkVolume = (arbiter: boolean): Result =>
+		checkPair({
+			servers: {'n1..3': NODE},
+			switches: {left: {}, storage: {}},
+			cables: {'a1..3': {ends: ['n$n.eth0', 'left']}, 's1..3': {ends: ['n$n.eth2', 'storage']}},
+			stack: {
+				preset: 'none',
+				gluster: {over: 'eth2', volumes: {images: {bricks: ['n1', 'n2', 'n3'], arbiter}}},
+			},
+			services: {books: {server: 'n1', network: 'vmbr0', storage: 'gluster:images'}},
+		});
+	t.deepEqual(stopsOf(checkVolume(false), 'cable:s3'), ['replication']);
+	t.deepEqual(stopsOf(checkVolume(true), 'cable:s3'), []);
 });
 
 test('a line names few guests, each with the data that it loses', t => {

@@ -81,11 +81,12 @@ export function failuresSection(result: Result, runs: readonly ScenarioRun[] = [
 	};
 }
 
-function rowOf({tone, cells, rows, evidence, isSilent}: ShortLine, result: Result): TableRow {
+function rowOf(line: ShortLine, result: Result): TableRow {
+	const {tone, cells, furtherStops = [], rows, evidence, isSilent} = line;
 	const scenario = isSilent ? undefined : runOfFailures(rows, result);
 	return {
 		tone: shortTone(tone),
-		cells: [...cells, evidence],
+		cells: [...cells.slice(0, -1), [...cells.slice(-1), ...furtherStops].join('; '), evidence],
 		colours: [...cells.slice(1).map(() => null), 'note'],
 		...(scenario !== undefined && {
 			link: anchor('scenario', scenario),

@@ -15,6 +15,7 @@ import {
 import {
 	chooseEffectColumn,
 	type EffectColumn,
+	listFurtherStops,
 	listLostGuests,
 	listRootCauses,
 	listStoppedWork,
@@ -46,6 +47,8 @@ export type ShortLine = {
 	readonly tone: Tone;
 	/** One text for each of the table's columns. */
 	readonly cells: readonly string[];
+	/** What else stops in these failures. Only the whole table has room for it, at the end of the last cell. */
+	readonly furtherStops?: readonly string[];
 	readonly rows: readonly Row[];
 	readonly finding: Finding | undefined;
 	/** What the line rests on, such as `simulated; users forecast`. */
@@ -262,9 +265,42 @@ function listLines(
 			toneOfRow(rows[0]),
 		);
 		const failures = group.flatMap(kind => kind.rows);
-		const evidence = describeEvidence(failures, listStoppedWork(failures).length > 0);
-		return {tone, cells: [name, ...effects], rows: failures, finding, evidence, isSilent: false};
+		const furtherStops = effect === null ? [] : describeFurtherStops(failures, all, effect);
+		const showsStops = listStoppedWork(failures).length + furtherStops.length > 0;
+		return {
+			tone,
+			cells: [name, ...effects],
+			furtherStops,
+			rows: failures,
+			finding,
+			evidence: describeEvidence(failures, showsStops),
+			isSilent: false,
+		};
 	});
+}
+
+/** What stops for only some of a line's parts comes last, with their names. */
+function describeFurtherStops(
+	rows: readonly Row[],
+	all: readonly Row[],
+	{guests}: EffectColumn,
+): readonly string[] {
+	const stopsOf = (row: Row): ShortCell => listFurtherStops(row, guests);
+	const common = [...new Set(rows.flatMap(stopsOf))].filter(text =>
+		rows.every(row => stopsOf(row).includes(text)),
+	);
+	const others = groupBy(rows, row =>
+		stopsOf(row)
+			.filter(text => !common.includes(text))
+			.join(', '),
+	);
+	return [
+		...common,
+		...[...others].flatMap(([text, group]) => {
+			const kinds = [...groupBy(group, row => partName(row)).values()];
+			return text === '' ? [] : `if ${nameLine(kinds, all, 'note')} fails: ${text}`;
+		}),
+	];
 }
 
 /** A forecast cannot rule out that storage pauses. But corosync's daemons reset at most their node, which cannot pause a SAN or a NAS. */

@@ -92,6 +92,19 @@ function checkLine({cells, rows}: ShortLine, all: readonly string[]): readonly s
 	});
 }
 
+/** The whole table says all that stops in a failure, unless every guest is down, and nothing else. */
+function checkStops({cells, furtherStops = [], rows}: ShortLine, all: readonly string[]) {
+	const text = [cells.at(-1), ...furtherStops].join('; ');
+	const runsOn = (row: Row): boolean =>
+		row.class !== 'cold-start' &&
+		readRecord(row).filter(({outcome}) => outcome === 'stopped').length < all.length;
+	return ['replication stops', 'backups stop', 'no failover'].flatMap(words => {
+		const having = rows.filter(({stops = []}) => stops.some(({what}) => words.includes(what)));
+		const isRight = text.includes(words) ? having.length > 0 : !having.some(runsOn);
+		return isRight ? [] : `the line is not the record (${words}): ${cells.join(' | ')}`;
+	});
+}
+
 /** A sentence that tells of lost guests tells of all of them. */
 function checkSentence(row: Row, text: string, all: readonly string[]): readonly string[] {
 	const lost = readRecord(row).filter(({outcome}) => outcome !== 'restarted');
@@ -226,7 +239,9 @@ export async function findDepartures(input: ReportInput): Promise<readonly strin
 	const screen = terminalSummary(result, {width: 1000, colour: false, reportPath: null});
 	const hasGuestColumn = shortTable(result).columns.includes('Guests');
 	return [
-		...(hasGuestColumn ? listWholeTable(result).flatMap(line => checkLine(line, all)) : []),
+		...(hasGuestColumn
+			? listWholeTable(result).flatMap(line => [...checkLine(line, all), ...checkStops(line, all)])
+			: []),
 		...rows.flatMap(row => (row.reason === null ? [] : checkSentence(row, row.reason, all))),
 		...result.findings.flatMap(({id, failures: [worst], text, quotes}) => {
 			const row = rows.find(candidate => candidate.id === worst);

@@ -101,6 +101,7 @@ export const PLAIN_EFFECTS = {
 	backups: 'backups stop',
 	'some-backups': 'some backups stop',
 	failover: 'no failover until it is back',
+	'some-failover': 'no failover for some guests',
 	'no-start': 'none can start',
 	unclear: 'unknown: forecast and run differ',
 	'not-judged': 'not judged',

@@ -30,6 +30,7 @@ export {
 	chooseEffectColumn,
 	type EffectColumn,
 	listLostGuests,
+	listFurtherStops,
 	listStoppedWork,
 	quorumCell,
 	type ShortCell,

@@ -73,13 +73,23 @@ const hitsWorkload = ({guests, usersOutage, storage, addresses}: FailureEffect):
 	[...Object.values(guests), usersOutage].some(group => group !== null) ||
 	[storage, addresses].some(service => service !== null && service.state !== 'up');
 
-/** What stops while the guests run on. Beside guests that users lose, or lost quorum, it is not worth a word. */
-export function listStoppedWork(rows: readonly Row[]) {
-	const stops = rows
-		.filter(row => !takesGuests(row) && !losesQuorum(row))
-		.flatMap(row => readEffect(row).stops);
+/** A short cell has no room for stopped work beside guests that users lose, or lost quorum. */
+const hasRoomForStops = (row: Row): boolean => !takesGuests(row) && !losesQuorum(row);
+
+/** What a short cell says stops while the guests run on. */
+export const listStoppedWork = (rows: readonly Row[]) => nameStops(rows.filter(hasRoomForStops));
+
+/** What stops in a failure whose short cell has no room for it. It is not worth a word if all guests are down. */
+export function listFurtherStops(row: Row, total: number): ShortCell {
+	const isAllDown =
+		row.class === 'cold-start' || combineEffects([row], total).stopped?.most === total;
+	return hasRoomForStops(row) || isAllDown ? [] : nameStops([row]).map(what => FORMS.effect(what));
+}
+
+function nameStops(rows: readonly Row[]) {
+	const stops = rows.flatMap(row => readEffect(row).stops);
 	return [...groupBy(stops, ({what}) => what)].map(([what, group]) =>
-		what !== 'failover' && group.every(({isPartly}) => isPartly) ? (`some-${what}` as const) : what,
+		group.every(({isPartly}) => isPartly) ? (`some-${what}` as const) : what,
 	);
 }
 

@@ -51,6 +51,8 @@ export const drbd: StorageKind<DrbdResource> = {
 		const guests = guestsOn(workload, store);
 		// A silent node times out, or the next attempt to connect finds it; a resync takes 5 s more.
 		const reactionMs = Math.max(pingIntervalMs + pingTimeoutMs, connectIntervalMs) + 6000;
+		const barsOutdatedCopies =
+			resource.fencing !== 'dont-care' || (outdatesCopies(resource) && nodes.length > copies);
 		return {
 			name: store,
 			ends: nodes,
@@ -65,10 +67,8 @@ export const drbd: StorageKind<DrbdResource> = {
 			isReplicated: true,
 			mayDiverge: mayDiverge(resource, guests),
 			splitBrain: splitBrainWords(resource),
-			whyOrderMatters:
-				resource.fencing === 'dont-care' && !(outdatesCopies(resource) && nodes.length > copies)
-					? undefined
-					: 'an outdated copy is barred from promotion',
+			barsOutdatedCopies,
+			whyOrderMatters: barsOutdatedCopies ? 'an outdated copy is barred from promotion' : undefined,
 			blocksForever: false,
 			reactionMs,
 			silenceMs: reactionMs,

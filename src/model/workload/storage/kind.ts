@@ -98,6 +98,8 @@ export type Store = {
 	readonly splitBrain: SplitBrainWords | null;
 	/** An explanation of why the order of two failures matters, if it does. It is the reason to simulate them. */
 	readonly whyOrderMatters?: string | undefined;
+	/** Whether a copy that has missed writes cannot take a guest over. */
+	readonly barsOutdatedCopies?: boolean;
 	/** Whether requests wait until it is back, and never fail. */
 	readonly blocksForever: boolean;
 	/** The time from a fault or a repair until the store's daemons have reacted. */
