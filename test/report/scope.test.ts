@@ -150,6 +150,7 @@ test('Gluster stops replicating to a brick that is cut off, unless that is an ar
 		});
 	t.deepEqual(stopsOf(checkVolume(false), 'cable:s3'), ['replication']);
 	t.deepEqual(stopsOf(checkVolume(true), 'cable:s3'), []);
+	t.regex(effectOf(checkVolume(true), 'daemon:n1/glusterd'), /; replication stops$/);
 });
 
 test('a line names few guests, each with the data that it loses', t => {

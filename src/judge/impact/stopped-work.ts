@@ -122,11 +122,17 @@ function forecastReplications(
 		removal.devices.has(server) && (hosts.length === 0 || hosts.includes(server));
 	const stillWrites = ({from, store}: Replication): boolean =>
 		!removal.devices.has(from) && (!store || surviving.users.get(store.name)?.has(from) === true);
-	const hasNoBrick = ({to, store}: Replication): boolean =>
-		store?.voters !== undefined && failure.damage.glusterd?.includes(to) === true;
+	const lacksBrick = ({from, to, store}: Replication): boolean =>
+		store?.name.startsWith('gluster:') === true &&
+		[from, to].some(
+			server =>
+				server !== store.arbiter &&
+				store.dataHosts.includes(server) &&
+				failure.damage.glusterd?.includes(server) === true,
+		);
 	return replications
 		.filter(job => stillWrites(job) && !isLostNode(job.to))
-		.map(job => !hasNoBrick(job) && job.works(removal));
+		.map(job => !lacksBrick(job) && job.works(removal));
 }
 
 /** Each node with guests has a job. If none of them is left, the nodes that can take their guests have one. */
