@@ -59,12 +59,14 @@ export type Repair = {
 };
 
 /** A repair whose title may be written from the edited design. */
-export type AnyRepair = Omit<Repair, 'title'> & {
+export type AnyRepair = Omit<Repair, 'title' | 'listLeaner'> & {
 	readonly title: string | ((after: DesignSpec) => string);
+	readonly listLeaner?: () => readonly AnyRepair[];
 };
 
 /** A repair as it applies to one design. */
-export type Proposal = Omit<Repair, 'costs'> & {
+export type Proposal = Omit<AnyRepair, 'title' | 'costs'> & {
+	readonly title: string;
 	readonly repair: AnyRepair;
 	/** The design from which its title and parts were derived. */
 	readonly madeFor: DesignSpec;

@@ -85,6 +85,10 @@ const onePiece = (kind: PartToBuy['kind'], rateBps = 0): PartToBuy => ({
 const fastestAt = (lines: readonly CableOrUplink[], end: string): number =>
 	Math.max(0, ...lines.filter(({ends}) => ends.includes(end)).map(rateOf));
 
+/** The speed at which a switch of this design has to be bought, or 0 if the design states none. */
+export const switchRateBps = (spec: DesignSpec, name: string): number =>
+	fastestAt(listLines(spec), name);
+
 function buyMachines({before, after, newMachines}: Difference): readonly PartToBuy[] {
 	const arrays = Object.entries(after.arrays ?? {});
 	const controllers = arrays.flatMap(([, array]) => Object.keys(array.controllers));
@@ -114,19 +118,19 @@ function buyMachines({before, after, newMachines}: Difference): readonly PartToB
 }
 
 /** Lists the switches that are new or become managed. One that joins an MLAG pair is listed too, since the design does not say whether it supports MLAG. */
-function buySwitches({before, after, suffices, lines}: Difference): readonly PartToBuy[] {
+function buySwitches({before, after, suffices}: Difference): readonly PartToBuy[] {
 	const added = listAdded(before.switches, after.switches);
 	return Object.entries(after.switches ?? {}).flatMap(([name, {kind, mlag}]) => {
 		const old = before.switches?.[name];
 		if (old === undefined || (old.kind === 'unmanaged' && kind !== 'unmanaged')) {
 			const switchKind = suffices === 'small-switch' ? 'smallSwitches' : 'switches';
-			return onePiece(switchKind, fastestAt(lines, name));
+			return onePiece(switchKind, switchRateBps(after, name));
 		}
 		if (mlag === undefined || old.mlag !== undefined) {
 			return [];
 		}
 		const hasNewPeer = added.some(peer => after.switches?.[peer]?.mlag === mlag);
-		return onePiece(hasNewPeer ? 'mlagPeers' : 'mlagSwitches', fastestAt(lines, name));
+		return onePiece(hasNewPeer ? 'mlagPeers' : 'mlagSwitches', switchRateBps(after, name));
 	});
 }
 

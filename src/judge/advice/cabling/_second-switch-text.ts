@@ -2,18 +2,19 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
-import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {findMovableLine, isSwitch, leadsAt} from './_cabling.ts';
+import {findMovableLine, isSwitch} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
+import {switchRateBps} from '../_new-parts.ts';
 import {formatNamesBriefly, unique} from '../_repair.ts';
 
 /** A switch that is bought to stand beside a present one. */
 export type NewPartnerSwitch = {
 	/** The switch that gets a second one. */
 	readonly old: string;
+	readonly name: string;
 	readonly join: keyof typeof JOINS;
 	/** Whether the old switch has trunks or uplinks, which the new one gets too. */
 	readonly hasUplinks: boolean;
@@ -38,6 +39,7 @@ const JOINS = {
 export function secondSwitchText(
 	design: DesignAsWritten,
 	{newSwitches, legs, sparedLines, hasUserCable}: SecondSwitchWork,
+	after: DesignSpec,
 ): string {
 	const {spec, network} = design;
 	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
@@ -59,7 +61,7 @@ export function secondSwitchText(
 		targetOf,
 	);
 	return [
-		...(newSwitches.length === 0 ? [] : [describeNewSwitches(spec, newSwitches, legs)]),
+		...(newSwitches.length === 0 ? [] : [describeNewSwitches(after, newSwitches)]),
 		...describeSparedLines(spec, sparedLines),
 		...(moves.length === 0 ? [] : [movesText(network, moves)]),
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
@@ -91,19 +93,12 @@ function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {
 	return mode === '802.3ad' ? 'LACP' : mode;
 }
 
-function describeNewSwitches(
-	spec: DesignSpec,
-	newSwitches: readonly NewPartnerSwitch[],
-	legs: readonly SecondLeg[],
-): string {
-	const [rateBps, ...otherRates] = unique(
-		legs.flatMap(({server, nic}) =>
-			leadsAt(spec, `${server}.${nic}`).map(({cable}) => parseRateBps(cable.rate ?? '')),
-		),
-	);
-	const speed =
-		otherRates.length === 0 && typeof rateBps === 'number' ? ` of ${formatRateBps(rateBps)}` : '';
+function describeNewSwitches(after: DesignSpec, newSwitches: readonly NewPartnerSwitch[]): string {
 	const sentences = [...groupBy(newSwitches, ({join}) => join)].map(([join, sameJoin]) => {
+		const [rateBps = 0, ...otherRates] = unique(
+			sameJoin.map(({name}) => switchRateBps(after, name)),
+		);
+		const speed = otherRates.length === 0 && rateBps > 0 ? ` of ${formatRateBps(rateBps)}` : '';
 		const oldNames = formatNamesBriefly(sameJoin.map(({old}) => old));
 		const place = sameJoin.length === 1 ? '' : ` beside each of ${oldNames}`;
 		const extras = [

@@ -30,10 +30,10 @@ import {
 	trunksAt,
 } from './_cabling.ts';
 import {type CausedLoss, listLostDevices, isCut, isDeviceLost} from '../_caused-losses.ts';
-import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import type {AnyRepair, RepairKind, DesignAsWritten} from '../_change.ts';
 import {multipathDisks, usesBonds} from '../storage/_disk-paths.ts';
 import {withControllers} from './_machines.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {unique} from '../_repair.ts';
 import {isWithinReach, mlagCondition} from './_other-switch.ts';
 import {secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
 
@@ -79,7 +79,7 @@ function buildPlan(
 	return plan;
 }
 
-function buildRepair(design: DesignAsWritten, plan: Plan): Repair | undefined {
+function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined {
 	const {spec} = design;
 	const legs = [...plan.legs.values()];
 	if (legs.length + plan.newSwitches.size === 0) {
@@ -87,27 +87,24 @@ function buildRepair(design: DesignAsWritten, plan: Plan): Repair | undefined {
 	}
 	const change = (draft: DesignSpec): void => applyPlan(draft, plan);
 	const oldSwitches = [...plan.newSwitches.keys()];
-	const newSwitches = oldSwitches.map(old => specifyNewSwitch(spec, old));
+	const newSwitches = [...plan.newSwitches].map(([old, name]) => specifyNewSwitch(spec, old, name));
 	const routerCables = countRouterCables(design, plan);
 	const place = oldSwitches.length > 0 ? oldSwitches : unique(legs.map(({to}) => to));
-	return defineRepair({
+	const work = {newSwitches, legs, sparedLines: plan.sparedLines, hasUserCable: routerCables > 0};
+	return {
 		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
-		title: secondSwitchText(design, {
-			newSwitches,
-			legs,
-			sparedLines: plan.sparedLines,
-			hasUserCable: routerCables > 0,
-		}),
+		title: after => secondSwitchText(design, work, after),
+		weakens: null,
 		outsideDesign: {cables: routerCables},
 		listLeaner: () => [
 			...listPlansWithFewerBonds(spec, plan).flatMap(lean => buildRepair(design, lean) ?? []),
 			...listPlansWithFewerLines(spec, plan)
 				.flatMap(lean => buildRepair(design, lean) ?? [])
-				.map((lean): Repair => ({...lean, mustDoAsWell: true})),
+				.map((lean): AnyRepair => ({...lean, mustDoAsWell: true})),
 		],
 		...(newSwitches.some(({join}) => join === 'mlag') && mlagCondition(spec)),
 		change,
-	});
+	};
 }
 
 /** Returns cheaper variants of the plan, each without one of its new bonds, which takes a NIC in every server. Cables that only move stay in all. */
@@ -135,12 +132,13 @@ function listPlansWithFewerLines(spec: DesignSpec, plan: Plan): readonly Plan[] 
 const isSpared = ({sparedLines}: Plan, pair: readonly string[]): boolean =>
 	sparedLines.some(ends => ends.every(end => pair.includes(end)));
 
-function specifyNewSwitch(spec: DesignSpec, old: string): NewPartnerSwitch {
+function specifyNewSwitch(spec: DesignSpec, old: string, name: string): NewPartnerSwitch {
 	const {kind, spanningTree} = entryOf(spec.switches, old);
 	const isMlag = needsMlag(spec, old);
 	const hasTrunks = trunksAt(spec, old).length > 0;
 	return {
 		old,
+		name,
 		join: isMlag ? 'mlag' : kind === 'unmanaged' ? 'cable' : 'lag',
 		hasUplinks: hasTrunks || uplinksAt(spec, old).length > 0,
 		needsRstp: hasTrunks && !isMlag && spanningTree !== 'rstp',
