@@ -1,6 +1,7 @@
 /** Finds the nodes that may run a guest but are not connected to that guest's network, even before anything has failed. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {listed} from '../../core/text.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {areJoined, lastingTieAt} from '../../model/network/queries/guest-address.ts';
 import {deviceOf, lookupOf, portKey, portOf} from '../../model/network/queries/lookup.ts';
@@ -35,9 +36,12 @@ type GuestGroup = {
 };
 
 /** Why a port is cut off. Without `isCertain`, that rests on a guess, so users are only reported as possibly cut off. */
-type PortFault = Pick<LostFrames, 'why' | 'remedy'> & {readonly isCertain: boolean};
+type PortFault = Pick<LostFrames, 'why' | 'remedy'> & {
+	readonly isCertain: boolean;
+	readonly lacksGateway?: boolean;
+};
 
-/** Returns one missing path for each interface that is cut off, with the guests that are certain to be affected. The one with the most comes first. */
+/** Returns one missing path for each interface that is cut off, with the guests that are certain to be affected. Those of running guests come first. */
 export function findMissingGuestPaths(network: Network): readonly MissingPath[] {
 	const groups = groupGuestsByAttachment(network);
 	const everyPort = [
@@ -57,24 +61,48 @@ export function findMissingGuestPaths(network: Network): readonly MissingPath[] 
 			return fault === undefined ? [] : {...fault, port, ends, guests: attached.guests};
 		}),
 	);
-	const paths = [...groupBy(found, ({port}) => portKey(port)).values()].map(
-		(faults): MissingPath => {
-			const certain = faults.filter(({isCertain}) => isCertain);
-			const {port, ends, why, remedy, guests} = certain[0] ?? faults[0];
-			const text = `nobody reaches ${guests[0].name} on ${port.device}, because ${why}`;
-			const doubt = `users may not reach ${guests[0].name} on ${port.device}, because ${why}`;
-			const affectedGuests = certain.flatMap(fault => fault.guests);
-			return {
-				use: 'guests',
-				port,
-				ends,
-				text: certain[0] ? text : doubt,
-				remedy,
-				guests: affectedGuests,
-			};
-		},
+	const paths = [...groupBy(found, ({port}) => portKey(port)).values()].map(faults => {
+		const certain = faults.filter(({isCertain}) => isCertain);
+		const fault = certain.find(hitsRunningGuests) ?? certain[0] ?? faults[0];
+		const path: MissingPath = {
+			use: 'guests',
+			port: fault.port,
+			ends: fault.ends,
+			text: describeFault(fault, found),
+			remedy: fault.remedy,
+			guests: certain.flatMap(({guests}) => guests),
+		};
+		return {path, isAtHome: fault.isCertain && hitsRunningGuests(fault)};
+	});
+	return paths
+		.sort(
+			(a, b) =>
+				Number(b.isAtHome) - Number(a.isAtHome) || b.path.guests.length - a.path.guests.length,
+		)
+		.map(({path}) => path);
+}
+
+type FoundFault = PortFault & Pick<GuestGroup, 'guests'> & {readonly port: PortRef};
+
+/** Whether the guests run on this node, as opposed to being able to move there. */
+const hitsRunningGuests = ({guests: [{server}], port}: FoundFault): boolean =>
+	server === port.device;
+
+/** Names all guests that run where the same fault cuts them off. A missing `gateway` does that on every node. */
+function describeFault(fault: FoundFault, all: readonly FoundFault[]): string {
+	const {port, why, isCertain, lacksGateway = false} = fault;
+	const running = all.filter(
+		other =>
+			hitsRunningGuests(other) &&
+			other.why === why &&
+			other.isCertain === isCertain &&
+			(lacksGateway || portKey(other.port) === portKey(port)),
 	);
-	return paths.toSorted((a, b) => b.guests.length - a.guests.length);
+	const guests = (running.length > 0 ? running : [fault]).flatMap(other => other.guests);
+	const names = listed([...new Set(guests.map(({name}) => name))]);
+	const reach = running.length > 0 ? 'nobody reaches' : 'nobody would reach';
+	const place = lacksGateway && running.length > 0 ? '' : ` on ${port.device}`;
+	return `${isCertain ? reach : 'users may not reach'} ${names}${place}, because ${why}`;
 }
 
 /**
@@ -135,8 +163,12 @@ function findPortFault(network: Network, place: GuestPort): PortFault | undefine
 	if (unreached === null) {
 		return findGapToPeers(network, place) ?? findGapToGateway(network, port);
 	}
+	const lacksGateway = lacksOnlyGateway(network, guest, port);
 	return {
-		why: describeUnreached(unreached.reason).text,
+		lacksGateway,
+		why: lacksGateway
+			? 'no `gateway` is stated for the way to the users'
+			: describeUnreached(unreached.reason).text,
 		remedy: describeConnection(network, guest, port),
 		isCertain: needsNoGuess(guest, unreached),
 	};
@@ -148,6 +180,17 @@ function describeConnection(network: Network, guest: Guest, port: PortRef): stri
 	return router !== undefined && statesUsers(guest) && guest.users?.gateway === null
 		? `If the guests reach their users through ${router.device}, give them \`gateway: ${router.device}\`.`
 		: `Connect ${port.port} of ${port.device} to the guests’ users or their gateway.`;
+}
+
+/** Whether users would reach the guest if it had its node's gateway as its own. */
+function lacksOnlyGateway(network: Network, guest: Guest, port: PortRef): boolean {
+	const router = findRouter(network, port);
+	if (router === undefined || !statesUsers(guest) || guest.users?.gateway !== null) {
+		return false;
+	}
+	const users = {...guest.users, gateway: {kind: 'server', device: router.device} as const};
+	const visit = {guest: {...guest, users}, server: port.device, removal: NOTHING_REMOVED};
+	return whyUnreached(network, visit) === null;
 }
 
 const findRouter = (network: Network, port: PortRef): PortRef | undefined =>
