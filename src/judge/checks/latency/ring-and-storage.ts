@@ -1,8 +1,10 @@
 import type {CableId} from '../../../core/ids.ts';
+import {sum} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -33,8 +35,9 @@ import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 
 const TEXT = {
 	noStorage: 'No storage traffic crosses the network.',
-	shared: (cables: readonly string[], storage: string) =>
-		`Traffic from ${storage} can fill ${oneOrMany(cables, 'cable', 'the cables')} ${listed(cables)}, ` +
+	shared: (cables: readonly string[], storage: string, isAssumed: boolean) =>
+		`Traffic from ${storage} ${isAssumed ? 'is assumed to' : 'can'} fill ${oneOrMany(cables, 'cable', 'the cables')} ${listed(cables)}` +
+		`${isAssumed ? ' despite a slower cable on its way' : ''}, ` +
 		'and then corosync’s packets can be delayed or dropped on every link',
 	starved: (links: number, bottleneck: RouteChannel, observed: string) =>
 		`Ceph shares ${oneOrMany(links, 'corosync’s only link', 'every corosync link')}, ` +
@@ -129,7 +132,11 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 		);
 	}
 	if (firstFree === undefined) {
-		const reason = `${TEXT.shared(shared, titles)}${describeSaturatedRtt(saturated)}.`;
+		const reason = `${describeSharedCables(
+			network,
+			shares.map(share => share.shared),
+			titles,
+		)}${describeSaturatedRtt(saturated)}.`;
 		return blockingIfSlow(
 			network,
 			failed(evidence, {reason, remedy: TEXT.remedy}, values),
@@ -149,6 +156,31 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 		{link, titles},
 		usesShared ? withOutcomeTitle(TEXT.oneOfSeveral, apart) : apart,
 	);
+}
+
+/** Names the cables that storage can fill. If some link has none, filling them is only an assumption. */
+function describeSharedCables(
+	network: Network,
+	byLink: readonly (readonly CableId[])[],
+	storage: string,
+): string {
+	const shared = [...new Set(byLink.flat())];
+	const fillable = shared.filter(cable => canStorageFill(network, cable));
+	const isAssumed = byLink.some(cables => !cables.some(cable => fillable.includes(cable)));
+	return TEXT.shared(isAssumed ? shared : fillable, storage, isAssumed);
+}
+
+/** Whether the slowest cables of the storage paths that cross this cable add up to its rate. */
+function canStorageFill(network: Network, cable: CableId): boolean {
+	const rateOf = (id: CableId): number =>
+		Math.max(
+			...Object.values(cableOf(network, id).impairment).map(({rateBps}) => rateBps ?? Infinity),
+		);
+	const slowest = storagePaths(network)
+		.map(({path}) => cablesOf(path))
+		.filter(cables => cables.includes(cable))
+		.map(cables => cables.reduce((least, id) => (rateOf(id) < rateOf(least) ? id : least), cable));
+	return rateOf(cable) === Infinity || sum([...new Set(slowest)].map(rateOf)) >= rateOf(cable);
 }
 
 function failIfOneSegment(

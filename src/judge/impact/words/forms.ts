@@ -43,6 +43,7 @@ type Load = {
 	readonly traffic: Traffic;
 	readonly link: 'the link' | 'the spare link';
 	readonly isAfterFailure: boolean;
+	readonly peaksAfterFailure?: boolean | undefined;
 };
 
 type Pair = {readonly from: string; readonly to: string};
@@ -72,8 +73,8 @@ const upTo = (figure: Range): string =>
 const besideIdle = ({idle, slower}: Figures, text: string): string =>
 	`${range(idle)} idle${idle.basis === slower.basis ? '' : ` (${idle.basis})`}, ${text} (${slower.basis})`;
 
-const ifFills = ({traffic, link, isAfterFailure}: Load): string =>
-	`if ${TRAFFIC[traffic]} ${link}${isAfterFailure ? ' after a failure' : ''}`;
+const ifFills = ({traffic, link, isAfterFailure, peaksAfterFailure}: Load): string =>
+	`if ${TRAFFIC[traffic]} ${link}${isAfterFailure ? ' after a failure' : ''}${peaksAfterFailure === true ? ' after a failure, less without one' : ''}`;
 
 const between = ({from, to}: Pair): string => `between ${from} and ${to}`;
 

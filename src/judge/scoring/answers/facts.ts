@@ -50,6 +50,7 @@ import {
 	detourBudgets,
 	isOnLinks,
 } from '../../checks/latency/_round-trips.ts';
+import {CLOSE_SHARE} from './statements/slower-figures.ts';
 
 export function collectAnswerFacts(input: CheckInput, latency: Latency | undefined): AnswerFacts {
 	return {
@@ -235,7 +236,7 @@ function nameLoad(
 	const trip = typical ?? deepest;
 	return trip === null || range === null
 		? null
-		: {...range, traffic: trafficOf(network, trip), isAfterFailure: needsFailure(network, trip)};
+		: {...range, traffic: trafficOf(network, trip), ...findRoleOfFailure(network, trip)};
 }
 
 /** The verdict rests on declared traffic, and first on any that fills every link. Other traffic decides only if none of that misses the target. */
@@ -266,16 +267,21 @@ function findStorageTrips(network: Network): LoadedTrips | null {
 	return trip && withDeepest(network, trip);
 }
 
-/** Whether this traffic meets corosync only once something has failed. */
-function needsFailure(network: Network, trip: LoadedRoundTrip): boolean {
+/** Whether this traffic meets corosync only once something has failed, or delays it clearly less until then. */
+function findRoleOfFailure(
+	network: Network,
+	trip: LoadedRoundTrip,
+): Pick<DecidingLoad, 'isAfterFailure' | 'peaksAfterFailure'> {
+	if (trip.failure === null) {
+		return {isAfterFailure: false};
+	}
 	const traffic = trafficOf(network, trip);
 	const loads = listTrafficLoads(network).filter(load => trafficOf(network, {load}) === traffic);
-	return (
-		trip.failure !== null &&
-		linksInUse(network).every(
-			ring => worstRoundTrip(network, {ring, loads, failure: null}) === null,
-		)
+	const healthy = slowest(
+		linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})),
 	);
+	const isClearlyLess = healthy !== null && healthy.rttMs < CLOSE_SHARE * trip.rttMs;
+	return {isAfterFailure: healthy === null, ...(isClearlyLess && {peaksAfterFailure: true})};
 }
 
 function trafficIn(network: Network, {typical, deepest}: LoadedTrips) {

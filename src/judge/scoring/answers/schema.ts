@@ -53,6 +53,10 @@ const loadedSchema = rangeSchema
 const namedLoadSchema = loadedSchema.unwrap().extend({
 	traffic: z.enum(Object.keys(TRAFFIC) as Traffic[]),
 	isAfterFailure: z.boolean(),
+	peaksAfterFailure: z
+		.literal(true)
+		.describe('This traffic always delays corosync, but as much as this only after a failure.')
+		.optional(),
 });
 
 const linkSchema = z.object({

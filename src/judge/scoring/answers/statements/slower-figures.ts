@@ -75,8 +75,8 @@ export function findLeadingLoad(answer: Unworded<LatencyAnswer>): Load | undefin
 }
 
 /** Results before 0.12.0 do not say which traffic it is. */
-export const describeLoad = ({traffic = 'bulk', isAfterFailure = false}: Load) =>
-	({traffic, link: 'the link', isAfterFailure}) as const;
+export const describeLoad = ({traffic = 'bulk', isAfterFailure = false, peaksAfterFailure}: Load) =>
+	({traffic, link: 'the link', isAfterFailure, peaksAfterFailure}) as const;
 
 /** The range of the fallback link with the largest high end. */
 export const findSlowestSpare = ({links}: Answer, when: 'idle' | 'loaded'): Range | undefined =>
