@@ -71,15 +71,24 @@ export const isOfOnlySite = ({state, failures}: Finding, {design, judgement}: Va
 
 /** Returns sentences such as "If switch1 fails, quorum then holds, but 4 guests are still unreachable.", or `null` without rows. */
 export function describeStillLost(rows: readonly ChangedRow[], after: Judgement): string | null {
-	const byEffect = groupBy(rows, row =>
-		countGuestsStopped(row) === countGuestsLost(row) ? 'down' : 'unreachable',
+	const byEffect = groupBy(
+		rows,
+		row => `${countGuestsStopped(row) > 0} ${countUnreachable(row) > 0}`,
 	);
-	const sentences = [...byEffect].map(([effect, group]) => {
-		const most = maxOf(group.map(countGuestsLost));
-		const count = group.every(row => countGuestsLost(row) === most) ? most : `up to ${most}`;
+	const sentences = [...byEffect.values()].map(group => {
+		const amountOf = (count: (row: Row) => number) => {
+			const most = maxOf(group.map(count));
+			return {most, text: group.every(row => count(row) === most) ? `${most}` : `up to ${most}`};
+		};
+		const [down, unreachable] = [amountOf(countGuestsStopped), amountOf(countUnreachable)];
+		const isDown = down.most > 0 || unreachable.most === 0;
+		const {most, text} = isDown ? down : unreachable;
+		const rest = isDown && unreachable.most > 0 ? ` and ${unreachable.text} unreachable` : '';
 		const gain = group.every(gainsQuorum) ? 'quorum then holds, but ' : '';
-		const guests = `${count} ${oneOrMany(most, 'guest is', 'guests are')}`;
-		return `If ${partsText(group, after.consequences)} fails, ${gain}${guests} still ${effect}.`;
+		const guests = `${text} ${oneOrMany(most, 'guest is', 'guests are')} still ${isDown ? 'down' : 'unreachable'}`;
+		return `If ${partsText(group, after.consequences)} fails, ${gain}${guests}${rest}.`;
 	});
 	return sentences.join(' ') || null;
 }
+
+const countUnreachable = (row: Row): number => countGuestsLost(row) - countGuestsStopped(row);

@@ -1,12 +1,21 @@
 /** Compares two rows by their status and by the worst subject of each cell, which is all that older results and cold starts have. */
+import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import {findCell, severityOf} from '../consequence.ts';
-import type {ImpactAspect, Cell, Row} from '../consequence.types.ts';
+import type {ImpactAspect, Cell, CostShare, Row} from '../consequence.types.ts';
 import {IMPACT_ASPECTS} from '../row.schema.ts';
+import {dataLostText} from '../words/amounts.ts';
 import type {Rise} from './compared.types.ts';
 import {findRises, statusCost} from './costs.ts';
-import {compareLosses, dataLostMsOf, hasUnknownPauses} from './subject-costs.ts';
+import {
+	compareLosses,
+	dataLostMsOf,
+	hasUnknownPauses,
+	lastsLonger,
+	shareOf,
+} from './subject-costs.ts';
 
 /** A new failure counts unless it is survived. */
 export const compareRows = (before: Row | undefined, after: Row): readonly Rise[] => [
@@ -94,7 +103,8 @@ export function hidesCost(row: Row | undefined, other: Row | undefined): boolean
 }
 
 /** Names what has become more severe, or else what takes longer. */
-export function describeHigherCost(old: Row, {reason, cells}: Row): string {
+export function describeHigherCost(old: Row, row: Row): string {
+	const {reason, cells} = row;
 	const pairs = cells
 		.toSorted((a, b) => severityOf(b) - severityOf(a))
 		.map(cell => ({cell, was: old.cells.find(({aspect}) => aspect === cell.aspect) ?? cell}));
@@ -104,7 +114,55 @@ export function describeHigherCost(old: Row, {reason, cells}: Row): string {
 		const [now, was] = [slower.cell, slower.was].map(({lastsMs}) => formatDurationMs(lastsMs ?? 0));
 		return `the outage lasts ${now} instead of ${was}`;
 	}
-	return moreSevere?.gravest ?? moreSevere?.text ?? reason ?? pairs[0]?.cell.text ?? '';
+	return (
+		moreSevere?.gravest ??
+		moreSevere?.text ??
+		describeWorseGuests(old, row) ??
+		reason ??
+		pairs[0]?.cell.text ??
+		''
+	);
+}
+
+/** Names the guests that are worse off, which a cell's words do not if another guest suffered as much already. */
+function describeWorseGuests(old: Row, row: Row): string | undefined {
+	const worse = (['guests', 'users'] as const).flatMap(aspect =>
+		(findCell(row, aspect)?.shares ?? []).flatMap(share =>
+			share.names.flatMap(name => {
+				const was = shareOf(old, aspect, name) ?? shareOf(old, 'guests', name);
+				const isStopped =
+					aspect === 'users' && shareOf(row, 'guests', name)?.consequence === 'down';
+				const words = isStopped ? undefined : wordWorseShare(aspect, was, share);
+				return words === undefined ? [] : {name, words, severity: severityOf(share)};
+			}),
+		),
+	);
+	const [gravest] = groupBy(
+		worse.toSorted((a, b) => b.severity - a.severity),
+		({words}) => words[0],
+	).values();
+	const names = [...new Set(gravest?.map(({name}) => name))];
+	return gravest && `${formatNameList(names)} ${oneOrMany(names, ...gravest[0].words)}`;
+}
+
+/** Returns the words that follow one name and several, or `undefined` if the guest is no worse off. */
+function wordWorseShare(
+	aspect: ImpactAspect,
+	was: CostShare | undefined,
+	now: CostShare,
+): readonly [string, string] | undefined {
+	const old = was ?? ({consequence: 'unnoticed', lastsMs: null} as const);
+	if (now.consequence === 'down' && severityOf(now) > severityOf(old)) {
+		return aspect === 'users' ? ['is unreachable', 'are unreachable'] : ['stays down', 'stay down'];
+	}
+	// A guest that gains a replica starts to lose its last writes, where it used to lose its disk.
+	const hadCopy = severityOf(now) >= severityOf(old) && was?.cause !== 'local-disk';
+	if (hadCopy && dataLostMsOf(now) > dataLostMsOf(old)) {
+		const data = dataLostText(now) ?? '';
+		return [`loses ${data}`, `lose ${data}`];
+	}
+	const time = formatDurationMs(now.lastsMs ?? 0);
+	return lastsLonger(old, now) ? [`is out for ${time}`, `are out for ${time}`] : undefined;
 }
 
 /** Whether users got their guests back without anybody's help, and no longer do. */
