@@ -19,6 +19,8 @@ import {
 export type UncoveredFailover = FailoverMechanism & {
 	/** Set if another corosync link avoids the bond's cables, but crosses these switches at their ends. The failover then matters only if one hangs. */
 	readonly switches?: readonly DeviceId[];
+	/** All of the bond's cables end at that switch, so it has nowhere to fail over to. */
+	readonly hasOneSwitch?: boolean;
 };
 
 /** Lists these failovers, the slowest first. Among equally slow ones, those that a silent cable triggers come before those that need a hung switch. */
@@ -27,7 +29,8 @@ export function listUncoveredFailovers(network: Network): readonly UncoveredFail
 		return sharedBonds(network);
 	}
 	const links = workingLinks(network);
-	const needsSwitch = ({switches}: UncoveredFailover): number => Number(switches !== undefined);
+	const needsSwitch = ({switches, hasOneSwitch}: UncoveredFailover): number =>
+		Number(switches !== undefined) + Number(hasOneSwitch === true);
 	return links
 		.flatMap(ring => {
 			const others = links.filter(link => link !== ring).map(link => partsOf(network, link));
@@ -89,8 +92,9 @@ function findUncoveredPart(
 	) {
 		return failover;
 	}
-	const switches = [...new Set(plugs.map(({to}) => to.device))].filter(
+	const farEnds = [...new Set(plugs.map(({to}) => to.device))];
+	const switches = farEnds.filter(
 		id => deviceOf(network, id).kind === 'switch' && others.every(({devices}) => devices.has(id)),
 	);
-	return switches.length === 0 ? null : {...failover, switches};
+	return switches.length === 0 ? null : {...failover, switches, hasOneSwitch: farEnds.length === 1};
 }

@@ -24,12 +24,17 @@ const TEXT = {
 		`${title} needs up to ${formatDurationMs(silentMs)} to recover from a silent failure; the watchdog allows an outage of ${formatDurationMs(safeMs)}`,
 	otherLink: 'Another corosync link covers the gap.',
 	late: 'Healthy nodes can be reset before the network recovers.',
-	gist: ({title, silentMs, switches}: Recovery) =>
-		`${title} can take ${formatDurationMs(silentMs)} to recover${switches === undefined ? '' : ` if ${switchesText(switches)} hangs`}, and nodes are then reset.`,
+	oneSwitch: 'The bond has no other switch, so nodes are then reset at any LACP rate.',
+	gist: ({title, silentMs, switches, hasOneSwitch}: Recovery) =>
+		`${title} ${hasOneSwitch === true ? 'has no other switch to fail over to' : `can take ${formatDurationMs(silentMs)} to recover`}` +
+		`${switches === undefined ? '' : ` if ${switchesText(switches)} hangs`}, and nodes are then reset.`,
 	tunnelRemedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel`,
 };
 
-type Recovery = Pick<UncoveredFailover, 'title' | 'silentMs' | 'remedy' | 'switches'>;
+type Recovery = Pick<
+	UncoveredFailover,
+	'title' | 'silentMs' | 'remedy' | 'switches' | 'hasOneSwitch'
+>;
 
 export const switchingVsWatchdog: Check = {
 	id: 'switching-vs-watchdog',
@@ -83,9 +88,9 @@ export const switchingVsWatchdog: Check = {
 			: failed(
 					'static',
 					{
-						reason: `${summary}. ${whyUncovered(network, recovery)}${TEXT.late}`,
+						reason: `${summary}. ${whyUncovered(network, recovery)}${recovery.hasOneSwitch === true ? TEXT.oneSwitch : TEXT.late}`,
 						gist: TEXT.gist(recovery),
-						remedy: `${recovery.remedy}.`,
+						remedy: `${recovery.remedy}${recovery.hasOneSwitch === true ? ', and cable the bond to two switches' : ''}.`,
 					},
 					values,
 				);

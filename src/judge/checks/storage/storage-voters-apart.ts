@@ -19,7 +19,7 @@ export const storageVotersApart: Check = {
 	id: 'storage-voters-apart',
 	titles: {
 		pass: 'No required failure takes half of the storage’s votes',
-		fail: 'One failure takes half of the storage’s votes',
+		fail: 'One failure takes half or more of the storage’s votes',
 	},
 	category: 'storage',
 	source:

@@ -1,0 +1,70 @@
+/** A sentence names the real cause, the right guests and the conditions of its figure. */
+import {readFileSync} from 'node:fs';
+import test from 'ava';
+import {check} from '../../../src/app/index.ts';
+import {formatRateBps} from '../../../src/core/quantity-text.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
+
+const design = (name: string): string =>
+	readFileSync(`test/fixtures/statements/${name}.yaml`, 'utf8');
+
+const reasonOf = (text: string, id: string): string =>
+	withoutAdvice(text).checks.find(result => result.id === id)?.reason ?? '';
+
+const drawbacksOf = (name: string): string =>
+	check(design(name))
+		.result.nextSteps.map(({drawback}) => drawback)
+		.join(' ');
+
+test('a step names the speed at which it buys its switches', t => {
+	const {nextSteps} = check(design('brewery')).result;
+	const step = nextSteps.find(({change}) => change?.startsWith('second-switch:') === true);
+	const rateBps = step?.parts?.find(({kind}) => kind === 'switches')?.rateBps ?? 0;
+	t.is(rateBps, 10e9);
+	t.true(JSON.stringify(step).includes(`second switch of ${formatRateBps(rateBps)}`));
+});
+
+test('a missing `gateway` is named as the cause, with every guest that lacks it', t => {
+	t.regex(
+		reasonOf(design('attic'), 'users-reach-services'),
+		/nobody reaches immich and vault, because no `gateway` is stated/,
+	);
+});
+
+test('a missing `gateway` is not blamed if stating it would not help', t => {
+	const text = design('cellar')
+		.replace(/^uplinks:.*\n/m, 'uplinks: {dsl: {from: pi.eth1, to: internet}}\n')
+		.replace(
+			'192.168.10.5/24}',
+			'192.168.10.5/24}, eth1: {address: 203.0.113.2/30, gateway: 203.0.113.1}',
+		);
+	t.regex(reasonOf(text, 'users-reach-services'), /nextcloud on nuc2, because nuc2 cannot reach/);
+});
+
+test('storage behind a slower cable is only assumed to fill a faster one', t => {
+	const text = design('cellar');
+	t.regex(reasonOf(text, 'ring-and-storage'), /is assumed to fill .* despite a slower cable/);
+	const fast = text.replace('syno.eth0, unifi], rate: 1Gbit', 'syno.eth0, unifi], rate: 10Gbit');
+	t.regex(reasonOf(fast, 'ring-and-storage'), /can fill the cables nuc1-lan and nuc2-lan, and/);
+});
+
+test('a round trip that needs a failure says so', t => {
+	t.regex(
+		withoutAdvice(design('agency')).answers.latency?.text ?? '',
+		/14.ms if a migration fills the link after a failure, less without one/,
+	);
+});
+
+test('guests that stay down are not called unreachable', t => {
+	t.regex(drawbacksOf('hosting'), /10 guests are still down and 2 unreachable/);
+});
+
+test('a drawback names the new cost, and not a guest that was down already', t => {
+	t.regex(drawbacksOf('agency'), /n1 then costs more: web1 and web4 lose up to 15.min of data/);
+});
+
+test('a bond on one switch is not said to recover when that switch hangs', t => {
+	const reason = reasonOf(design('clinic'), 'switching-vs-watchdog');
+	t.regex(reason, /no other switch, so nodes are then reset at any LACP rate/);
+	t.notRegex(reason, /before the network recovers/);
+});
