@@ -1,6 +1,15 @@
 /** The lines of the table of failures, held against the raw events of their runs. The screen and page 1 have its `short` form. */
+import {BUYER_STATUS_WORDS} from '../../../../src/report/words.ts';
 import {type Aftermath, type GuestFate, readAftermath} from './history.ts';
 import {type Claim, type Law, readDurationMs, readSection, type Reported} from './law.ts';
+
+const STOPPED_WORK =
+	'(?:(?:some )?(?:replication stops|backups stop)|no failover (?:until it is back|for some guests))';
+
+/** The stopped work at the end of a cell, which page 1 leaves off a line without a tick. */
+const FURTHER_STOPS = new RegExp(
+	`(?:; (?:if [^;]+ fails: )?${STOPPED_WORK}(?:, ${STOPPED_WORK})*)+$`,
+);
 
 type Table = keyof Reported['lineKeys'];
 
@@ -171,10 +180,15 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 
 	'page 1 has lines of the whole table, word for word': report => {
 		const whole = readLines(report, 'full');
-		return readLines(report, 'short').map(({title, cells: {Status: _, ...cells}}) => ({
+		return readLines(report, 'short').map(({title, cells: {Status: status, ...cells}}) => ({
 			words: title,
 			isTrue: whole.some(line =>
-				Object.entries(cells).every(([column, text]) => line.cells[column] === text),
+				Object.entries(cells).every(
+					([column, text]) =>
+						line.cells[column] === text ||
+						(status !== BUYER_STATUS_WORDS.pass &&
+							line.cells[column]?.replace(FURTHER_STOPS, '') === text),
+				),
 			),
 		}));
 	},
