@@ -3,6 +3,7 @@ import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {overlayKindOf} from '../../model/overlays/index.ts';
 
 /** The usual names of the daemons and kinds of tunnels whose ids differ from them. */
 const PROGRAMS: Readonly<Record<string, string | undefined>> = {
@@ -12,8 +13,6 @@ const PROGRAMS: Readonly<Record<string, string | undefined>> = {
 	'ceph-mon': 'Ceph',
 	glusterd: 'Gluster',
 	nfsd: 'NFS-Ganesha',
-	openvpn: 'OpenVPN',
-	'openvpn-p2p': 'OpenVPN',
 	wireguard: 'WireGuard',
 };
 
@@ -24,7 +23,9 @@ export function realDaemons(
 	runs: readonly ScenarioRun[],
 ): Pick<Result['engine'], 'daemons'> {
 	const kinds = new Map<string, string>([
-		...overlays.map(({id, kind}) => [`overlay:${id}`, kind] as const),
+		...overlays.map(
+			({id, kind}) => [`overlay:${id}`, overlayKindOf({kind}).log?.title ?? kind] as const,
+		),
 		...workload.addresses.map(({name, kind}) => [`address:${name}`, kind] as const),
 	]);
 	const names = devices

@@ -39,7 +39,7 @@ const TAKES_TIME: Readonly<Record<string, readonly string[]>> = {
 const DELAYS = ['delay', 'extraDelay', 'jitter'];
 
 /** These are compared with what happened, and nothing waits for them. */
-const BOUNDS = ['downtimeMax', 'roundTripMax', 'stallMax', 'withoutQuorumMax'];
+const BOUNDS = ['dataLostMax', 'downtimeMax', 'roundTripMax', 'stallMax', 'withoutQuorumMax'];
 
 /** This ends once the membership changes, so only a run shows how long it takes. */
 const ENDS_EARLY = ['confirm'];

@@ -18,6 +18,7 @@ test('times are those of Proxmox VE', t => {
 			LOCK_TRIES: 6,
 			IDLE_ROUNDS_MAX: 60,
 			FENCE_DELAY_MS: 60_000,
+			SLOWEST_FAILOVER_MS: 205_000,
 			RESTARTS_MAX: 1,
 			RELOCATIONS_MAX: 1,
 			WATCHDOG_CLIENT_MS: 60_000,
