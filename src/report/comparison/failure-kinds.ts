@@ -12,7 +12,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
 import type {Tone} from '../summary/answer.types.ts';
-import {toneRank} from '../summary/failure-table.ts';
+import {toneRank} from '../summary/row-marks.ts';
 import {isAllowedByPurpose} from '../summary/findings.ts';
 import {isHardware} from '../summary/line-names.ts';
 import {type ShortLine, shortTable} from '../summary/short-table.ts';

@@ -13,7 +13,7 @@ import type {Block, Blocks, ListItem} from '../document/document.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {type Finding, formatRemedyWithDrawback} from '../../judge/scoring/findings/read.ts';
 import {findingTone} from '../summary/findings.ts';
-import {toneRank} from '../summary/failure-table.ts';
+import {toneRank} from '../summary/row-marks.ts';
 import {briefSplitMs, EVENT_WORDS, eventWords, titlesIn, yearlyText} from './words.ts';
 
 type WeakPoint = Exploration['weakPoints'][number];

@@ -12,7 +12,7 @@ import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
 import type {Fact, JudgedWithAnswers} from './answer.types.ts';
-import {OUTCOME_WORDS, toneOf} from './failure-table.ts';
+import {OUTCOME_WORDS, toneOf} from './row-marks.ts';
 
 type UsersSummary = NonNullable<Result['users']>;
 type UsersOutage = UsersSummary['outages'][number];

@@ -8,7 +8,7 @@ import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
-import {toneOf, toneRank} from './failure-table.ts';
+import {toneOf, toneRank} from './row-marks.ts';
 import {listHarmsBeyondTable} from './harm.ts';
 
 /** A scenario with its mark. `tone` is `null` if neither the failure table nor a list of harm mentions it. */

@@ -39,7 +39,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
 import {listLeadingStatements} from './answers.ts';
 import {listCardLines} from './card-lines.ts';
-import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
+import {findingsByRow, toneOf, toneRank} from './row-marks.ts';
 import {describeEvidence} from './line-evidence.ts';
 import {isHardware, nameLine} from './line-names.ts';
 
