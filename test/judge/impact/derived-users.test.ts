@@ -137,18 +137,19 @@ test('without a guest network, users are unknown, and the terminal says so', t =
 	t.regex(text, /\? Guests +unknown +the design has no guest network/);
 });
 
-test('every format asks the third question, and says who accepted what stops the guests (long)', async t => {
+test('every format answers the third question, and says who accepted what stops the guests (long)', async t => {
 	const proof = await prove(
 		design({...FIREWALL, accept: '"server:gate": A spare is on the shelf.'}),
 	);
 	const texts = await Promise.all(
 		[html, markdown, junit, github].map(async ({render}) => render(proof)),
 	);
-	for (const text of texts) {
+	t.regex(texts[0] ?? '', /<a href="#costs">Guests /);
+	for (const text of texts.slice(1)) {
 		t.regex(text, /Do the guests stay available\?/);
 	}
 	for (const text of texts.slice(0, 2)) {
-		t.regex(text, /Accepted.*If server “gate” fails.*A spare is on the shelf/s);
+		t.regex(text, /server “gate”.*Accepted because.*A spare is on the shelf/s);
 		t.regex(text, /identical to a tested one/);
 	}
 	for (const text of texts.slice(2)) {
