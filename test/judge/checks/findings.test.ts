@@ -38,7 +38,7 @@ for (const [name, causes, remedy] of [
 	[
 		'a42-guest-too-large',
 		'memory',
-		/^Raise the memory from \d+ GiB to 256 GiB on pve3;.* Restrict vm1-pve1 to pve1 and pve3/,
+		/^Raise the memory from \d+ GiB to 256 GiB on pve2;.* Restrict vm1-pve1 to pve1 and pve2/,
 	],
 	['a43-ha-on-local-disks', 'pinned', /from local storage to Ceph/],
 	['c15-apart-within-loose-pair', 'affinity', /remove the node affinity rule/],
