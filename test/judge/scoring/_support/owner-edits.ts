@@ -171,9 +171,11 @@ export const LAWS: Readonly<Record<string, Law>> = {
 		broken: (before, after) => [differs('the marks', marksOf(before), marksOf(after))],
 	},
 	'another order of cables and guests changes nothing': {
-		edit(draft) {
+		edit(draft, text) {
+			// The order gives guests their VMIDs, which decide who finds no memory left.
+			const lacksMemory = forecastOf(text).consequences.some(({cause}) => cause === 'memory');
 			if (draft.cables !== undefined) draft.cables = reversed(draft.cables);
-			if (draft.services !== undefined) draft.services = reversed(draft.services);
+			if (draft.services !== undefined && !lacksMemory) draft.services = reversed(draft.services);
 			return true;
 		},
 		broken: nothingChanges,

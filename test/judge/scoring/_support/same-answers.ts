@@ -10,7 +10,7 @@ import {leadingAnswersOf} from '../../../../src/report/summary/answers.ts';
 /** Leaves the letters and digits, which no format wraps, escapes or marks up. */
 const bare = (text: string): string =>
 	text
-		.replaceAll(/<\/?(?:code|bdi|span|wbr)[^>]*>|&#?\w+;|%0A/g, '')
+		.replaceAll(/<\/?(?:a|code|bdi|span|strong|wbr)\b[^>]*>|&#?\w+;|%0A/g, '')
 		.replaceAll(/[^\p{L}\p{N}]/gu, '');
 
 export async function differingFormats(run: ReportInput): Promise<readonly string[]> {
