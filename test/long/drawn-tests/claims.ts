@@ -86,6 +86,7 @@ export const CLAIMS: Readonly<Record<string, readonly unknown[]>> = {
 	withoutQuorumMax: ['0s', '30s'],
 	downtimeMax: ['0s', '1min'],
 	stallMax: ['0s'],
+	dataLostMax: ['0s', '10min'],
 	roundTripMax: ['2ms'],
 	config: ['applied'],
 	links: ['connected'],
