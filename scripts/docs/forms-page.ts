@@ -6,7 +6,7 @@ const idle = {lowMs: 0.4, highMs: 0.4, basis: 'estimated'} as const;
 const figures = {idle, slower: {lowMs: 0.9, highMs: 5.5, basis: 'estimated'}} as const;
 const pair = {from: 'pve1', to: 'pve2'};
 const count = {most: 4, isSame: true, total: 12};
-const culprit = {name: 'switch “office”', isColdStart: false};
+const culprit = {name: 'switch1', isColdStart: false};
 const restart = {
 	lastsMs: 190_000,
 	restarts: true,
@@ -19,14 +19,14 @@ const pause = {lastsMs: 27_000, restarts: false, evidence: 'simulated'} as const
 const EXAMPLES: {readonly [Name in keyof typeof FORMS]: Parameters<(typeof FORMS)[Name]>[0]} = {
 	idleAndWorst: {idle, slower: {lowMs: 0.2, highMs: 1.5, basis: 'estimated'}},
 	underLoad: {...figures, traffic: 'guests', link: 'the link', isAfterFailure: false},
-	afterFailure: {...figures, part: 'cable “fibre”'},
+	afterFailure: {...figures, part: 'uplink1'},
 	onSpareLink: {...figures, idle: {...idle, basis: 'pinged'}},
 	idleAlone: {...idle, when: 'idle or under load'},
 	idleOfPair: {...pair, lowMs: 24, highMs: 29, basis: 'estimated'},
 	slowReplies: {...pair, usualMs: 0.8, lowMs: 2.9, highMs: 3.6, basis: 'pinged'},
 	anyPart: {parts: 13, isOutright: true},
 	culprit,
-	guestsLost: {count, causes: ['memory'], culprit: {...culprit, name: 'node pve1'}},
+	guestsLost: {count, causes: ['memory'], culprit},
 	restartWithPart: {...restart, part: 'node'},
 	worstPause: {...pause, isOutright: false},
 	fullLink: {traffic: 'ceph'},
