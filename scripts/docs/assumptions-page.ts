@@ -3,7 +3,6 @@ import {groupBy} from '../../src/core/group-by.ts';
 import {formatBytes, formatRateBps} from '../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../src/core/units.ts';
 import {ASSUMPTION_USES} from '../../src/judge/assumptions/index.ts';
-import {PROVIDER_PRESETS} from '../../src/model/design/presets/providers.ts';
 import {RELIABILITY_PRESETS} from '../../src/model/design/presets/reliability.ts';
 import {ASSUMPTIONS, type AssumptionId} from '../../src/model/network/assumptions.ts';
 import type {Assumption} from '../../src/model/network/assumption.types.ts';
@@ -22,7 +21,7 @@ const INTRODUCTION = `# Assumptions
 If a design does not state a figure, such as a delay or a boot time, Ringproof uses the typical value below. It then forecasts the design again with each
 value marked _both ends_ at the unfavourable end of its range. If an answer changes, you get a finding to decide. It names the value at which the answer
 changes. If you demanded that limit, the verdict is inconclusive. Write the real value into the design, and the guess is gone.
-The [order in which guests restart](guests.md#where-a-guest-restarts) (\`guest-order\`) is tried in the same way.
+The [order in which guests restart](guests.md#where-a-guest-restarts) (\`guest-order\`) is tried in the same way. The design reference has [the providers’ lines](design-reference.md#provider-presets).
 
 This page is generated from \`src/model/network/assumptions.ts\` and \`src/model/network/delays/table.ts\` by \`npm run generate\`.
 `;
@@ -92,17 +91,6 @@ export function assumptionsPage(): string {
 			Object.values(ROUTES).map(routeRow),
 		),
 		section(
-			'Providers’ lines',
-			['preset', 'one-way delay', 'speed', 'guessed'],
-			Object.entries(PROVIDER_PRESETS).map(([name, preset]) => [
-				`\`${name}\``,
-				formatDurationMs(preset.oneWayDelayMs),
-				formatRateBps(preset.rateBps),
-				preset.unverified.map(figure => FIGURES[figure]).join(', '),
-			]),
-		),
-		'The design reference has [their sources](design-reference.md#provider-presets).\n',
-		section(
 			'Failures and repairs, for the yearly downtime only',
 			['part', 'failures a year', 'hours to repair', 'typical values and their source'],
 			Object.entries(RELIABILITY_PRESETS).map(([name, {range, source}]) => [
@@ -114,10 +102,3 @@ export function assumptionsPage(): string {
 		),
 	].join('\n');
 }
-
-const FIGURES = {
-	oneWayDelayMs: 'delay',
-	rateBps: 'speed',
-	mtuBytes: 'MTU',
-	carriesMulticast: 'multicast',
-};

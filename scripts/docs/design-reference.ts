@@ -6,8 +6,10 @@ import {STACK_PRESETS} from '../../src/model/design/presets/stacks.ts';
 import {designSchema} from '../../src/model/design/schema/design.ts';
 import {METRICS} from '../../src/model/network/requirement-line.ts';
 import {readInput} from '../../src/core/files/read.ts';
+import {groupBy} from '../../src/core/group-by.ts';
+import {formatRateBps} from '../../src/core/quantity-text.ts';
 import {GALLERY, type GalleryName, galleryPlace} from '../../src/model/draft/gallery.ts';
-import {quantitiesIn, section} from './reference-page.ts';
+import {ONE_NAME_OR_EACH, quantitiesIn, section, withoutRepeats} from './reference-page.ts';
 import {referenceSections} from './shared-keys.ts';
 
 const introduction = (quantities: string): string => `# Design files
@@ -16,6 +18,7 @@ One YAML file describes a cluster's network. The guide explains [a design key by
 
 - Keys in **bold** are required. Rarely used ones are folded: click on their names.
 - Values are written like this: ${quantities}.
+- The form _interface or overlay_ takes ${ONE_NAME_OR_EACH.toLowerCase()}
 - \`GB\` counts in thousands and \`GiB\` in 1024s. Memory that is sold as 256 GB is \`256GiB\`, or \`256G\`.
 - A dot that may separate thousands is refused where a decimal point would be implausible, as in \`mtbf: 284.490 h\`.
 - \`yes\` and \`no\`, a netmask after the slash, a section with nothing in it, and YAML's anchors and merge key (\`<<: *lan\`) work too.
@@ -37,7 +40,7 @@ export async function designReference(): Promise<string> {
 
 	return [
 		introduction(quantitiesIn(root)),
-		...referenceSections(root, keysIn(texts)),
+		withoutRepeats(referenceSections(root, keysIn(texts)).join('\n')),
 		stackTable(),
 		providerTable(),
 		profileTable(),
@@ -63,6 +66,13 @@ function stackTable(): string {
 	return `${section('Stack presets', ['preset', 'what it is', 'corosync', 'profile'], rows)}\n${sources(STACK_PRESETS)}`;
 }
 
+const FIGURES = {
+	oneWayDelayMs: 'delay',
+	rateBps: 'speed',
+	mtuBytes: 'MTU',
+	carriesMulticast: 'multicast',
+};
+
 function providerTable(): string {
 	const rows = Object.entries(PROVIDER_PRESETS).map(([name, preset]) => [
 		`\`${name}\``,
@@ -70,15 +80,26 @@ function providerTable(): string {
 		preset.carriesMulticast ? 'yes' : 'no',
 		String(preset.mtuBytes),
 		`${preset.oneWayDelayMs} ms`,
-		preset.unverified.map(key => `\`${key}\``).join(', '),
+		formatRateBps(preset.rateBps),
+		preset.unverified.map(figure => FIGURES[figure]).join(', '),
 	]);
-	const heads = ['preset', 'kind', 'multicast', 'MTU', 'one-way delay an uplink', 'unverified'];
+	const heads = [
+		'preset',
+		'kind',
+		'multicast',
+		'MTU',
+		'one-way delay an uplink',
+		'speed',
+		'guessed',
+	];
 	return `${section('Provider presets', heads, rows)}\n${sources(PROVIDER_PRESETS)}`;
 }
 
 /** Folded: whoever doubts a value opens it. */
 function sources(presets: Readonly<Record<string, {readonly source: string}>>): string {
-	const lines = Object.entries(presets).map(([name, {source}]) => `- \`${name}\`: ${source}\n`);
+	const lines = [...groupBy(Object.entries(presets), ([, {source}]) => source)].map(
+		([source, alike]) => `- ${alike.map(([name]) => `\`${name}\``).join(', ')}: ${source}\n`,
+	);
 	return `<details><summary>Where these values come from</summary>\n\n${lines.join('')}\n</details>\n`;
 }
 

@@ -6,6 +6,7 @@ type Locked = {readonly license?: string; readonly cpu?: readonly string[]};
 type Package = Locked & {readonly name: string};
 
 const NONE = 'none stated';
+const MOST_COMMON = 'MIT';
 const FOLDER = 'node_modules/';
 
 export async function licencesPage(): Promise<string> {
@@ -50,6 +51,7 @@ export async function licencesPage(): Promise<string> {
 function tableOf(packages: readonly Package[]): readonly string[] {
 	const licences = [...new Set(packages.map(({license}) => license ?? NONE))].sort();
 	const rows = licences.map(licence => {
+		if (licence === MOST_COMMON) return `| ${licence} | all others in \`package-lock.json\` |`;
 		const members = packages.filter(({license}) => (license ?? NONE) === licence);
 		const names = members.map(listedName);
 		return `| ${licence} | ${[...new Set(names)].sort().join(', ')} |`;

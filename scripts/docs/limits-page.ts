@@ -1,4 +1,4 @@
-/** docs/reference/input-limits.md: how large what is read may be, and what is said beyond it, from the limits that the code keeps. */
+/** docs/reference/input-limits.md: how large what is read may be, from the limits that the code keeps. */
 import {TEXT_CHARACTERS_MAX} from '../../src/core/fields.ts';
 import {LINE_PHRASES} from '../../src/core/line-limits.ts';
 import {formatDurationMs} from '../../src/core/units.ts';
@@ -17,7 +17,7 @@ import {section} from './reference-page.ts';
 export type LimitRow = {
 	readonly what: string;
 	readonly limit: string;
-	/** The error's code; `null`: the command line's own words, as for every wrong option. */
+	/** The code of the error that a test expects beyond the limit; `null`: the command line's own words, as for every wrong option. */
 	readonly code: string | null;
 };
 
@@ -166,11 +166,7 @@ export function limitsPage(): string {
 function table(title: string, rows: readonly LimitRow[]): string {
 	return section(
 		title,
-		['what', 'limit', 'error'],
-		rows.map(({what, limit, code}) => [
-			what,
-			limit,
-			code === null ? 'as for every wrong option' : `\`${code}\``,
-		]),
+		['what', 'limit'],
+		rows.map(({what, limit}) => [what, limit]),
 	);
 }

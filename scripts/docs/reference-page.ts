@@ -29,9 +29,44 @@ export function keyRows({properties = {}, required = []}: Schema, prefix = ''): 
 		return {
 			keys,
 			property,
-			cells: [names.join(', '), formOf(property), property.description ?? ''],
+			cells: [names.join(', '), formOf(property), meaningOf(property)],
 		};
 	});
+}
+
+/** An editor shows this beside each key of the form `interface or overlay`. A page says it once. */
+export const ONE_NAME_OR_EACH = 'One name for all servers, or one for each.';
+
+const meaningOf = ({description = ''}: Schema): string =>
+	description.replace(` ${ONE_NAME_OR_EACH}`, '');
+
+/** A shorter meaning is quicker to read than a link to it. */
+const REPEATED_WORDS_MIN = 12;
+
+const KEY_ROW = /^\| (?<key>.+?) \| (?<form>.*?) \| (?<meaning>.+) \|$/;
+
+/** A long meaning stands once on a page. Each later row that has it links to that section. */
+export function withoutRepeats(page: string): string {
+	const firstHeadings = new Map<string, string>();
+	let heading = '';
+	const lines = page.split('\n').map(line => {
+		heading = /^#+ (.+)/.exec(line)?.[1] ?? heading;
+		const {key, form, meaning} = KEY_ROW.exec(line)?.groups ?? {};
+		if (meaning === undefined || meaning.split(' ').length < REPEATED_WORDS_MIN) return line;
+		const first = firstHeadings.get(meaning) ?? heading;
+		firstHeadings.set(meaning, first);
+		return first === heading ? line : `| ${key} | ${form} | As in ${linkTo(first)}. |`;
+	});
+	return lines.join('\n');
+}
+
+/** A link to a heading of the same page. */
+export function linkTo(heading: string): string {
+	const fragment = heading
+		.toLowerCase()
+		.replaceAll(/[^\w -]/g, '')
+		.replaceAll(' ', '-');
+	return `[${heading}](#${fragment})`;
 }
 
 /** Groups and their items in the order in which they come. */

@@ -18,26 +18,23 @@ import {
 } from '../../src/engines/scenario/suite.ts';
 import {joined} from '../../src/core/text.ts';
 import {CHECKS} from '../../src/judge/checks/index.ts';
-import {asSchema, keyTable, quantitiesIn, section, type Schema} from './reference-page.ts';
+import {
+	asSchema,
+	keyRows,
+	keyTable,
+	quantitiesIn,
+	section,
+	type Schema,
+	withoutRepeats,
+} from './reference-page.ts';
 
 const introduction = (quantities: string): string => `# Scenario files
 
-A scenario breaks a design in a certain way, and may say what has to hold meanwhile. One YAML file, one scenario:
-
-\`\`\`yaml
-schemaVersion: 2
-title: Any node loses power
-steps:
-  - {fault: node-kill, target: 'each:node'}
-  - expect: {quorate: others, within: 15s}
-expect: {services: running, within: 4min}
-\`\`\`
-
-\`ringproof prove DESIGN --scenario any-node-dies.yaml\` runs it; [shipped ones](#shipped-scenarios) run by their name.
+A scenario is one YAML file. It breaks a design in a certain way, and may say what has to hold meanwhile. The guide has [examples](../guide/chaos-tests.md).
+\`ringproof prove DESIGN --scenario FILE\` runs it; [shipped ones](#shipped-scenarios) run by their name.
 
 A run has four phases: the cluster forms, the steps run in order, everything still broken is repaired, and the cluster gets the
-time to re-form that its own timers need. A step does one thing: it starts or ends a fault, ramps one through several values,
-waits, probes, runs a command in one of your containers, states an expectation, edits corosync.conf, or starts or stops the cluster's daemons.
+time to re-form that its own timers need.
 [The rules of time](time.md) say how long faults last, and when expectations are judged.
 
 Keys in **bold** are required. Values are written like this: ${quantities}. For completion in your editor, begin with
@@ -62,7 +59,7 @@ export function scenarioReference(): string {
 		selectorTable(),
 		`## Faults\n\nEvery fault can be ended again, and then everything is as the design says. All faults have these keys:\n\n${keyTable(commonKeys())}`,
 		blindSpotTable(),
-		...FAULTS.map(faultSection),
+		withoutRepeats(FAULTS.map(faultSection).join('\n')),
 		'## Other steps\n\nAll of them take `at` or `after` too.\n',
 		...otherStepSchemas.map(otherSection),
 		suiteTable(),
@@ -105,7 +102,13 @@ function faultSection({kind, description, accepts, params}: Fault): string {
 
 function otherSection(schema: z.ZodType): string {
 	const json = jsonSchema(schema);
-	return `### \`${json.title ?? ''}\`\n\n${json.description ?? ''}\n\n${keyTable(without(json, TIMING))}`;
+	const opening = `### \`${json.title ?? ''}\`\n\n${json.description ?? ''}`;
+	const own = without(json, TIMING);
+	const [only, ...others] = keyRows(own);
+	// A step whose only key is its name needs no table.
+	return only !== undefined && others.length === 0
+		? `${opening} It takes ${only.cells.at(-1)?.replace(/^The/, 'the')}\n`
+		: `${opening}\n\n${keyTable(own)}`;
 }
 
 function without(schema: Schema, keys: readonly string[]): Schema {

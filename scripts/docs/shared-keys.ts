@@ -3,7 +3,16 @@
  * any design says is folded.
  */
 import {isDeepStrictEqual} from 'node:util';
-import {asSchema, groupedBy, keyRows, keyTable, table, type Schema} from './reference-page.ts';
+import {joined} from '../../src/core/text.ts';
+import {
+	asSchema,
+	groupedBy,
+	keyRows,
+	keyTable,
+	linkTo,
+	table,
+	type Schema,
+} from './reference-page.ts';
 
 export type Mapping = {
 	/** Such as `cables.<name>`; empty for the document itself. */
@@ -22,10 +31,11 @@ const TITLES: Readonly<Record<string, string>> = {
 	underlay: 'Tunnel settings',
 	spanningTree: 'Bridge settings',
 	reliability: 'Failure rates',
+	price: 'Prices',
 };
 
 /** A mapping with no more keys, at any depth, stands among those of the mapping around it. */
-const KEYS_WITHIN_MAX = 8;
+const KEYS_WITHIN_MAX = 6;
 
 /** Fewer are not worth a click. */
 const FOLDED_MIN = 2;
@@ -111,8 +121,9 @@ const hasSameKeys = (a: Mapping, b: Mapping): boolean =>
 	);
 
 function pointerSection({path, schema}: Mapping, first: Mapping): string {
-	const link = `[\`${first.path}\`](#${first.path.toLowerCase().replaceAll(/\W/g, '')})`;
-	return `## \`${path}\`\n\n${schema.description ?? ''} It has the keys of ${link}.\n`;
+	const own = schema.description === first.schema.description ? '' : `${schema.description ?? ''} `;
+	const link = linkTo(`\`${first.path}\``);
+	return `## \`${path}\`\n\n${own}It has the keys of ${link}.\n`;
 }
 
 function mappingSection(
@@ -129,10 +140,10 @@ function mappingSection(
 	}
 	const links = [...new Set(entries.map(groupOf))]
 		.filter(group => group !== undefined)
-		.map(({title}) => `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`);
+		.map(({title}) => linkTo(title.toLowerCase()));
 	return [
 		`## \`${path}\`\n`,
-		`${schema.description ?? ''}${links.length > 0 ? ` Also has ${links.join(' and ')}.` : ''}\n`,
+		`${schema.description ?? ''}${links.length > 0 ? ` Also has ${joined(links)}.` : ''}\n`,
 		foldedTable({...schema, properties: Object.fromEntries(own)}, common),
 	].join('\n');
 }
