@@ -20,6 +20,7 @@ export {
 	recheck,
 	renderPlan,
 	report,
+	whatIf,
 } from './library.ts';
 export {init} from './init/init.ts';
 export {RingproofError} from '../core/errors.ts';
@@ -38,6 +39,7 @@ export type {PlanStep} from '../operations/procedures/step.types.ts';
 export type {OnProgress, Progress} from './progress.types.ts';
 export type {MakeEngine, Proof, ProveOptions} from './prove/prove.ts';
 export type {Rechecked} from './recheck/recheck.ts';
+export type {WhatIf, WhatIfFault, WhatIfOptions} from './what-if/what-if.types.ts';
 export type {Imported, InputFile} from '../operations/import/import.ts';
 export type {ReportInput} from '../report/report.types.ts';
 export type {Scenario} from '../engines/scenario/scenario.types.ts';

@@ -31,6 +31,7 @@ import {upgradeResult} from '../judge/scoring/older/up-to-date.ts';
 import type {StoredResult} from '../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report/report.types.ts';
 import {withWaitingInSteps} from './waiting-in-steps.ts';
+import type {WhatIfOptions} from './what-if/what-if.types.ts';
 
 /** Loads a use case when it is called, so that importing the library stays quick. */
 const onFirstUse =
@@ -63,6 +64,11 @@ const scenarioSource = z.string().or(scenario);
 /** A flag accepts any value, because JavaScript callers pass anything truthy or falsy. */
 const flag = z.unknown();
 
+const engine = z.custom(
+	value => typeof value === 'function',
+	'expected `liveLab` of ringproof/node, or nothing for the simulator',
+);
+
 const proveOptions = options<ProveOptions>({
 	scenarios: z.array(scenario),
 	scenario: scenarioSource.or(z.array(scenarioSource)),
@@ -71,10 +77,7 @@ const proveOptions = options<ProveOptions>({
 	quick: flag,
 	fillIn: flag,
 	retryBusy: flag,
-	engine: z.custom(
-		value => typeof value === 'function',
-		'expected `liveLab` of ringproof/node, or nothing for the simulator',
-	),
+	engine,
 	captures: z.array(z.string()),
 	labs: z.int().nonnegative(),
 	notes: z.array(z.string()),
@@ -196,6 +199,15 @@ export const report = checkedAsync(
 	{run, format: z.string()},
 	async (kept: KeptRun, format: string) =>
 		(await import('./report/report.ts')).report(runUpToDate(kept), format),
+);
+export const whatIf = checkedAsync(
+	'whatIf',
+	{
+		design,
+		faults: z.array(z.object({fault: z.string()})).min(1),
+		options: options<WhatIfOptions>({engine}),
+	},
+	onFirstUse(async () => (await import('./what-if/what-if.ts')).whatIf),
 );
 
 export const exportDesign = checked(

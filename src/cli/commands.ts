@@ -30,9 +30,17 @@ import {studioCommand} from './studio/studio.command.ts';
 import {upCommand} from './labs/up.command.ts';
 import {updateCheckCommand} from './update-check/update-check.command.ts';
 import {watchCommand} from './watch/watch.command.ts';
+import {whatIfCommand} from './what-if/what-if.command.ts';
 
 export const COMMAND_GROUPS: Readonly<Record<string, readonly CliCommand[]>> = {
-	'Test a design': [initCommand, checkCommand, proveCommand, adviseCommand, studioCommand],
+	'Test a design': [
+		initCommand,
+		checkCommand,
+		proveCommand,
+		whatIfCommand,
+		adviseCommand,
+		studioCommand,
+	],
 	'Choose hardware and build the cluster': [
 		compareCommand,
 		exploreCommand,

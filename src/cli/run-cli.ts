@@ -20,6 +20,7 @@ Start here
 Plan a cluster
   check              a quick forecast from the design file
   prove              inject faults, and show what survives
+  what-if            what one fault does, or several
   advise             what to change, and what to buy
   compare            which of two designs is better
   explore            all double failures, and downtime per year
@@ -115,6 +116,7 @@ const WRITE_FILES = new Set([
 	'import',
 	'plan',
 	'report',
+	'what-if',
 ]);
 
 function protectFiles(command: Command): void {

@@ -9,13 +9,21 @@ type DesignCommand = 'advise' | 'audit' | 'check' | 'explore' | 'export' | 'ping
 /** Writes a command up to its flags, such as `ringproof prove offer.yaml`. */
 export function formatCommand(
 	command: DesignCommand,
-	{file = FOLDERS_DESIGN}: {readonly file?: string | undefined},
+	{
+		file = FOLDERS_DESIGN,
+		settings,
+	}: {readonly file?: string | undefined; readonly settings?: readonly string[] | undefined},
 ): string {
-	return `ringproof ${command}${file === FOLDERS_DESIGN ? '' : ` ${argumentOf(file)}`}`;
+	const set = command === 'check' || command === 'prove' ? formatSettings(settings) : '';
+	return `ringproof ${command}${file === FOLDERS_DESIGN ? '' : ` ${argumentOf(file)}`}${set}`;
 }
 
+/** The flags that repeat these settings, to follow a command. */
+export const formatSettings = (settings: readonly string[] = []): string =>
+	settings.map(setting => ` --set ${argumentOf(setting, 'PATH=VALUE')}`).join('');
+
 /** A name that a sentence cannot show exactly gets a placeholder, so that the command never reaches another file. */
-function argumentOf(file: string): string {
+function argumentOf(file: string, placeholder = 'DESIGN'): string {
 	const isShownExactly = visibleText(file) === file && !/`|[^\S ]| {2}/.test(file);
-	return isShownExactly ? shellLine([file.replace(/^-/, './-')]) : 'DESIGN';
+	return isShownExactly ? shellLine([file.replace(/^-/, './-')]) : placeholder;
 }

@@ -1,6 +1,7 @@
 /** Which formats there are, in the order in which help texts list them. */
 import {badge} from './formats/badge.ts';
 import {csv} from './formats/csv.ts';
+import {failures} from './formats/failures.ts';
 import {github} from './formats/github.ts';
 import {html} from './formats/html.ts';
 import {json} from './formats/json.ts';
@@ -18,6 +19,7 @@ export const REPORT_FORMATS: readonly ReportFormat[] = [
 	sarif,
 	github,
 	csv,
+	failures,
 	badge,
 	order,
 ];

@@ -8,6 +8,8 @@ export type Design = {
 	readonly file: string;
 	readonly text: string;
 	readonly network: Network;
+	/** What `--set` has changed in the text, which the file does not have. */
+	readonly settings?: readonly string[];
 };
 
 /** @throws RingproofError (65) with every mistake of the text */

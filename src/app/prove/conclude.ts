@@ -1,4 +1,6 @@
 /** Builds the result from which every report is made. */
+import {formatSettings} from '../../core/design-commands.ts';
+import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {EMULATED_WATCHDOG} from '../../engines/interface/stored-words.ts';
@@ -77,11 +79,14 @@ export function buildResult(
 			...(acceptRegressions && {acceptRegressions}),
 		},
 		...rest,
-		...(gateMs !== undefined && {command: `${rest.command} --max-rtt ${gateMs}ms`}),
+		command: `${rest.command}${formatSettings(design.settings)}${gateMs === undefined ? '' : ` --max-rtt ${gateMs}ms`}`,
 		engine: {
 			...engine,
 			versions: {...engine.versions, ...serviceImages(runs)},
 			notes: [
+				...(design.settings
+					? [`Set for this run, and not in ${design.file}: ${joined(design.settings)}.`]
+					: []),
 				...engine.notes,
 				...describeUntestedLines(network),
 				...crashNotes(runs),

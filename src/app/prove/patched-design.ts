@@ -27,7 +27,7 @@ export function designFor(design: Design, scenarios: readonly Scenario[] = []): 
 }
 
 /** @throws RingproofError (65) with the mistakes of the result */
-export function patchedDesign({file, text}: Design, patch: Mapping): Design {
+export function patchedDesign({file, text, settings}: Design, patch: Mapping): Design {
 	const patched = editDesignData(text, spec => {
 		const merged = mergePatch(spec, patch);
 		for (const key of keysOf(spec).filter(name => !Object.hasOwn(merged, name))) {
@@ -35,5 +35,5 @@ export function patchedDesign({file, text}: Design, patch: Mapping): Design {
 		}
 		Object.defineProperties(spec, Object.getOwnPropertyDescriptors(merged));
 	});
-	return {...openDesign(patched, `${file} with designPatch`), file};
+	return {...openDesign(patched, `${file} with designPatch`), file, ...(settings && {settings})};
 }

@@ -1,5 +1,6 @@
 /** Takes one design from its text to its verdict: plans the scenarios, runs them on an engine and judges them. */
 import {quorumConfigOf} from '../../model/cluster/votequorum/section.ts';
+import {formatSettings} from '../../core/design-commands.ts';
 import type {CableId} from '../../core/ids.ts';
 import type {Capture, Engine, EngineOptions} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -114,6 +115,23 @@ export async function proveWith(
 	options: ProveOptions,
 ): Promise<Proof> {
 	const settings = {...DEFAULTS, ...options};
+	const {found, captures, labFiles, ofLab} = await runDesign(source, options);
+	const concluded = await concludeFrom(found, stepSimulator({...settings, seed: found.seed}));
+	const fromLab = await ofLab?.(concluded.result);
+	const result = {
+		...concluded.result,
+		...fromLab,
+		durationMs: settings.clock() - found.startedAtMs,
+	};
+	return {...concluded, result, runs: withFailedChecks(concluded), captures, labFiles};
+}
+
+/** Runs the scenarios, and judges nothing yet. */
+export async function runDesign(
+	source: string | Design,
+	options: ProveOptions,
+): Promise<Pick<Outcome, 'captures' | 'labFiles' | 'ofLab'> & {readonly found: Found}> {
+	const settings = {...DEFAULTS, ...options};
 	const {seed = DEFAULT_SEED, every, captures, clock, onProgress, engine: makeEngine} = settings;
 	const {signal, seeds} = options;
 	const scenarios = namedScenarios(options);
@@ -150,7 +168,7 @@ export async function proveWith(
 	const ran = await (kind === 'simulator' ? inSimulator : inLab)(engine, work, request);
 	const found: Found = {
 		design,
-		runs: ran.runs.map(run => withReplay(asHealthTest(run, plans), design.file)),
+		runs: ran.runs.map(run => withReplay(asHealthTest(run, plans), design)),
 		engine: {
 			kind,
 			evidence: ran.evidence,
@@ -167,11 +185,7 @@ export async function proveWith(
 			options.command ??
 			formatProveCommand(design.file, {...options, kind, every, ...named(scenarios)}),
 	};
-	const concluded = await concludeFrom(found, stepSimulator({...settings, seed}));
-	const ofLab = await ran.ofLab?.(concluded.result);
-	const result = {...concluded.result, ...ofLab, durationMs: clock() - startedAtMs};
-	const runs = withFailedChecks(concluded);
-	return {...concluded, result, runs, captures: ran.captures, labFiles: ran.labFiles};
+	return {...ran, found};
 }
 
 const unlessSeeded = (
@@ -316,7 +330,7 @@ function asHealthTest(run: ScenarioRun, plans: readonly PlannedRun[]): ScenarioR
 		: run;
 }
 
-function withReplay(run: ScenarioRun, file: string): ScenarioRun {
+function withReplay(run: ScenarioRun, {file, settings}: Design): ScenarioRun {
 	if (run.test === undefined) {
 		return run;
 	}
@@ -324,7 +338,7 @@ function withReplay(run: ScenarioRun, file: string): ScenarioRun {
 	const seeds = isRepeated ? 1 : undefined;
 	const kind = run.evidence === 'measured' ? 'docker' : 'simulator';
 	const command = formatProveCommand(file, {kind, seed, seeds, every: false, scenarios: [source]});
-	return {...run, test: {...run.test, command}};
+	return {...run, test: {...run.test, command: command + formatSettings(settings)}};
 }
 
 export const hasTests = (scenarios: readonly Scenario[] = []): boolean =>

@@ -20,6 +20,7 @@ export async function checkAll(
 		verbose = false,
 		keepGoing = false,
 		maxRtt,
+		set,
 	}: CheckFlags,
 	terminal: Terminal,
 ): Promise<number> {
@@ -29,7 +30,7 @@ export async function checkAll(
 		designFiles,
 		async file => {
 			showReading(file, terminal, quiet);
-			const design = withNotesShown(await readDesign(file, maxRtt), terminal);
+			const design = withNotesShown(await readDesign(file, maxRtt, set), terminal);
 			designs.push(design);
 			const {result} = check(design);
 			if (!json) {

@@ -3,6 +3,7 @@ import type {CliCommand} from '../command.types.ts';
 import {designsArgument} from '../options/design.ts';
 import type {CheckFlags} from '../options/flags.types.ts';
 import {maxRttOption} from '../options/max-rtt.ts';
+import {setOption} from '../options/set.ts';
 
 const EXAMPLES = `
 Checks that need a running cluster stay unknown: \`ringproof prove\` tests them.
@@ -21,6 +22,7 @@ export const checkCommand: CliCommand = (program, terminal) => {
 			designsArgument('design files; scenario files or folders are validated against them'),
 		)
 		.option('--json', 'print the result as JSON (an array for several designs)')
+		.addOption(setOption())
 		.addOption(maxRttOption())
 		.option('--strict', 'exit with 3 instead of 0 for "ready with risks"')
 		.option('--verbose', 'list every failure and check, including passed ones')

@@ -5,6 +5,8 @@ export type CheckFlags = {
 	readonly json?: boolean;
 	/** The limit for round trips, in milliseconds. */
 	readonly maxRtt?: number;
+	/** Settings as PATH=VALUE. */
+	readonly set?: readonly string[];
 	readonly strict?: boolean;
 	readonly quiet?: boolean;
 	readonly verbose?: boolean;
@@ -27,4 +29,13 @@ export type ProveFlags = CheckFlags & {
 	readonly baseline?: string;
 	/** A folder with earlier versions of the designs and scenarios: only what got worse fails. */
 	readonly against?: string;
+};
+
+export type WhatIfFlags = Pick<CheckFlags, 'json' | 'set'> & {
+	readonly engine: 'simulator' | 'docker';
+	readonly seed: number;
+	readonly save?: string;
+	readonly out?: string;
+	readonly force?: boolean;
+	readonly complete?: true;
 };

@@ -42,7 +42,7 @@ export async function proveAll(
 			files,
 			async file => {
 				showReading(file, terminal, quiet);
-				const design = withNotesShown(await readDesign(file, flags.maxRtt), terminal);
+				const design = withNotesShown(await readDesign(file, flags.maxRtt, flags.set), terminal);
 				const baseline =
 					flags.baseline === undefined
 						? undefined

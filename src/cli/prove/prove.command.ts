@@ -10,6 +10,7 @@ import type {ProveFlags} from '../options/flags.types.ts';
 import {ENGINE_CHOICES} from '../engines.ts';
 import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 import {maxRttOption} from '../options/max-rtt.ts';
+import {setOption} from '../options/set.ts';
 
 const EXAMPLES = `
 Examples:
@@ -65,6 +66,7 @@ export const proveCommand: CliCommand = (program, terminal) => {
 			upTo(COUNT_LIMITS.labs),
 		)
 		.option('--retry-busy', 're-run scenarios whose timings were skewed by host load')
+		.addOption(setOption())
 		.addOption(maxRttOption())
 		.option('--strict', 'exit with 3 instead of 0 for "ready with risks"')
 		.option('--pcap <cable...>', 'capture packets on these cables (live lab, first 32 MiB each)')

@@ -12,6 +12,7 @@ export const FORMAT_NAMES = [
 	'sarif',
 	'github',
 	'csv',
+	'failures',
 	'badge',
 	'order',
 ] as const;
@@ -28,6 +29,7 @@ const EXAMPLES = `
 Examples:
   ringproof report reports/runs/latest --format markdown
   ringproof report reports/runs/latest --format github   # in a job of GitHub Actions
+  ringproof report reports/runs/latest --format failures -o failures.csv
   ringproof explore --depth 1
   ringproof report reports/runs/latest --format html --exploration reports/runs/latest-exploration -o all.html`;
 

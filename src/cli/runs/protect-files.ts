@@ -15,6 +15,7 @@ import {
 type FileFlag =
 	| 'output'
 	| 'html'
+	| 'save'
 	| 'scenario'
 	| 'writeDesign'
 	| 'design'
@@ -31,8 +32,10 @@ type Call = {readonly command: string; readonly args: readonly string[]; readonl
 
 /** Checks that the output files may be replaced. This runs before any work, so that no measurement is wasted. */
 export async function requireOutputsReplaceable(call: Call): Promise<void> {
-	const {output, html, scenario, writeDesign} = call.flags;
-	for (const file of [output, html, scenario, writeDesign].filter(path => path !== undefined)) {
+	const {output, html, save, scenario, writeDesign} = call.flags;
+	for (const file of [output, html, save, scenario, writeDesign].filter(
+		path => path !== undefined,
+	)) {
 		if (!(await hasContent(file))) continue;
 		if (await isInput(file, call)) {
 			throw notOverwritten(file, 'this command takes it as an input');

@@ -11,11 +11,24 @@ import {loadNetwork} from '../../app/design/load-network.ts';
 import {withRttGate} from '../../model/network/rtt-gate.ts';
 
 /** @throws RingproofError (65) with every mistake of the file */
-export async function readDesign(path: string, maxRttMs?: number): Promise<Design> {
+export async function readDesign(
+	path: string,
+	maxRttMs?: number,
+	settings?: readonly string[],
+): Promise<Design> {
+	const written = await readAsWritten(path);
+	const design =
+		settings === undefined
+			? written
+			: (await import('../../app/design/settings.ts')).withSettings(written, settings);
+	return {...design, network: withRttGate(design.network, maxRttMs)};
+}
+
+async function readAsWritten(path: string): Promise<Design> {
 	const file = withSlashes(path);
 	const text = await readInput(file, 'design');
 	try {
-		return {file, text, network: withRttGate(loadNetwork(text, file), maxRttMs)};
+		return {file, text, network: loadNetwork(text, file)};
 	} catch (error) {
 		if (documentKind(text) !== 'scenario') {
 			throw error;

@@ -45,7 +45,8 @@ export const BLIND_SPOTS: Readonly<Record<BlindSpotId, BlindSpot>> = {
 		text: 'whether users get through a bad path, or around a silent fault in a tunnel',
 		applies: (network, effects) =>
 			hasGuests(network) &&
-			(network.overlays.length > 0 || effects.some(({kind}) => kind !== 'cut')),
+			(network.overlays.length > 0 ||
+				effects.some(({kind}) => kind !== 'cut' && kind !== 'daemon')),
 	},
 	'large-packets': {
 		engines: ['simulator', 'docker'],

@@ -45,6 +45,7 @@ export {
 	waitsForFence,
 } from './effect.ts';
 export {countSilentlyLostGuests, isSilentOutage, silentlyTakesQuorum} from './silent/harm.ts';
+export {type GuestEffect, listGuestEffects, listSilentGuestEffects} from './guest-effects.ts';
 export {foldRows} from './fold.ts';
 export {
 	IMPACT_ASPECTS,

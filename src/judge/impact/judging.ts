@@ -17,6 +17,7 @@ export {ratioOfLimitUsed} from './margin.ts';
 export {packetSizes} from './mtu.ts';
 export {readAddressHolding} from './observed/cost.ts';
 export {hasSettledAfterFaults, observationsOf, type ObservedFault} from './observed/fault.ts';
+export {judgeAskedFaults} from './asked/row.ts';
 export {judgeRow} from './row.ts';
 export {listTableSubjects} from './shares.ts';
 export {withSilentCosts} from './silent/costs.ts';

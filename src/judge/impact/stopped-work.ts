@@ -35,8 +35,13 @@ type Replication = {
 	readonly works: (removal: Removal) => boolean;
 };
 
-export function withStoppedWork(network: Network, rows: readonly Row[]): readonly Row[] {
-	const all = (forecastLosses(network) ?? []).map(forecast => ({
+/** `forecasts` are those of the rows, and of each node. */
+export function withStoppedWork(
+	network: Network,
+	rows: readonly Row[],
+	forecasts = forecastLosses(network),
+): readonly Row[] {
+	const all = (forecasts ?? []).map(forecast => ({
 		...forecast,
 		removal: removalOfDamage([forecast.failure.damage]),
 	}));

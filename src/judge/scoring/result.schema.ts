@@ -149,6 +149,10 @@ export const resultSchema = z
 			file: z.string().describe('As given on the command line.'),
 			sha256: z.string().regex(/^[0-9a-f]{64}$/),
 			assumptions: z.array(z.string()),
+			settings: z
+				.array(z.string())
+				.describe('What `--set` changed. The saved design has it, and the file does not.')
+				.optional(),
 		}),
 		engine: z.object({
 			// `static` means a forecast, for which no engine ran.

@@ -35,8 +35,7 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 	}
 	const parts = [
 		...splitWords(network, run, steps),
-		...quorumWords(network, run, steps),
-		...stallWords(network, run, steps),
+		...describeQuorum(network, run, steps),
 		...resetWords(network, run),
 		...describeRunOutages(network, run, steps),
 		...(isRecoveryCutShort(network, run)
@@ -60,6 +59,13 @@ function splitWords(network: Network, run: ScenarioRun, {fromMs}: Span): readonl
 	const text = describeTwoQuorums(network, run, twoSidedQuorums(network, run, within));
 	return [text, divergedCopies(network, run, within)?.text].flatMap(part => part ?? []);
 }
+
+/** Says who kept quorum during the steps, and for how long the cluster stalled. */
+export const describeQuorum = (
+	network: Network,
+	run: ScenarioRun,
+	steps: Span,
+): readonly string[] => [...quorumWords(network, run, steps), ...stallWords(network, run, steps)];
 
 function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
 	const timeline = runTimeline(network, run);

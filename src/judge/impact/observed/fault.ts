@@ -54,7 +54,10 @@ export function observationsOf(
 }
 
 const cachedObservations = memoize((network: Network) =>
-	memoize((run: ScenarioRun) => observe(network, run)),
+	memoize((run: ScenarioRun) => {
+		const [fault, ...others] = runTimeline(network, run).faults;
+		return fault === undefined || others.length > 0 ? null : observeFault(network, run, fault);
+	}),
 );
 
 /** Groups the failure domains that remove the same parts, as a site and its only server do. */
@@ -62,9 +65,9 @@ const domainsBySignature = memoize((network: Network) =>
 	groupBy(network.failureDomains, domain => signatureOfDomain(network, domain)),
 );
 
-function whatFailed(
+export function whatFailed(
 	network: Network,
-	{effects}: FaultSpan,
+	{effects}: Pick<FaultSpan, 'effects'>,
 ): Pick<ObservedFault, 'domain' | 'removal' | 'failures'> {
 	const domains = domainsBySignature(network).get(signatureOfEffects(network, effects) ?? '') ?? [];
 	const daemons = effects.flatMap(effect =>
@@ -79,15 +82,16 @@ function whatFailed(
 	};
 }
 
-function observe(network: Network, run: ScenarioRun): ObservedFault | null {
+/** Returns `null` unless the fault hit a healthy cluster, and the run gave that time to react. */
+export function observeFault(
+	network: Network,
+	run: ScenarioRun,
+	fault: FaultSpan,
+): ObservedFault | null {
+	if (run.status !== 'completed' || run.endedEarly === true) {
+		return null;
+	}
 	const timeline = runTimeline(network, run);
-	const [fault, ...others] = timeline.faults;
-	if (run.status !== 'completed' || fault === undefined || others.length > 0) {
-		return null;
-	}
-	if (run.endedEarly === true) {
-		return null;
-	}
 	const events = inTimeOrder(run.events);
 	const {upToEnd, hasEnded} = aroundPhase(events, 'faults');
 	if (!hasEnded || !wasHealthyBeforeFault(network, events)) {

@@ -19,6 +19,7 @@ export {
 export {ANSWER_WORDS, type Reason, type Remark, TRAFFIC, type Traffic} from './form-values.ts';
 export {costText, describeCondition} from '../findings.ts';
 export {type Basis, type Culprit, FORMS, type FormText} from './forms.ts';
+export {describeGuestEffect} from './guest-effect.ts';
 export {listNames, nameGuests} from './guest-names.ts';
 export {interruptionText} from './interruption.ts';
 export {listLargeOutages} from './large-outages.ts';
@@ -27,6 +28,7 @@ export {describeWorstLosses} from './losses.ts';
 export {acceptableIds, describeHowToAccept, remedyText} from './remedies.ts';
 export {rolePhrase} from './role-names.ts';
 export {
+	briefCell,
 	chooseEffectColumn,
 	type EffectColumn,
 	listLostGuests,

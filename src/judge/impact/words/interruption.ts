@@ -28,7 +28,7 @@ function roughMs(ms: number): number {
 export const roughTime = (ms: number): string => formatDurationMs(roughMs(ms));
 
 /** The time that the words give for an interruption. It is infinite if that has no known end. */
-function statedMs({lastsMs, restarts, unknown, evidence}: GuestInterruption): number {
+export function statedMs({lastsMs, restarts, unknown, evidence}: GuestInterruption): number {
 	if (lastsMs === null) {
 		return Infinity;
 	}

@@ -221,6 +221,10 @@ function listBriefEffects(
 	];
 }
 
+/** The cell for the guests that are in no group of a failure's record. */
+export const briefCell = (row: Row, total: number): ShortCell =>
+	listBriefEffects(combineEffects([row], total), 'guests', []);
+
 const BRIEF_EFFECTS = {
 	guests: ['running', 'may-pause', 'pause'],
 	service: ['up', 'service-may-pause', 'pauses'],

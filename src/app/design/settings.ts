@@ -1,0 +1,117 @@
+/** Tries settings such as `stack.corosync.totem.token=5s` on a design's text, without touching its file. */
+import * as z from 'zod';
+import {ifRefused, type RingproofError, usage} from '../../core/errors.ts';
+import {suggest} from '../../core/nearest.ts';
+import {RANGE} from '../../core/ranges.ts';
+import {valueAt} from '../../core/shape-problems.ts';
+import {readYaml} from '../../core/yaml.ts';
+import {designSchema} from '../../model/design/schema/design.ts';
+import {editDesignData} from '../../model/edit/edit-design.ts';
+import {namesInRangeKey} from '../../model/edit/fold.ts';
+import {type Design, openDesign} from './design.ts';
+
+/** @throws RingproofError for a setting that cannot be read (64), or with the mistakes of the design that it makes (65) */
+export function withSettings({file, text}: Design, settings: readonly string[]): Design {
+	const changed = editDesignData(text, spec => {
+		for (const setting of settings) {
+			const {path, value} = readSetting(setting);
+			setAt(spec, path, {setting, value, holderName: 'the design'});
+		}
+	});
+	// The lines of a mistake are those of the changed text.
+	const {network} = openDesign(changed, `${file} with --set`);
+	return openDesign({file, text: changed, network, settings});
+}
+
+const FORM =
+	'Write PATH=VALUE, with the value as in the design, such as `cables.uplink1.rate=25Gbit`. `null` removes a key.';
+
+const refused = (setting: string, why: string, remedy = FORM): RingproofError =>
+	usage('wrong-setting', `\`--set ${setting}\`: ${why}.`, remedy);
+
+function readSetting(setting: string): {readonly path: readonly string[]; readonly value: unknown} {
+	const [, written = '', text = ''] = /^([^=]*)=(.*)$/s.exec(setting) ?? [];
+	// The two dots of a range do not part keys.
+	const path = written.replaceAll(/\[(\d+)]/g, '.$1').split(/(?<!\.)\.(?!\.)/);
+	if (path.includes('') || text.trim() === '') {
+		throw refused(setting, 'a key or the value is missing');
+	}
+	try {
+		// The reader's objects have no prototype, which the writer needs.
+		return {path, value: structuredClone(valueAt(readYaml(`- ${text}`, 'value').value, [0]))};
+	} catch (error) {
+		ifRefused(null)(error);
+		throw refused(setting, 'the value cannot be read');
+	}
+}
+
+type Change = {readonly setting: string; readonly value: unknown; readonly holderName: string};
+
+function setAt(holder: object, path: readonly string[], change: Change): void {
+	// A name may have dots of its own, as the interface `bond0.10` does.
+	const isKey = (_: string, index: number): boolean =>
+		Object.hasOwn(holder, path.slice(0, index + 1).join('.'));
+	const length = Math.max(0, path.findLastIndex(isKey)) + 1;
+	const [written, rest] = [path.slice(0, length).join('.'), path.slice(length)];
+	for (const key of RANGE.test(written) ? namesInRangeKey(written) : [written]) {
+		// A mistyped name would otherwise add a part, and change nothing about the one that was meant.
+		if (
+			Array.isArray(holder) ||
+			change.value === null ||
+			(rest.length > 0 && holdsNames(change.holderName))
+		) {
+			requireKey(holder, key, change);
+		}
+		if (rest.length > 0) {
+			setAt(openKey(holder, key, change), rest, {...change, holderName: key});
+		} else {
+			put(holder, key, structuredClone(change.value));
+		}
+	}
+}
+
+function requireKey(holder: object, key: string, {setting, holderName}: Change): void {
+	const keys = Object.keys(holder);
+	if (!keys.includes(key)) {
+		throw refused(setting, `${holderName} has no \`${key}\``, suggest(key, keys, 'It has'));
+	}
+}
+
+/** Returns what is under a key, and adds an empty mapping if nothing is. */
+function openKey(holder: object, key: string, {setting}: Change): object {
+	const inner = valueAt(holder, [key]) ?? {};
+	if (typeof inner !== 'object') {
+		throw refused(
+			setting,
+			`\`${key}\` has a single value, and no keys`,
+			`Set \`${key}\` as a whole.`,
+		);
+	}
+	put(holder, key, inner);
+	return inner;
+}
+
+function put(holder: object, key: string, value: unknown): void {
+	if (value !== null) {
+		// An assignment to `__proto__` would set no key.
+		Object.defineProperty(holder, key, {
+			value,
+			enumerable: true,
+			writable: true,
+			configurable: true,
+		});
+	} else if (Array.isArray(holder)) {
+		holder.splice(Number(key), 1);
+	} else {
+		Reflect.deleteProperty(holder, key);
+	}
+}
+
+/** Whether the keys under this one are the names of parts. */
+function holdsNames(key: string): boolean {
+	const schema = valueAt(designSchema.shape, [key]);
+	return (
+		key === 'interfaces' ||
+		(schema instanceof z.ZodOptional ? schema.unwrap() : schema) instanceof z.ZodRecord
+	);
+}

@@ -1,0 +1,133 @@
+/** Gathers the answer of a what-if from the failure's record and from the test's runs. It decides nothing. */
+import {groupBy} from '../../core/group-by.ts';
+import {maxOf} from '../../core/lists.ts';
+import {naturalOrder} from '../../core/name-ranges.ts';
+import {runTimeline} from '../../engines/interface/timeline.ts';
+import {faultLinesOf} from '../../engines/outcome/faults/fault-lines.ts';
+import {stepIdOf} from '../../engines/outcome/faults/fault-words.ts';
+import {listReturnTimes} from '../../engines/outcome/harm/return-times.ts';
+import {isReset} from '../../engines/outcome/harm/incidents.ts';
+import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
+import {keyEvents} from '../../engines/outcome/story/key-events.ts';
+import {describeQuorum} from '../../engines/outcome/story/story.ts';
+import {listGuestEffects, readEffect} from '../../judge/impact/index.ts';
+import {briefCell, FORMS, quorumCell, workloadCell} from '../../judge/impact/words/index.ts';
+import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {identityOf} from '../design/identity.ts';
+import type {Asked} from './asked.types.ts';
+import {findLimits} from './limits.ts';
+import type {WhatIf, WhatIfGuests} from './what-if.types.ts';
+
+export function answerOf(asked: Asked): Omit<WhatIf, 'seed' | 'test'> {
+	const {design, runs, row} = asked;
+	const {network} = design;
+	const [run] = runs;
+	const {faults, repairMs} = runTimeline(network, run);
+	const steps = {fromMs: faults[0]?.fromMs ?? 0, toMs: repairMs};
+	const sinceFault = (atMs: number): number => Math.round(atMs - steps.fromMs);
+	// A fault with a rhythm starts many times.
+	const starts = faults.filter(
+		fault => faults.find(other => stepIdOf(other) === stepIdOf(fault)) === fault,
+	);
+	const {assumptions: _, ...identity} = identityOf(design);
+	const {limits, mayHideHarm, mayHideQuorum} = findLimits(asked);
+	const effect = readEffect(row);
+	const guests = groupGuests(asked);
+	const total = network.workload.services.length;
+	const count = total - guests.flatMap(({names}) => names).length;
+	const serviceOf = (aspect: 'storage' | 'addresses'): WhatIf['storage'] => {
+		const service = effect[aspect];
+		const [text = ''] = workloadCell([{...row, status: 'survived', stops: []}], {
+			aspect,
+			title: '',
+			guests: total,
+		}).slice(-1);
+		return (
+			service && unlessHidden({state: service.state, text}, mayHideHarm && service.state === 'up')
+		);
+	};
+	const quorumText = `${quorumCell([row]).join('; ')}: ${describeQuorum(network, run, steps).join('; ')}`;
+	const timeline = keyEvents(network, run, {untilMs: repairMs, failed: []});
+	const leadMs = timeline[0]?.atMs ?? 0;
+	return {
+		schemaVersion: 1,
+		design: identity,
+		evidence: run.evidence,
+		faults: faultLinesOf(network, run).map((line, index) => ({
+			...line,
+			atMs: sinceFault(starts[index]?.fromMs ?? steps.fromMs),
+		})),
+		quorum:
+			effect.quorum &&
+			unlessHidden(
+				{state: effect.quorum.state, text: quorumText},
+				mayHideQuorum && effect.quorum.state === 'holds',
+			),
+		splitBrain: readSplitBrain(network, runs),
+		resets: run.events
+			.filter(isReset)
+			.filter(({atMs}) => atMs >= steps.fromMs && atMs < steps.toMs)
+			.map(({node, atMs}) => ({node, atMs: sinceFault(atMs)})),
+		guests,
+		otherGuests:
+			count === 0
+				? null
+				: {
+						count,
+						...unlessHidden(
+							{state: 'running', text: briefCell(row, total).join('; ')},
+							mayHideHarm,
+						),
+					},
+		storage: serviceOf('storage'),
+		addresses: serviceOf('addresses'),
+		stops: effect.stops.map(({what, isPartly}) => FORMS.effect(isPartly ? `some-${what}` : what)),
+		timeline: timeline.map(({atMs, text}) => ({atMs: Math.round(atMs - leadMs), text})),
+		limits,
+	};
+}
+
+/** What a run did not see is no all-clear. */
+const unlessHidden = <State extends string>(
+	seen: {readonly state: State; readonly text: string},
+	isHidden: boolean,
+) => (isHidden ? {state: 'unknown' as const, text: 'unknown: no harm was seen'} : seen);
+
+function readSplitBrain(network: Network, runs: Asked['runs']): WhatIf['splitBrain'] {
+	const rows = runs
+		.flatMap(run => assessRun(network, run).rows)
+		.filter(({key}) => key === SPLIT_BRAIN_KEY);
+	const [failed, passed] = ['fail', 'pass'].map(wanted =>
+		rows.find(({status}) => status === wanted),
+	);
+	if (failed !== undefined) {
+		return {state: 'found', text: failed.found};
+	}
+	return passed === undefined
+		? {state: 'unknown', text: `unknown: ${rows[0]?.found ?? ''}`}
+		: {state: 'none', text: 'none'};
+}
+
+function groupGuests({design: {network}, runs, row}: Asked): readonly WhatIfGuests[] {
+	const returns = new Map(runs.map(run => [run.evidence, listReturnTimes(network, run)]));
+	const each = listGuestEffects(row).map(({name, lastsMs, restarts: _, unknown, ...facts}) => ({
+		name: name ?? '',
+		backAtMs: lastsMs === null ? undefined : returns.get(facts.evidence)?.get(name ?? ''),
+		facts: {
+			...facts,
+			// Guests whose times differ by less than a second belong together.
+			outageMs: lastsMs === null ? null : 1000 * Math.ceil(lastsMs / 1000),
+			...(lastsMs !== null &&
+				(unknown === true || facts.evidence === 'static') && {isLowerBound: true as const}),
+		},
+	}));
+	return [...groupBy(each, ({facts}) => JSON.stringify(facts)).values()].map(group => {
+		const times = group.flatMap(({backAtMs}) => backAtMs ?? []);
+		return {
+			names: group.map(({name}) => name).sort(naturalOrder),
+			...group[0].facts,
+			backAtMs: times.length === 0 ? null : Math.round(maxOf(times)),
+		};
+	});
+}

@@ -1,0 +1,67 @@
+/** Writes the faults of a what-if as a chaos test. The what-if runs that very test, so a saved one repeats it. */
+import {Document, isMap, visit} from 'yaml';
+import {invalid, RingproofError, usage} from '../../core/errors.ts';
+import {parseScenario} from '../../engines/scenario/load-scenario.ts';
+import {planNamed} from '../../engines/scenario/plan-tests.ts';
+import type {Scenario} from '../../engines/scenario/scenario.types.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import type {WhatIfFault} from './what-if.types.ts';
+
+const SETTLE = {wait: 'settled'};
+
+function writeTest(faults: readonly WhatIfFault[]): string {
+	const steps = faults.flatMap(({whenSettled, ...step}, index) =>
+		whenSettled === true && index > 0 && !('after' in step || 'at' in step)
+			? [SETTLE, step]
+			: [step],
+	);
+	// The name chooses the targets that are left to chance.
+	const head = {schemaVersion: 2, name: 'what-if', title: 'What if'};
+	const test = new Document(
+		{...head, steps: [...steps, SETTLE, {expect: {splitBrain: 'none'}}]},
+		{aliasDuplicateObjects: false},
+	);
+	visit(test, (_, node) => {
+		if (isMap(node) && node !== test.contents) {
+			node.flow = true;
+		}
+	});
+	const text = test.toString({lineWidth: 0, flowCollectionPadding: false});
+	return `${text}  # Add what else you expect, such as {expect: {services: running}}.\n`;
+}
+
+/** @throws RingproofError (65) with every mistake in the faults, or (64) for a target that stands for several runs */
+export function testOfFaults(
+	network: Network,
+	faults: readonly WhatIfFault[],
+	seed: number,
+): {readonly text: string; readonly scenario: Scenario} {
+	const text = writeTest(faults);
+	try {
+		const scenario = parseScenario(text, 'what-if.yaml');
+		const [plan, ...others] = planNamed([scenario], {network, seed});
+		if (others.length > 0) {
+			throw usage(
+				'wrong-target',
+				'A target with `each:` stands for several runs.',
+				'Name one target, or let `prove` try them all.',
+			);
+		}
+		if (plan?.refusal !== null) {
+			throw invalid(
+				'fault-not-realisable',
+				plan?.refusal ?? 'The design has no such target.',
+				'Name another fault or target.',
+			);
+		}
+		return {text, scenario};
+	} catch (error) {
+		// Nobody has seen the text that the places are in.
+		throw error instanceof RingproofError
+			? new RingproofError(
+					error.exitCode,
+					error.problems.map(({place: _, ...problem}) => problem),
+				)
+			: error;
+	}
+}

@@ -1,0 +1,40 @@
+/** Runs some faults on a design, and says what happened. */
+import {EXIT, RingproofError} from '../../core/errors.ts';
+import {judgeAskedFaults} from '../../judge/impact/judging.ts';
+import {type Design, openDesign} from '../design/design.ts';
+import {type ProveOptions, runDesign} from '../prove/prove.ts';
+import {answerOf} from './answer.ts';
+import {testOfFaults} from './test-of-faults.ts';
+import type {WhatIf, WhatIfFault, WhatIfOptions} from './what-if.types.ts';
+
+/** @throws RingproofError for a mistake in the design or the faults (64, 65), an engine that fails (69), or a run without an answer (2) */
+export async function whatIf(
+	source: string | Design,
+	faults: readonly WhatIfFault[],
+	options: WhatIfOptions = {},
+): Promise<WhatIf> {
+	return (await runWhatIf(source, faults, options)).answer;
+}
+
+/** The same with the runs, for a caller that saves them. */
+export async function runWhatIf(
+	source: string | Design,
+	faults: readonly WhatIfFault[],
+	options: ProveOptions,
+) {
+	const {seed = 1} = options;
+	const design = openDesign(source, options.file);
+	const {text, scenario} = testOfFaults(design.network, faults, seed);
+	const ran = await runDesign(design, {...options, seed, scenarios: [scenario], fillIn: true});
+	const {runs, engine} = ran.found;
+	const [run, ...others] = runs;
+	const row = run && judgeAskedFaults(design.network, [run, ...others]);
+	if (!run || !row) {
+		const message =
+			run?.reason ?? engine.notes.at(-1) ?? 'The cluster was not healthy before the first fault.';
+		const remedy = '`ringproof check` shows what is wrong with a design before anything fails.';
+		throw new RingproofError(EXIT.inconclusive, [{code: 'no-answer', message, remedy}]);
+	}
+	const answer: WhatIf = {...answerOf({design, runs: [run, ...others], row}), seed, test: text};
+	return {...ran, answer};
+}

@@ -1,0 +1,26 @@
+/** The words for what a failure does to one guest, for tables that have a column for each fact. */
+import {formatDurationMs} from '../../../core/units.ts';
+import type {FirstCause} from '../first-cause.ts';
+import type {GuestEffect} from '../guest-effects.ts';
+import {dataLostText} from './amounts.ts';
+import {CAUSES} from './form-values.ts';
+import {statedMs} from './interruption.ts';
+
+/** A short cell leaves the further causes to its other columns. */
+const ALL_CAUSES: Readonly<Record<string, string>> = {
+	...CAUSES,
+	'no-quorum': 'no quorum',
+	users: 'no path from its users',
+} satisfies Partial<Record<FirstCause, string>>;
+
+/** A fact that does not apply is an empty text. */
+export function describeGuestEffect(effect: Omit<GuestEffect, 'name'>) {
+	const {outcome, cause, lastsMs, unknown, evidence} = effect;
+	const time = lastsMs === null ? '' : formatDurationMs(statedMs(effect));
+	const isLeast = unknown === true || evidence === 'static';
+	return {
+		cause: outcome === 'runs-twice' || cause === null ? '' : (ALL_CAUSES[cause] ?? cause),
+		outage: time === '' ? '' : isLeast ? `${time} or more` : `up to ${time}`,
+		dataLost: dataLostText(effect)?.replace(/ of data$/, '') ?? '',
+	};
+}
