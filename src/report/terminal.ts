@@ -13,7 +13,7 @@ import {baselineHeadline, regressionBlocks} from './screen/baseline.ts';
 import {detailBlocks, verdictScopeLines} from './screen/details.ts';
 import {briefEngineNotes} from './screen/engine-notes.ts';
 import {answerLines, failureBlocks} from './screen/answers.ts';
-import {stepLines} from './screen/steps.ts';
+import {conclusionLines, stepLines} from './screen/steps.ts';
 import {
 	blocksText,
 	clipped,
@@ -151,9 +151,14 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 		result.named === true
 			? [...tests, namedScenarios, head]
 			: [head, ...tests, answers, inLabLines(result, screen), ...failureBlocks(result, screen)];
-	const blocks = [...upper, stepLines(result, screen), noteLines(result, screen)];
-	const text = blocksText([...blocks, closing]);
-	return scrolls(text) ? blocksText([...blocks, [...reminder(result, screen), ...closing]]) : text;
+	const endingWith = (last: Lines): string =>
+		blocksText([
+			...upper,
+			stepLines(result, screen),
+			[...conclusionLines(result, screen), ...noteLines(result, screen), ...last],
+		]);
+	const text = endingWith(closing);
+	return scrolls(text) ? endingWith(closingWithVerdict(result, options, screen)) : text;
 }
 
 /** The verdict with its score, its evidence, and the columns that both leave free. */
@@ -229,16 +234,41 @@ const repeatLines = ({command}: Result, reportPath: string | null, {paint}: Scre
 	`${paint.dim('Again: ')} ${plain(command)}`,
 ];
 
-function closingLines(result: Result, {reportPath, next}: TerminalOptions, screen: Screen): Lines {
-	const {dim} = screen.paint;
-	const details =
-		next === undefined ? (['Details:', '--verbose'] as const) : (['Next:', plain(next)] as const);
+/** A label and its text, such as `Report:` and a path. */
+type Pointer = readonly [label: string, text: string];
+
+const POINTER_GAP = '    ';
+
+function listPointers(result: Result, {reportPath, next}: TerminalOptions): readonly Pointer[] {
+	const details: Pointer = next === undefined ? ['Details:', '--verbose'] : ['Next:', plain(next)];
+	if (reportPath !== null) {
+		return [['Report:', plain(reportPath)], details];
+	}
 	const prove = `\`${formatCommand('prove', result.design)}\` tests the failures.`;
-	const first =
-		reportPath === null
-			? foundNoFlaw(result) && (['Next:', prove] as const)
-			: (['Report:', plain(reportPath)] as const);
-	const parts = first === false ? [details] : [first, details];
-	const texts = parts.map(([label, text]) => `${dim(label)} ${text}`);
-	return parts.flat().join('  ').length <= screen.width ? [texts.join('    ')] : texts;
+	return foundNoFlaw(result) ? [['Next:', prove], details] : [details];
+}
+
+const widthOf = (pointers: readonly Pointer[]): number =>
+	pointers.map(pointer => pointer.join(' ')).join(POINTER_GAP).length;
+
+function pointerLines(pointers: readonly Pointer[], {paint, width}: Screen): Lines {
+	const texts = pointers.map(([label, text]) => `${paint.dim(label)} ${text}`);
+	return texts.length > 1 && widthOf(pointers) <= width ? [texts.join(POINTER_GAP)] : texts;
+}
+
+const closingLines = (result: Result, options: TerminalOptions, screen: Screen): Lines =>
+	pointerLines(listPointers(result, options), screen);
+
+/** The end of a long screen. The last pointer stands beside the repeated verdict if it has room there. */
+function closingWithVerdict(result: Result, options: TerminalOptions, screen: Screen): Lines {
+	const pointers = listPointers(result, options);
+	const last = pointers.slice(-1);
+	const {spare} = headlineParts(result, screen);
+	const verdict = reminder(result, screen);
+	return widthOf(last) + POINTER_GAP.length + 2 <= spare
+		? [
+				[...verdict, ...pointerLines(last, screen)].join(POINTER_GAP),
+				...pointerLines(pointers.slice(0, -1), screen),
+			]
+		: [...verdict, ...pointerLines(pointers, screen)];
 }

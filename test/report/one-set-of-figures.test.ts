@@ -136,7 +136,7 @@ test('a warning marks a failure, but not its scenario, which showed no harm (lon
 test('one long cell wraps by itself, and not the other columns', t => {
 	const row = ['a part that has a long name', 'holds', 'an effect with many words'];
 	const rows = [row, row, row, ['tunnel', 'at risk: 1 min 10 s to recover', 'none']];
-	t.deepEqual(columnWidths(rows, 70), [27, 15, 25]);
+	t.deepEqual(columnWidths(rows, 70), [27, 18, 25]);
 	t.deepEqual(columnWidths(rows, 90), [27, 30, 25]);
 });
 

@@ -6,12 +6,9 @@ type Rows = readonly (readonly string[])[];
 /** The width of a column's longest word, and the most that it is given. */
 type Limits = {readonly least: number; readonly most: number};
 
-/** A table keeps its even columns unless others save this many lines. */
-const SAVED_LINES_MIN = 2;
-
 /**
  * Returns column widths that fit into `room`, or `null` if the longest words alone need more. The widest columns are narrowed first, which
- * gives the `even` widths. If it saves enough lines, one column is narrowed further, so that its one long cell wraps and not many in others.
+ * gives even widths. One column is narrowed further if that saves lines, so that its few long cells wrap and not many in others.
  */
 export function columnWidths(rows: Rows, room: number): readonly number[] | null {
 	const columns = (rows[0] ?? []).map((_, index) => rows.map(row => row[index] ?? ''));
@@ -23,18 +20,16 @@ export function columnWidths(rows: Rows, room: number): readonly number[] | null
 	if (even === null) {
 		return null;
 	}
-	const narrowed = limits.flatMap(({least, most}, index) => {
-		const others = longest((columns[index] ?? []).filter(({length}) => length < most));
-		const widths = fitted(
-			limits.with(index, {least, most: Math.max(others, Math.ceil(most / 2))}),
-			room,
-		);
-		return widths === null ? [] : {widths, height: heightOf(rows, widths)};
-	});
-	const [best] = narrowed.toSorted((a, b) => a.height - b.height);
-	return best !== undefined && heightOf(rows, even) - best.height >= SAVED_LINES_MIN
-		? best.widths
-		: even;
+	let best = {widths: even, height: heightOf(rows, even)};
+	for (const [index, {least}] of limits.entries()) {
+		const evenWidth = even[index] ?? least;
+		for (let most = evenWidth - 1; most >= Math.max(least, evenWidth / 2); most -= 1) {
+			const widths = fitted(limits.with(index, {least, most}), room) ?? even;
+			const height = heightOf(rows, widths);
+			best = height < best.height ? {widths, height} : best;
+		}
+	}
+	return best.widths;
 }
 
 const longest = (texts: readonly string[]): number =>

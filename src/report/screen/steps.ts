@@ -7,11 +7,10 @@ import {dimmed, hanging, type Lines, marked, type Screen} from './lines.ts';
 const INDENT = '   ';
 
 export function stepLines(result: Result, screen: Screen): Lines {
-	const {needed, outcome, recommended, closing, optional, limits} = shownSteps(result);
+	const {needed, outcome, recommended} = shownSteps(result);
 	const under = (heading: string, lines: Lines): Lines =>
 		lines.length === 0 ? [] : [screen.paint.bold(heading), ...lines];
-	const ending = [...closing, ...(optional === null ? [] : [optional.line]), ...limits];
-	const steps = [
+	return [
 		...under('Needed', [
 			...needed.flatMap(step => linesOf(step, screen)),
 			...outcome.flatMap(text => hanging(needed.length === 0 ? '' : INDENT, text, screen)),
@@ -22,11 +21,14 @@ export function stepLines(result: Result, screen: Screen): Lines {
 			recommended.flatMap(step => linesOf(step, screen)),
 		),
 	];
-	return [
-		...steps,
-		...(steps.length > 0 && ending.length > 0 ? [''] : []),
-		...ending.flatMap(text => hanging('', text, screen)),
-	];
+}
+
+/** What the screen concludes, and where that ends. */
+export function conclusionLines(result: Result, screen: Screen): Lines {
+	const {closing, optional, limits} = shownSteps(result);
+	return [...closing, ...(optional === null ? [] : [optional.line]), ...limits].flatMap(text =>
+		hanging('', text, screen),
+	);
 }
 
 function linesOf({number, text, purchase, why, tone, drawback}: ShownStep, screen: Screen): Lines {

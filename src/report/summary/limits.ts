@@ -46,7 +46,7 @@ function describeNotJudged({notJudged, cards}: Scoped): string | null {
 		find('other-power') && 'power beyond the shared risks',
 		unpowered && `the power of ${listed(unpowered.names ?? [])}`,
 		joined(notJudged.flatMap(nameAccess)),
-		cards?.areUnknown === true && 'network cards, where the ports’ names do not tell',
+		cards?.areUnknown === true && 'network cards',
 	].filter(Boolean);
 	return parts.length === 0 ? null : `Not judged: ${parts.join('; ')}.`;
 }

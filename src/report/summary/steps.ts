@@ -1,5 +1,5 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
-import {oneOrMany} from '../../core/text.ts';
+import {capital, joined, oneOrMany} from '../../core/text.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {
 	type Finding,
@@ -164,11 +164,14 @@ function closingText(result: Result, risksLeft: readonly Finding[]): string | nu
 		return null;
 	}
 	// Whoever does not accept a risk may have to buy something against it.
-	const [decision, which] =
-		risksLeft.length === 0
-			? ['', 'failures']
-			: [`Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}. `, 'other failures'];
-	return `${decision}${isOpen ? 'By the forecast, the' : 'The'} ${which} in the verdict need no purchase.`;
+	const limits = [
+		...(isOpen ? ['by the forecast'] : []),
+		...(risksLeft.length > 0
+			? [`apart from the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}`]
+			: []),
+	];
+	const opening = limits.length === 0 ? 'The' : `${capital(joined(limits))}, the`;
+	return `${opening} failures in the verdict need no purchase.`;
 }
 
 /** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */
