@@ -9,7 +9,7 @@ export {type Forecast, forecastLosses, forecastFailures} from './cost.ts';
 export {cutOffVoters} from './cut-off-voters.ts';
 export {allowsManualTakeover, findViolatingLosses, demandOn, listManualStarts} from './demands.ts';
 export {combineEvidence} from './evidence.ts';
-export {withStoppedWork} from './stopped-work.ts';
+export {withStoppedWork} from './stopped-work/stops.ts';
 export {groupRowsIntoFindings, type RowFinding} from './findings.ts';
 export {type GuestOutage, guestOutagesOf} from './guest-outages.ts';
 export {type AftermathWithDead, fatesAfter, HA_RESTART_MS} from './guest-losses.ts';

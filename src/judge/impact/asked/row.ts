@@ -19,7 +19,7 @@ import {withRouterGuest} from '../home.ts';
 import {observationsOf, type ObservedFault, observeFault} from '../observed/fault.ts';
 import {judgeRow} from '../row.ts';
 import {withoutStandbys} from '../standby.ts';
-import {withStoppedWork} from '../stopped-work.ts';
+import {withStoppedWork} from '../stopped-work/stops.ts';
 import {failureOfFaults} from './failure.ts';
 import {listShownGuestLosses} from './guests.ts';
 
