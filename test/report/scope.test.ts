@@ -79,6 +79,18 @@ test('backups stop with their server, and are then no longer among what is not j
 	t.notRegex(describeLimits(result).join(), /backups/);
 });
 
+test('backups on a server that has the guests’ disks are named beside the disks that are not judged', t => {
+	const limitsWith = (to: string, sections: object = {}): string =>
+		describeLimits(checkPair({...sections, traffic: {...PAIR.traffic, backup: {to}}})).join();
+	const onShare = {
+		stack: {...PAIR.stack, nfs: {vms: {server: 'vote', clients: ['n1', 'n2'], over: 'vmbr0'}}},
+		services: {books: {...GUEST, server: 'n1', storage: 'nfs:vms'}},
+	};
+	t.regex(limitsWith('vote', onShare), /disks \(guests and their backups share those of vote\)/);
+	t.regex(limitsWith('n2'), /their backups share those of n2\)/);
+	t.notRegex(limitsWith('vote'), /backups/);
+});
+
 const effectOf = (result: Result, id: string): string => findLine(result, id)?.cells.at(-1) ?? '';
 
 const BACKED_UP = {traffic: {...PAIR.traffic, backup: {to: 'vote', every: '1d'}}};

@@ -70,11 +70,13 @@ const notJudgedSchema = z.object({
 	what: z
 		.string()
 		.describe(
-			'`disks`, `backups`, `power`, `other-power` (beyond the shared risks), `power-of`, `site`, `router` or `users-switch`.',
+			'`disks`, `backups`, `separate-backups` (they share a server with the disks), `power`, `other-power` (beyond the shared risks), `power-of`, `site`, `router` or `users-switch`.',
 		),
 	names: z
 		.array(z.string())
-		.describe('The devices without a feed, or the router’s address.')
+		.describe(
+			'The servers that hold both disks and backups, the devices without a feed, or the router’s address.',
+		)
 		.optional(),
 });
 

@@ -1,9 +1,11 @@
 /** Says where a result ends. None of this changes a verdict, so only a final result has it, and the search for repairs does not pay for it. */
+import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, lookupOf} from '../../model/network/queries/lookup.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
+import type {Guest} from '../../model/network/workload.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
-import {sharedStores} from '../../model/workload/storage/index.ts';
+import {findStore, sharedStores} from '../../model/workload/storage/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../impact/index.ts';
 import {forecastCards, withStoppedWork} from '../impact/judging.ts';
@@ -22,12 +24,28 @@ export function describeScope(
 		cards: forecastCards(network),
 		notJudged: [
 			...(hasData ? [{what: 'disks'}] : []),
-			...(hasData && network.traffic.backup === null ? [{what: 'backups'}] : []),
+			...(hasData ? listUnjudgedBackups(network) : []),
 			...listUnjudgedPower(network),
 			...(hasSite ? [] : [{what: 'site'}]),
 			...listUnjudgedAccess(network),
 		],
 	};
+}
+
+/** Backups on a server that has guests' disks are lost with those, and no row says so, since disks are not judged. */
+function listUnjudgedBackups(network: Network): readonly NotJudged[] {
+	const [server] = network.traffic.backup?.ends ?? [];
+	if (server === undefined) {
+		return [{what: 'backups'}];
+	}
+	const {services} = network.workload;
+	const holdersOf = ({storage, server: node}: Guest): readonly DeviceId[] =>
+		findStore(network, storage)?.dataHosts ?? [node];
+	const asGuest = services.find(({machine}) => machine === server.device);
+	const holders = asGuest === undefined ? [server.device] : holdersOf(asGuest);
+	const others = new Set(services.filter(guest => guest !== asGuest).flatMap(holdersOf));
+	const names = holders.filter(holder => others.has(holder));
+	return names.length === 0 ? [] : [{what: 'separate-backups', names}];
 }
 
 /** A shared risk may be a UPS as well as a rack, so a design that has one is not said to describe no power. */

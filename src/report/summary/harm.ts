@@ -75,3 +75,13 @@ export function harmsByScenario(result: Result): readonly ListedHarm[] {
 		return {...worst, background: `${also} ${worst.background}`.trim()};
 	});
 }
+
+/** Tells a harm once, under the titles of all the runs that did it. */
+export const joinAlike = (harms: readonly ListedHarm[]): readonly ListedHarm[] =>
+	[...groupBy(harms, ({tone, text, evidence}) => `${tone} ${text} ${evidence}`).values()].map(
+		group => ({
+			...group[0],
+			title: group.map(({title}) => title).join('; '),
+			background: [...new Set(group.map(({background}) => background))].join(' ').trim(),
+		}),
+	);

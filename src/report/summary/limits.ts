@@ -40,8 +40,10 @@ function describeNotJudged({notJudged, cards}: Scoped): string | null {
 	const find = (what: string): NotJudged | undefined => notJudged.find(item => item.what === what);
 	const undescribed = notJudged.flatMap(({what}) => UNDESCRIBED[what] ?? []);
 	const unpowered = find('power-of');
+	const shared = find('separate-backups');
 	const parts = [
-		find('disks') && 'disks',
+		find('disks') &&
+			`disks${shared ? ` (guests and their backups share those of ${listed(shared.names ?? [])})` : ''}`,
 		undescribed.length > 0 && `${joined(undescribed)} (none is described)`,
 		find('other-power') && 'power beyond the shared risks',
 		unpowered && `the power of ${listed(unpowered.names ?? [])}`,
