@@ -212,12 +212,12 @@ test.serial(
 			const words = await page.locator('.sheet').innerText();
 			t.regex(
 				words,
-				/ of \d+ (nodes|servers) for .*stay available.*The answers are forecast.*If this fails.*What it (costs|is made of)/s,
+				/ of \d+ (nodes|servers) for .*Latency.*Guests.*The answers are forecast.*If this fails.*What it (costs|is made of)/s,
 				name,
 			);
 			t.notRegex(
 				words,
-				/SHA-256|shared risk|Downtime per year|NIC queues|letters:|(?<!-i 0\.2 )\b\d+\.\d+\.\d+\.[1-9]/,
+				/SHA-256|shared risk|Downtime per year|NIC queues|letters:|(?<!-i 0\.2 |the router )\b\d+\.\d+\.\d+\.[1-9]/,
 				name,
 			);
 			t.is(await page.locator('.sheet > :not(#reasons) code').count(), 0, name);

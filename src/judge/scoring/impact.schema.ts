@@ -70,7 +70,8 @@ const notJudgedSchema = z.object({
 	what: z
 		.string()
 		.describe(
-			'`disks`, `backups`, `separate-backups` (they share a server with the disks), `power`, `other-power` (beyond the shared risks), `power-of`, `site`, `router` or `users-switch`.',
+			'`disks`, `backups`, `separate-backups` (they share a server with the disks), `power`, ' +
+				'`other-power` (beyond the shared risks), `power-of`, `site`, `router` or `users-switch`.',
 		),
 	names: z
 		.array(z.string())

@@ -29,7 +29,7 @@ export const PRINT_STYLE = `@media print {
 	.details, .scrolls + .aside, tbody tr:is(:nth-child(2), :last-child) { break-before: avoid; }
 	figure, .scrolls { overflow: visible; }
 	.sheet { display: flex; flex-direction: column; min-height: 268mm; } .gap { flex: 1; max-height: 18px; } #reasons:empty + .gap { display: none; }
-	.sheet h2, #what-if thead th { font-size: 11.5px; } .sheet h2 { margin: 7px 0 4px; } #what-if { margin: 5px 0 0; } #what-if tbody th { width: 40%; } #what-if td:last-child { min-width: 11.5em; }
+	.sheet h2, #what-if thead th { font-size: 11.5px; } .sheet h2 { margin: 7px 0 4px; } #what-if { margin: 5px 0 0; } #what-if tbody th { width: 36%; } #what-if td:last-child { min-width: 10em; }
 	.sheet :is(td, tbody th) { padding-top: 2px; padding-bottom: 2px; } .sheet :is(table, .aside, .legend), #what-if .items { font-size: 10px; line-height: 13px; }
 	#gists .items > li:not(:last-child) { margin-bottom: 4px; } #basis p { margin: 3px 0 0; } .sheet .latency-bars { font-size: 9.5px; line-height: 12px; }
 	.sheet .verdict { margin: 2px 0 0; padding: 8px 12px; } .sheet .verdict-word { font-size: 19px; } .sheet .lead { font-size: 11px; } .sheet .items { margin-bottom: 2px; }

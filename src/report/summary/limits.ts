@@ -45,7 +45,7 @@ function describeNotJudged({notJudged, cards}: Scoped): string | null {
 		find('disks') &&
 			`disks${shared ? ` (guests and their backups share those of ${listed(shared.names ?? [])})` : ''}`,
 		undescribed.length > 0 && `${joined(undescribed)} (none is described)`,
-		find('other-power') && 'power beyond the shared risks',
+		find('other-power') && 'any undescribed power',
 		unpowered && `the power of ${listed(unpowered.names ?? [])}`,
 		joined(notJudged.flatMap(nameAccess)),
 		cards?.areUnknown === true && 'network cards',

@@ -31,12 +31,13 @@ export function nameGuests(count: Count): string | null {
 	if (!areWorthNaming(names, count) || (names.length > NAMES_MAX && ranges.length > 1)) {
 		return null;
 	}
-	if (most === 1 && names.length <= NAMES_MAX) {
+	const isRange = names.length > 1 && ranges.length === 1;
+	if (most === 1 && !isRange) {
 		return joined(names, 'or');
 	}
 	const isExact = isSame || most === 1;
 	const part = most === names.length && isExact ? '' : `${isExact ? '' : 'up to '}${most} of `;
-	return part + joined(ranges.length === 1 ? ranges : names);
+	return part + joined(isRange ? ranges : names);
 }
 
 /** “All 5” says more than five names, and “2” as much as “2 of” a list of all guests. */
