@@ -41,6 +41,10 @@ async function ask<Answer>(
 	}
 	const limit = new AbortController();
 	const timer = setTimeout(() => {
+		// That counts as noticed, and a busy machine can be its cause as well as a mistake.
+		process.stderr.write(
+			`Ended after ${Math.round(limitMs)} ms, with mistake ${request.setting.active} on.\n`,
+		);
 		child.kill('SIGKILL');
 	}, limitMs);
 	const {signal} = limit;
