@@ -1,7 +1,9 @@
 /** Lists the edits that a comparison has not judged, so that “nothing got worse” does not cover them. They block nothing. */
 import {keyMarks, type Protection} from '../../core/key-marks.ts';
 import {joined} from '../../core/text.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
+import {findCheck} from '../../judge/checks/index.ts';
+import {isNoted} from '../../judge/scoring/findings/read.ts';
+import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {isBranch, type KeyDifference, listEdits} from '../../model/design/differences.ts';
 import {designSchema} from '../../model/design/schema/design.ts';
@@ -12,7 +14,7 @@ type Side = JudgedDesign & {readonly result: Result; readonly designText?: strin
 
 const EDITS_SHOWN_MAX = 10;
 
-/** Returns the sentence for a result's `notCompared`, or none if every edit was judged. */
+/** Returns the sentences for a result's `notCompared`, or none if every edit was judged. */
 export function describeNotJudged(before: Side | undefined, after: Side): readonly string[] {
 	if (before?.designText === undefined || after.designText === undefined) {
 		return [];
@@ -42,8 +44,32 @@ export function describeNotJudged(before: Side | undefined, after: Side): readon
 		);
 	const more = names.length - EDITS_SHOWN_MAX;
 	const shown = more > 0 ? [...names.slice(0, EDITS_SHOWN_MAX), `${more} more`] : names;
-	return shown.length === 0 ? [] : [`Changed, and not judged: ${joined(shown)}.`];
+	return [
+		...(shown.length === 0 ? [] : [`Changed, and not judged: ${joined(shown)}.`]),
+		...listUnrankedChecks(before.result, after.result).map(
+			({id, reason}) =>
+				`Changed, and not judged: ${id} did not pass before either, and finds something else now. ${reason}`,
+		),
+	];
 }
+
+/** Lists the checks that do not pass in either design and differ, but have no costs that say which is worse. */
+const listUnrankedChecks = (before: Result, after: Result): readonly CheckResult[] =>
+	after.checks.filter(check => {
+		const {id, status, gate, reason, values} = check;
+		const {costs, figures} = findCheck(id) ?? {};
+		const old = before.checks.find(other => other.id === id);
+		return (
+			costs === 'whole' &&
+			figures === undefined &&
+			(status === 'fail' || status === 'unknown') &&
+			old?.status === status &&
+			old.gate === gate &&
+			!isNoted(old) &&
+			!isNoted(check) &&
+			JSON.stringify([old.reason, old.values]) !== JSON.stringify([reason, values])
+		);
+	});
 
 const evidenceOf = ({checks, consequences, findings, scenarios}: Result): string =>
 	JSON.stringify([

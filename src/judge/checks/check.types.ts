@@ -121,7 +121,8 @@ export type Check = {
 	readonly symptoms: {readonly rank: 1 | 2 | 3 | 4 | 5; readonly include: SymptomTest} | null;
 	/**
 	 * What a failure of the check costs each subject, so that a comparison sees a second one. It is `'failures'` if its subjects are rows of the impact
-	 * table or runs, which are compared one by one. It is `'whole'` if it has no parts: it judges one setting, or is only ever a note.
+	 * table or runs, which are compared one by one. It is `'whole'` if it has no parts: it judges one setting, or is only ever a note. If it
+	 * has no `figures` either, a comparison lists it as not judged when it fails in another way.
 	 */
 	readonly costs: ListCosts | 'failures' | 'whole';
 	/** The `values` by which the check as a whole fails. The larger, the worse. They are compared even if the earlier design is not known. */

@@ -1,8 +1,10 @@
 import {listed} from '../../../core/text.ts';
 import {qdeviceConfigOf} from '../../../model/cluster/qdevice/config.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
+import type {QuorumConfigWarningCode} from '../../../model/cluster/votequorum/config.types.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Check} from '../check.types.ts';
+import {failsFor} from '../_costs.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
@@ -53,7 +55,7 @@ export const quorumConfiguration: Check = {
 		rank: 1,
 		include: ({id}, {network}) => id === 'split-brain-never' && mayFenceInLoop(network.cluster),
 	},
-	costs: 'whole',
+	costs: ({cluster}) => failsFor(cluster ? listFlawedOptions(cluster) : []),
 	judge({network: {cluster}}) {
 		if (cluster === null) {
 			return NO_CLUSTER;
@@ -77,8 +79,7 @@ export const quorumConfiguration: Check = {
 				title: TEXT.loopTitle,
 			};
 		}
-		// Whoever sets two_node also chooses wait_for_all, so that warning is dropped.
-		const warnings = result.warnings.filter(({code}) => code !== 'two-node-implies-wait-for-all');
+		const warnings = result.warnings.filter(({code}) => WARNED_OPTIONS[code] !== null);
 		const [first] = warnings;
 		if (first === undefined && cluster.quorum.lastManStanding && !result.config.waitForAll) {
 			return failed('static', {reason: TEXT.shrinks, remedy: TEXT.stopShrinking}, {warnings: 1});
@@ -95,6 +96,29 @@ export const quorumConfiguration: Check = {
 				);
 	},
 };
+
+/** The option that each warning is about. Whoever sets two_node also chooses wait_for_all. */
+const WARNED_OPTIONS: Readonly<Record<QuorumConfigWarningCode, string | null>> = {
+	'two-node-implies-wait-for-all': null,
+	'two-node-disabled-by-auto-tie-breaker': 'two_node',
+	'auto-tie-breaker-disabled-on-odd-votes': 'auto_tie_breaker',
+	'auto-tie-breaker-node-invalid': 'auto_tie_breaker',
+	'auto-tie-breaker-node-without-auto-tie-breaker': 'auto_tie_breaker_node',
+	'allow-downscale-implies-expected-votes-tracking': 'allow_downscale',
+	'last-man-standing-disabled-by-votes': 'last_man_standing',
+};
+
+function listFlawedOptions(cluster: Cluster): readonly string[] {
+	const result = quorumConfigOf(cluster);
+	const waitsForAll = result.ok ? result.config.waitForAll : cluster.quorum.waitForAll === true;
+	return [
+		result.ok ? null : 'corosync’s start',
+		deviceRefusal(cluster) && 'the QDevice',
+		mayFenceInLoop(cluster) ? 'wait_for_all' : null,
+		cluster.quorum.lastManStanding && !waitsForAll ? 'last_man_standing' : null,
+		...result.warnings.map(({code}) => WARNED_OPTIONS[code]),
+	].filter(option => option !== null);
+}
 
 function deviceRefusal(cluster: Cluster): {reason: string; remedy: string} | null {
 	const result = qdeviceConfigOf(cluster);

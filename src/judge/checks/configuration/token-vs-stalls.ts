@@ -1,5 +1,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
+import {costOf} from '../_costs.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {unstableMembership} from '../_symptoms.ts';
 
@@ -29,7 +30,10 @@ export const tokenVsStalls: Check = {
 	harm: null,
 	premises: [],
 	symptoms: {rank: 1, include: unstableMembership},
-	costs: 'whole',
+	costs: ({cluster}) =>
+		cluster
+			? [costOf('the token’s shortfall', 'time', TOKEN_MS_MIN - cluster.totem.effectiveTokenMs)]
+			: [],
 	finds: ['unstable'],
 	judge({network: {cluster}}) {
 		if (cluster === null) {

@@ -1,6 +1,7 @@
 import type {SiteId} from '../../../core/ids.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import type {Check} from '../check.types.ts';
+import {costOf} from '../_costs.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {
@@ -26,7 +27,9 @@ export const nodeidOrder: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	costs: 'whole',
+	costs: (_, {values: {longHops, longHopsMin}}) => [
+		costOf('the needless crossings', 'count', Number(longHops) - Number(longHopsMin)),
+	],
 	judge({network}) {
 		const {cluster} = network;
 		const sites = (cluster?.members ?? []).map(({device}) => deviceOf(network, device).site);

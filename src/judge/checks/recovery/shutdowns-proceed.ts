@@ -34,13 +34,14 @@ export const shutdownsProceed: Check = {
 		const tried = runsWithGuests(runs).filter(run => emptiesNode(network, run));
 		const blocked = tried.flatMap(({events}) =>
 			events.flatMap(event =>
-				event.kind === 'note' && event.topic === 'shutdown-blocked' ? [event.text] : [],
+				event.kind === 'note' && event.topic === 'shutdown-blocked' ? [event] : [],
 			),
 		);
-		const [reason] = blocked;
+		const reason = blocked[0]?.text;
 		const values = {blocked: blocked.length, scenarios: tried.length};
 		if (reason !== undefined) {
-			return failed(evidenceOf(tried), {reason, remedy: TEXT.remedy}, values);
+			const guests = [...new Set(blocked.map(note => note.values['guests']))].join(', ');
+			return failed(evidenceOf(tried), {reason, remedy: TEXT.remedy}, {...values, guests});
 		}
 		return tried.length === 0
 			? notApplicable(TEXT.notTried)

@@ -1,4 +1,5 @@
 import type {Check} from '../check.types.ts';
+import {costOf, failsFor} from '../_costs.ts';
 import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {oneOrMany} from '../../../core/text.ts';
@@ -36,7 +37,13 @@ export const cephKeepsTwoCopies: Check = {
 	harm: 'data',
 	premises: [],
 	symptoms: null,
-	costs: 'whole',
+	costs(network, {values: {size, minSize}}) {
+		const copies = copyLayout(network)?.copies ?? Number(size);
+		return [
+			...failsFor([copies < Number(minSize) ? 'every write' : 'writes to a single copy']),
+			...(copies < HOSTS_MIN ? [costOf('the missing copies', 'count', HOSTS_MIN - copies)] : []),
+		];
+	},
 	judge({network}) {
 		const {ceph} = network.workload;
 		if (ceph === null) {

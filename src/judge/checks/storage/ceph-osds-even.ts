@@ -5,6 +5,7 @@ import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {asNote, noteAtHome} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
+import {costOf} from '../_costs.ts';
 
 const TEXT = {
 	none: 'The design has no Ceph with OSDs on several nodes.',
@@ -44,14 +45,17 @@ export const cephOsdsEven: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	costs: 'whole',
+	costs(network) {
+		const sizes = statedSizes(network);
+		const shares = sizes.length > 0 ? sizes : osdCounts(network);
+		const most = Math.max(...shares.map(({amount}) => amount));
+		return shares.flatMap(({host, amount}) =>
+			most / amount >= RISK_RATIO ? costOf(host, 'size', most / amount) : [],
+		);
+	},
 	followsFrom: ['stretch-sites-equal', 'capacity-with-one-node-down'],
 	judge({network}) {
-		const hosts = network.workload.ceph?.osdHosts ?? [];
-		const counts = spreadOf(
-			hosts.map(({device, osds}) => ({host: device, amount: osds})),
-			osds => counted(osds, 'OSD'),
-		);
+		const counts = spreadOf(osdCounts(network), osds => counted(osds, 'OSD'));
 		if (counts === null) {
 			return notApplicable(TEXT.none);
 		}
@@ -73,6 +77,9 @@ function spreadOf(shares: readonly Share[], text: Spread['text']): Spread | null
 	const most = others.at(-1);
 	return least && most ? {most, least, ratio: most.amount / least.amount, text} : null;
 }
+
+const osdCounts = ({workload}: Network): readonly Share[] =>
+	(workload.ceph?.osdHosts ?? []).map(({device, osds}) => ({host: device, amount: osds}));
 
 /** The disk space of each OSD host, or none if one of them does not state it. */
 function statedSizes(network: Network): readonly Share[] {

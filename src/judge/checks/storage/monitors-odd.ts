@@ -1,5 +1,6 @@
 import {counted, oneOrMany} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
+import {failsFor} from '../_costs.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {
@@ -28,7 +29,9 @@ export const monitorsOdd: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	costs: 'whole',
+	// With fewer than three monitors, Ceph stops with each of them.
+	costs: ({workload: {ceph}}, {values: {mayFail}}) =>
+		failsFor(ceph && mayFail === 0 ? ceph.monitors.map(({device}) => device) : []),
 	finds: ['monitors'],
 	judge({network}) {
 		const {ceph} = network.workload;

@@ -5,6 +5,7 @@ import {
 	cephStretchSites,
 } from '../../../model/workload/storage/_ceph-capacity.ts';
 import type {Check} from '../check.types.ts';
+import {costOf} from '../_costs.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 
 const TEXT = {
@@ -40,16 +41,15 @@ export const stretchSitesEqual: Check = {
 	harm: null,
 	premises: [],
 	symptoms: null,
-	costs: 'whole',
+	costs: network => [
+		costOf('the gap between the sites', 'size', weigh(cephStretchSites(network)).differenceRatio),
+	],
 	judge({network}) {
 		const sites = cephStretchSites(network);
 		if (sites.length === 0) {
 			return notApplicable(TEXT.notStretched);
 		}
-		const sizes = sites.flatMap(({diskBytes}) => diskBytes ?? []);
-		const isSized = sizes.length === sites.length;
-		const weights = isSized ? sizes : sites.map(({osds}) => osds);
-		const differenceRatio = Math.max(...weights) / Math.min(...weights) - 1;
+		const {isSized, differenceRatio} = weigh(sites);
 		const figures = isSized ? TEXT.sizes(sites) : TEXT.counts(sites);
 		if (differenceRatio <= ROUNDING_RATIO) {
 			return isSized
@@ -61,3 +61,11 @@ export const stretchSitesEqual: Check = {
 		return {...failed('static', {reason, remedy: TEXT.remedy}), gate: isSized && isAlwaysRefused};
 	},
 };
+
+/** Compares the sites by their disk space, or by their number of OSDs if a size is missing. */
+function weigh(sites: readonly StretchSite[]) {
+	const sizes = sites.flatMap(({diskBytes}) => diskBytes ?? []);
+	const isSized = sizes.length === sites.length;
+	const weights = isSized ? sizes : sites.map(({osds}) => osds);
+	return {isSized, differenceRatio: Math.max(...weights) / Math.min(...weights) - 1};
+}
