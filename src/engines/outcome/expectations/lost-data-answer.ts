@@ -3,6 +3,7 @@ import type {Span} from '../../interface/timeline.ts';
 import {downtimeOf} from '../harm/downtime.ts';
 import {listLostWrites, lostWritesWords} from '../harm/lost-writes.ts';
 import {divergedCopies} from '../harm/split-brains.ts';
+import {replicasMayLag} from '../harm/stale-replicas.ts';
 import {guestsText} from '../words.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import type {DataClaim} from './claims.ts';
@@ -42,6 +43,11 @@ export function judgeLostData(
 	}
 	if (lostMs > durationMsMax) {
 		return {status: 'unknown', found: `${found}; no engine shows how full the send buffer was`};
+	}
+	if (losses.some(({source}) => source === 'replica') && replicasMayLag(network)) {
+		const why =
+			'replication is so slow that it may never catch up; `traffic.changedPerDay` decides that';
+		return {status: 'unknown', found: why};
 	}
 	const doubt = doubtAboutData(asked, context, covered);
 	return doubt === null ? {status: 'pass', found, ...figure} : {status: 'unknown', found: doubt};

@@ -38,6 +38,55 @@ test('a replica that fell behind loses more', async t => {
 	t.is(Math.round((measured ?? 0) / 60_000), 20 + 15);
 });
 
+const minutesLost = async (design: string, steps: readonly object[]): Promise<number> =>
+	Math.round(((await limited(design, steps, {vm1: '1d'})).measured ?? NaN) / 60_000);
+
+test('a move to a third node does not renew a replica', async t => {
+	const design = ZFS.replace('server: n1..3', 'server: n1\n    group: {n1: 3, n2: 2, n3: 1}');
+	const moved = [{fault: 'node-maintenance', target: 'node:n1'}, {wait: '10min'}];
+	const crash = {...CRASH, target: 'node:n2'};
+	const cut = {fault: 'cable-cut', target: 'cable:n3-st', id: 'cut'};
+	t.true((await minutesLost(design, [cut, {wait: '2h'}, ...moved, crash])) >= 120 + 10 + 15);
+	const repaired = [cut, {wait: '2h'}, {heal: 'cut'}, {wait: '31min'}];
+	t.is(await minutesLost(design, [...repaired, ...moved, crash]), 15);
+});
+
+test('a link that flaps is an outage if it is mostly down', async t => {
+	const flap = {fault: 'cable-flap', target: 'cable:n1-st', mode: 'silent', times: 70};
+	const after = (down: string, up: string) =>
+		minutesLost(ZFS, [{...flap, down, up}, {wait: '5min'}, CRASH]);
+	t.is(await after('4s', '1s'), 5 + 15);
+	t.is(await after('1s', '4s'), 15);
+});
+
+const sized = (traffic: string): string =>
+	ZFS.replace('memory: 8GiB', 'memory: 8GiB\n    disk: 2TB').replace(
+		'traffic: {',
+		`traffic: {${traffic}`,
+	);
+
+test('a path that is too slow for the changes is none', async t => {
+	const at = (rate: string, design: string, cable = 'n1-st') =>
+		minutesLost(design, [
+			{fault: 'impairment', target: `cable:${cable}`, rate},
+			{wait: '1h'},
+			CRASH,
+		]);
+	// Two copies of a tenth of 2 TB a day are 37 Mbit/s.
+	t.is(await at('30Mbit', sized('changedPerDay: 10%, ')), 60 + 15);
+	t.is(await at('50Mbit', sized('changedPerDay: 10%, ')), 15);
+	t.is(await at('10Mbit', sized('')), 60 + 15);
+	t.is(await at('10Mbit', sized(''), 'n1-lan'), 15);
+});
+
+test('a slow replication has no answer, unless the design says how much changes', async t => {
+	const slow = 'replication: {limit: 1Mbit}, ';
+	t.like(await limited(sized(slow), [CRASH], '15min'), {status: 'unknown'});
+	t.like(await limited(sized(`${slow}changedPerDay: 0.1%, `), [CRASH], '15min'), {status: 'pass'});
+	t.like(await limited(sized(`${slow}changedPerDay: 1%, `), [CRASH], '15min'), {status: 'fail'});
+	t.like(await limited(sized(''), [CRASH], '15min'), {status: 'pass'});
+});
+
 test('a limit for named guests covers no other guest, and no other harm', async t => {
 	t.like(await limited(ZFS, [CRASH], {'vm2..3': '0s'}), {status: 'pass', losesData: true});
 	t.like(await limited(ZFS, [CRASH], {vm1: '1min'}), {status: 'fail'});
