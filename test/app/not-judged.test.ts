@@ -42,6 +42,7 @@ test('a protection against a second failure is lost in one direction only (long)
 		['path-wait', SAN, retry(60), retry(2)],
 		['path-wait', SAN, {'stack/nvme/fast/ctrl_loss_tmo': -1}, {}],
 		['path-wait', PAIR, {}, {'stack/iscsi/vms/replacement_timeout': 15}],
+		['backup', SAN, {}, {'traffic/backup/to': 'n1'}],
 		['peer-keepalive', PAIR, KEEPALIVE, {}],
 		['storm-control', PAIR, {'switches/sw1/stormControl/broadcast': 500}, {}],
 		['tie-breaker', EVEN, {}, NO_DEVICE],

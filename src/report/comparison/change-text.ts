@@ -104,12 +104,18 @@ const PROTECTION_WORDS: {
 			`separates ${guests} by an anti-affinity rule`,
 		];
 	},
-	backup: ({wasMs, isMs}) => [
-		isMs === undefined
-			? 'The backup job (`traffic.backup`) was removed.'
-			: `Backups run every ${formatDurationMs(isMs)} instead of every ${formatDurationMs(wasMs)} (\`traffic.backup.every\`), so a restore loses more data.`,
-		isMs === undefined ? 'has a backup job' : 'backs up more often',
-	],
+	backup: ({wasMs, isMs, onNode}) =>
+		onNode !== undefined
+			? [
+					`Backups now go to ${onNode} (\`traffic.backup.to\`), which also runs guests. If it is lost, their backups are lost with them.`,
+					'backs up to a separate server',
+				]
+			: [
+					isMs === undefined
+						? 'The backup job (`traffic.backup`) was removed.'
+						: `Backups run every ${formatDurationMs(isMs)} instead of every ${formatDurationMs(wasMs)} (\`traffic.backup.every\`), so a restore loses more data.`,
+					isMs === undefined ? 'has a backup job' : 'backs up more often',
+				],
 	'shutdown-policy': ({old, now}) => [
 		`The shutdown policy (\`haShutdownPolicy\`) was \`${old}\`, and is \`${now}\`. ` +
 			`A node that reboots or shuts down now stops its HA guests${now === 'freeze' ? ' until it is back' : ''}.`,

@@ -79,8 +79,11 @@ const COSTS: {
 	readonly [Kind in Protection]: (lost: LostProtection<Kind>['lost']) => readonly Cost[];
 } = {
 	'anti-affinity': pairs => pairs.map(pair => lostFor(pair.toSorted().join('/'))),
-	backup: ({wasMs, isMs = Infinity}) => [
-		{subject: 'interval', measure: 'time', amount: isMs, was: wasMs},
+	backup: ({wasMs, isMs = Infinity, onNode}) => [
+		...(isMs > wasMs
+			? [{subject: 'interval', measure: 'time', amount: isMs, was: wasMs} as const]
+			: []),
+		...(onNode === undefined ? [] : [lostFor('separate server')]),
 	],
 	'shutdown-policy': ({old, now}) => (now === 'freeze' ? [old, 'restart'] : [old]).map(lostFor),
 	evacuation: nodes =>
@@ -116,7 +119,20 @@ function antiAffinity({guests}: Edit) {
 
 function backup({before, after}: Edit) {
 	const [wasMs, isMs] = [before.traffic.backup?.everyMs ?? Infinity, after.traffic.backup?.everyMs];
-	return after.workload.services.length > 0 && (isMs ?? Infinity) > wasMs ? {wasMs, isMs} : null;
+	const wasApart = before.traffic.backup !== null && backupNodeOf(before) === undefined;
+	const onNode = wasApart ? backupNodeOf(after) : undefined;
+	const isWeaker = (isMs ?? Infinity) > wasMs || onNode !== undefined;
+	return after.workload.services.length > 0 && isWeaker ? {wasMs, isMs, onNode} : null;
+}
+
+/** The backup server, if it may also run the guests that it backs up. */
+function backupNodeOf(network: Network): string | undefined {
+	const target = network.traffic.backup?.ends[0]?.device;
+	return network.workload.services
+		.flatMap(({server, highlyAvailable, group}) =>
+			highlyAvailable ? [server, ...group] : [server],
+		)
+		.find(node => node === target);
 }
 
 /** `conditional` and `failover` both stop guests for minutes in a reboot, so neither is the weaker. */
