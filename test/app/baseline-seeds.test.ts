@@ -71,25 +71,88 @@ async function compared(
 		decideByBaseline({...changed, bySeeds: given}, {baseline}).blockers.some(({id}) =>
 			id.startsWith('any,'),
 		);
-	return {once: failsTest(undefined), sampled: failsTest(bySeeds), notes: bySeeds.notes.length};
+	return {
+		once: failsTest(undefined),
+		sampled: failsTest(bySeeds),
+		notes: bySeeds.notes,
+		others: bySeeds.blockers,
+	};
 }
 
 test('a failure that the baseline has with other seeds is no regression', async t => {
 	const text = withGuestsOn('n1');
-	t.deepEqual(await compared(text, `${text}\n# A comment`), {
-		once: true,
-		sampled: false,
-		notes: 1,
-	});
+	const {notes, ...found} = await compared(text, `${text}\n# A comment`);
+	t.deepEqual(found, {once: true, sampled: false, others: []});
+	t.regex(
+		notes.join(),
+		/^“any” failed with (\d+) of \d+ seeds, and in the baseline with \1, so chance can explain it\.$/,
+	);
 });
 
 test('a failure that the baseline has now and then is a regression if it comes every time', async t => {
 	const [before, after] = [withGuestsOn('n1', 'n1', 'n1'), withGuestsOn('n1', 'n2', 'n3')];
-	t.deepEqual(await compared(before, after, {outcomeBefore: 'failed'}), {
-		once: false,
-		sampled: true,
-		notes: 1,
+	const {notes, ...found} = await compared(before, after, {outcomeBefore: 'failed'});
+	t.deepEqual(found, {once: false, sampled: true, others: []});
+	t.regex(
+		notes.join(),
+		/^“any” failed with (\d+) of \1 seeds, and in the baseline with [1-9]\d*, which is worse\.$/,
+	);
+});
+
+test('a failure that every seed has in both designs is noted only for its amount', async t => {
+	const text = withGuestsOn('n1', 'n2', 'n3');
+	const {notes, ...found} = await compared(text, `${text}\n# A comment`, {outcomeBefore: 'failed'});
+	t.deepEqual(found, {once: false, sampled: false, others: []});
+	t.regex(
+		notes.join(),
+		/^“any” failed that badly with (\d+) of \d+ seeds, and in the baseline with \1, so chance/,
+	);
+});
+
+test('a failure that only other seeds show blocks only if the baseline lacks it', async t => {
+	const both = [
+		parseScenario(`schemaVersion: 2
+name: any
+steps: [{fault: node-kill, target: any-one-node}, {expect: {quorate: members}}, {expect: {services: running}}]`),
+	];
+	const compare = async (before: string, after: string, sameTests = ['any']) => {
+		const {result, network} = await proveWithoutAdvice(before, {scenarios: both, seed: 1});
+		const changed = await proveWithoutAdvice(after, {scenarios: both, seed: 1});
+		return compareBySeeds(
+			changed,
+			{network, result, sameTests: new Set(sameTests)},
+			{scenarios: both},
+		);
+	};
+	const found = [];
+	for (const node of ['n1', 'n2']) {
+		const text = withGuestsOn(node);
+		const same = await compare(text, `${text}\n# A comment`);
+		t.deepEqual(same.blockers, []);
+		t.false([...same.isWorse.values()].includes(true));
+		const {blockers, notes} = await compare(withGuestsOn(), text);
+		// The note is about what got worse, and not about what both designs miss.
+		t.regex(
+			notes.join(),
+			/^“any” failed with \d+ of \d+ seeds, and in the baseline with 0, which is worse\.$/,
+		);
+		found.push(...blockers);
+		t.like(await compare(withGuestsOn(), text, []), {blockers: {length: 0}, notes: {length: 0}});
+	}
+	t.regex(
+		found[0]?.reason ?? '',
+		/^In “any”, `services` fails with \d+ of \d+ seeds, and in the baseline with 0 \(“vm0[^)]*\)\. `--seed [2-9]` shows it\.$/,
+	);
+	t.like(found[0]?.costs, [{subject: 'vm0'}]);
+});
+
+test('the very same design is repeated only for a failure that its baseline did not have', async t => {
+	const text = withGuestsOn('n1');
+	t.like(await compared(text, text, {outcomeBefore: 'failed'}), {
+		sampled: false,
+		notes: {length: 0},
 	});
+	t.like(await compared(text, text), {sampled: false, notes: {length: 1}});
 });
 
 test('chance excuses no test that is new or edited', async t => {

@@ -26,6 +26,8 @@ export const PARTS: Readonly<Record<string, Part>> = {
 			'app/acceptances',
 			'app/baseline-harm',
 			'app/baseline-seeds',
+			'app/compare',
+			'app/failed-settings',
 			'app/known-costs',
 			'app/newly-unanswered',
 			'app/not-judged',

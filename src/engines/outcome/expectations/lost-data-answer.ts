@@ -1,7 +1,7 @@
 /** Judges `dataLostMax`. A failover that began in the covered time counts, even if the guest starts only after it. */
 import type {Span} from '../../interface/timeline.ts';
 import {downtimeOf} from '../harm/downtime.ts';
-import {listLostWrites, lostWritesWords} from '../harm/lost-writes.ts';
+import {listLostWrites, type LostWrites, lostWritesWords} from '../harm/lost-writes.ts';
 import {divergedCopies} from '../harm/split-brains.ts';
 import {replicasMayLag} from '../harm/stale-replicas.ts';
 import {guestsText} from '../words.ts';
@@ -44,14 +44,14 @@ export function judgeLostData(
 	if (lostMs > durationMsMax) {
 		return {status: 'unknown', found: `${found}; no engine shows how full the send buffer was`};
 	}
-	if (losses.some(({source}) => source === 'replica') && replicasMayLag(network)) {
-		const why =
-			'replication is so slow that it may never catch up; `traffic.changedPerDay` decides that';
-		return {status: 'unknown', found: why};
-	}
-	const doubt = doubtAboutData(asked, context, covered);
+	const doubt = doubtAboutJobs(network, losses) ?? doubtAboutData(asked, context, covered);
 	return doubt === null ? {status: 'pass', found, ...figure} : {status: 'unknown', found: doubt};
 }
+
+const doubtAboutJobs = (network: Case['network'], losses: readonly LostWrites[]): string | null =>
+	losses.some(({source}) => source === 'replica') && replicasMayLag(network)
+		? 'replication is so slow that it may never catch up; `traffic.changedPerDay` decides that'
+		: null;
 
 /** Says why guests may lose more than their failovers show. */
 function doubtAboutData(

@@ -1,6 +1,14 @@
 /** Writes that a failover loses are harm, and `dataLostMax` limits them. */
 import test from 'ava';
+import {deviceId} from '../../../../src/core/ids.ts';
+import {
+	listLostWrites,
+	type LostWrites,
+	lostWritesWords,
+} from '../../../../src/engines/outcome/harm/lost-writes.ts';
 import {chaosTest} from '../../../_support/chaos.ts';
+import {ran} from '../../../_support/history.ts';
+import {networkOf} from '../../../_support/networks.ts';
 import {storedGuests} from '../../../_support/stored-guests.ts';
 
 const ZFS = storedGuests('zfs');
@@ -127,4 +135,95 @@ test('a guest that stays down has lost nothing on shared storage, and no answer 
 test('an unknown guest and a limit without a unit are refused', async t => {
 	await t.throwsAsync(limited(ZFS, [CRASH], {db: '1min'}), {message: /has no "db"/});
 	await t.throwsAsync(limited(ZFS, [CRASH], 'none'), {message: /dataLostMax/});
+});
+
+test('the words name the copy, the amount and why it is that much', t => {
+	const failover = {fromMs: 0, toMs: 1};
+	const loss = (name: string, source: LostWrites['source'], lostMs: number): LostWrites => ({
+		name,
+		source,
+		lostMs,
+		behindMs: 0,
+		bufferedMs: 0,
+		failover,
+	});
+	const words = (...losses: readonly LostWrites[]) => lostWritesWords(networkOf(ZFS), losses);
+	t.deepEqual(
+		words(loss('vm2', 'replica', 60_000), loss('vm3', 'drbd', 5000), loss('vm1', 'replica', 1000)),
+		[
+			'vm1 and vm2 restarted from a replica, losing up to 1 min of writes',
+			'vm3 restarted from another DRBD copy, losing up to 5 s of writes, which protocol A confirms before it sends them',
+		],
+	);
+	t.deepEqual(words({...loss('vm1', 'drbd', Infinity), behindMs: 1}), [
+		'vm1 restarted from another DRBD copy, losing any amount of writes, as replication had fallen behind',
+	]);
+});
+
+test('a replica is behind until its job is tried again, which takes longer after a longer outage', async t => {
+	const after = (cut: string, wait: string) =>
+		minutesLost(ZFS, [
+			{fault: 'cable-cut', target: 'cable:n1-st', id: 'cut'},
+			{wait: cut},
+			{heal: 'cut'},
+			{wait},
+			CRASH,
+		]);
+	for (const [cutMin, pauseMin] of [
+		[4, 5],
+		[5, 10],
+		[15, 15],
+		[30, 30],
+	] as const) {
+		t.is(await after(`${cutMin}min`, `${pauseMin - 1}min`), cutMin + pauseMin - 1 + 15);
+		t.is(await after(`${cutMin}min`, `${pauseMin + 1}min`), 15);
+	}
+});
+
+test('a second outage before the next try continues the first, and a later one begins anew', async t => {
+	const cut = {fault: 'cable-cut', target: 'cable:n1-st'};
+	const after = (wait: string) =>
+		minutesLost(ZFS, [
+			{...cut, id: 'first'},
+			{wait: '4min'},
+			{heal: 'first'},
+			{wait},
+			cut,
+			{wait: '2min'},
+			CRASH,
+		]);
+	t.is(await after('3min'), 4 + 3 + 2 + 15);
+	t.is(await after('6min'), 2 + 15);
+});
+
+test('a node that crashed and is back before the failover ends does not restore what it wrote alone', t => {
+	const network = networkOf(DRBD);
+	const lostMs = (ending: 'killed' | 'stopped') => {
+		const run = ran('alone', ({at}) => {
+			at(0).holds('n1', 'service:vm1', true);
+			at(61_000).device('n1', ending);
+			at(200_000).holds('n2', 'service:vm1', true);
+			at(300_000).phase('faults', 'end');
+		});
+		const view = (atMs: number, node: string, ...members: readonly string[]) =>
+			({
+				kind: 'storage',
+				seq: 0,
+				atMs,
+				store: 'drbd:vms',
+				state: 'available',
+				node: deviceId(node),
+				members: members.map(deviceId),
+			}) as const;
+		const views = [
+			view(0, 'n1', 'n1', 'n2'),
+			view(1000, 'n1', 'n1'),
+			view(1000, 'n2', 'n2'),
+			view(150_000, 'n2', 'n1', 'n2'),
+		];
+		const events = [...run.events, ...views].sort((a, b) => a.atMs - b.atMs);
+		return listLostWrites(network, {...run, events}).map(loss => loss.lostMs);
+	};
+	t.deepEqual(lostMs('killed'), [60_000]);
+	t.deepEqual(lostMs('stopped'), []);
 });
