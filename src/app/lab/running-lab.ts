@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import {bug, usage} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
+import {intersection, intersects} from '../../core/sets.ts';
 import {startOnNode} from '../../engines/docker/attached/testcontainers.ts';
 import {partitionsAfter} from '../../engines/interface/partitions.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -106,7 +107,7 @@ function endingOf(test: LabTest): Ending {
 	const {engine, scenario, watched} = test;
 	const open = scenario.watched();
 	// An expectation that has thrown needs no more time.
-	const hasThrown = open.length > 0 && !open.some(expectation => watched.includes(expectation));
+	const hasThrown = open.length > 0 && !intersects(open, watched);
 	if (hasThrown || !scenario.isUnfinished()) {
 		return {run: snapshotRun(test), removed: engine.down(), isWatching: false};
 	}
@@ -225,7 +226,7 @@ function clusterMembers(
 			const quorate = (await partitions('quorate()')).flatMap(partition =>
 				partition.quorate ? partition.nodes : [],
 			);
-			return memberIds(design.network).filter(node => quorate.includes(node));
+			return intersection(memberIds(design.network), quorate);
 		}),
 		roundTrip: member(
 			'roundTrip',

@@ -3,6 +3,7 @@ import {invalid} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {suggest} from '../../core/nearest.ts';
 import {counted, joined, listed} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 import {PINGS_MAX} from '../../model/design/schema/pings.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
@@ -71,7 +72,7 @@ export function placeRuns(
 		between: first.between,
 		over: over ?? first.over,
 		runs: withSmallestPackets([...runsOf(first), ...others.flatMap(runsOf)]),
-		doubts: [...new Set([first, ...others].flatMap(doubtsIn))],
+		doubts: unique([first, ...others].flatMap(doubtsIn)),
 	}));
 	const others = [...byFirstRun.keys()].filter(
 		run => !found.some(placedRun => placedRun.run === run),
@@ -131,8 +132,7 @@ function runsOfPairs(network: Network, runs: readonly PingRun[]): readonly PingR
 	);
 }
 
-const targetsText = (runs: readonly PingRun[]): string =>
-	listed([...new Set(runs.map(pingTargetOf))]);
+const targetsText = (runs: readonly PingRun[]): string => listed(unique(runs.map(pingTargetOf)));
 
 function runsTo(target: string, all: readonly PingRun[]): readonly PingRun[] {
 	const runs = all.filter(({to}) => to.includes(target));

@@ -2,6 +2,7 @@
 import {setTimeout} from 'node:timers/promises';
 import type {ContainerInfo} from 'dockerode';
 import {unavailable} from '../../core/errors.ts';
+import {unique} from '../../core/sets.ts';
 import {dockerInfo, statusOf, unlessGone, type DockerClient} from './client.ts';
 import {CONFINED, createContainer, helperName, labels, type RunIdentity} from './containers.ts';
 import {LABEL, NOBODY} from './labels.ts';
@@ -40,7 +41,7 @@ export async function listLabs(
 	{withSurveys = false}: Listing = {},
 ): Promise<readonly LabInfo[]> {
 	const containers = await labContainers(client, LABEL.run);
-	const runs = [...new Set(containers.map(runOf))].sort();
+	const runs = unique(containers.map(runOf)).sort();
 	const labs = await Promise.all(
 		runs.map(async run => {
 			const runContainers = containers.filter(container => runOf(container) === run);

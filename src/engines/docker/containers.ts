@@ -2,6 +2,7 @@
 import type Docker from 'dockerode';
 import type {Container} from 'dockerode';
 import {unavailable} from '../../core/errors.ts';
+import {unique} from '../../core/sets.ts';
 import type {Device} from '../../model/network/network.types.ts';
 import {bareErrorMessage, statusOf, type DockerClient} from './client.ts';
 import {LABEL} from './labels.ts';
@@ -148,7 +149,7 @@ function capabilitiesOf({
 		...(routes ? ROUTING_CAPABILITIES : []),
 		...(managesGuests ? MANAGER_CAPABILITIES : []),
 	];
-	return [...new Set(all)];
+	return unique(all);
 }
 
 export const containerName = (run: string, device: string): string => `ringproof-${run}-${device}`;

@@ -1,6 +1,7 @@
 /** Builds a container's /etc/hosts. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
+import {serversOf} from '../../model/network/queries/lookup.ts';
 import type {AttachRequest} from '../interface/attach.types.ts';
 
 /** The names that only attached containers know. */
@@ -26,9 +27,7 @@ export function hostsText(
 
 /** The line `address name` for every server. */
 export function hostsLines(network: Network, {id: at}: Pick<Device, 'id'>): readonly string[] {
-	return network.devices
-		.filter(({kind}) => kind === 'server')
-		.flatMap(({id}) => lineFor(network, id, {server: id, at}));
+	return serversOf(network).flatMap(({id}) => lineFor(network, id, {server: id, at}));
 }
 
 type Lookup = {readonly server: DeviceId; readonly at: DeviceId};

@@ -1,4 +1,5 @@
 /** The part of a design that a lab builds: storage that needs a kernel module, hardware or a vendor's firmware is left to the simulator. */
+import {unique} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arraysServing} from '../../model/network/queries/arrays.ts';
 import {hasBoundPaths} from '../../model/network/queries/disk-paths.ts';
@@ -91,5 +92,5 @@ const NEEDS_HOST_ROOT: StorageAdapters<Network, readonly string[]> = {
 /** Names the lab's storage servers that the kernel serves only as the host's own root, and not in a user namespace. */
 export function serversNeedingHostRoot(network: Network): readonly string[] {
 	const {workload} = labNetwork(network);
-	return [...new Set(applyAdapters(workload, NEEDS_HOST_ROOT, network).flat())];
+	return unique(applyAdapters(workload, NEEDS_HOST_ROOT, network).flat());
 }

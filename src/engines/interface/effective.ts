@@ -11,6 +11,7 @@
  */
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {sum} from '../../core/lists.ts';
+import {unique, without} from '../../core/sets.ts';
 import type {
 	Cable,
 	Device,
@@ -150,7 +151,7 @@ export function partedPeers(device: DeviceId, active: readonly Effect[]): readon
 			? effect.servers.filter(server => server !== device)
 			: [],
 	);
-	return [...new Set(peers)];
+	return unique(peers);
 }
 
 /** The addresses with which a server exchanges no packets. Its own are left out. */
@@ -318,7 +319,7 @@ function worst(actions: readonly ('kill' | 'stop' | 'reboot' | 'freeze')[]): Run
 
 /** The devices whose power these effects touch, each once. */
 export function devicesWithPowerEffects(effects: readonly Effect[]): readonly DeviceId[] {
-	return [...new Set(effects.filter(isOfPower).map(effect => effect.device))];
+	return unique(effects.filter(isOfPower).map(effect => effect.device));
 }
 
 const isOfPower = (effect: Effect) => effect.kind === 'device' || effect.kind === 'supply';
@@ -328,8 +329,5 @@ export function touchedBy({
 	before,
 	after,
 }: Readonly<Record<'before' | 'after', readonly Effect[]>>): readonly Effect[] {
-	return [
-		...before.filter(effect => !after.includes(effect)),
-		...after.filter(effect => !before.includes(effect)),
-	];
+	return [...without(before, after), ...without(after, before)];
 }

@@ -1,6 +1,7 @@
 /** Who is together with whom, and who has quorum, in the meaning of the timeline and the verdict. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {intersects} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {followBeliefs, isQuorate} from './beliefs.ts';
@@ -25,7 +26,7 @@ export function partitionsAfter(
 	const groups = disjointGroups(running.filter(({quorate}) => quorate));
 	const keyOf = ({node, members, quorate}: (typeof running)[number]): string | number => {
 		if (quorate) {
-			return groups.findIndex(group => group.some(nodeid => members.includes(nodeid)));
+			return groups.findIndex(group => intersects(group, members));
 		}
 		return members.length === 0 ? node : members.toSorted((a, b) => a - b).join(' ');
 	};

@@ -1,3 +1,4 @@
+import {without} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import type {HistoryEvent} from './history.types.ts';
@@ -9,9 +10,7 @@ export function partsNotUp(
 	history: readonly HistoryEvent[],
 	unwatched: readonly string[] = [],
 ): readonly string[] {
-	return degradedParts(network, followWorkload().read(history))
-		.filter(name => !unwatched.includes(name))
-		.map(partText);
+	return without(degradedParts(network, followWorkload().read(history)), unwatched).map(partText);
 }
 
 function partText(name: string): string {

@@ -3,6 +3,7 @@ import type {Network, Server} from '../../model/network/network.types.ts';
 import type {StackEnd} from '../../model/network/workload.types.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
+import {serversOf} from '../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {ProbePath} from './probe.types.ts';
 
@@ -38,7 +39,7 @@ function beneath({overlays}: Network, end: StackEnd): StackEnd {
  * that the first cannot reach are left out, because a design may have separate networks.
  */
 function serverEnds(network: Network): readonly StackEnd[] {
-	const servers = network.devices.filter(({kind}) => kind === 'server') as readonly Server[];
+	const servers = serversOf(network) as readonly Server[];
 	const nodes = nodesOf(network);
 	const storage = sharedStores(network).flatMap(store => store.ends);
 	const ends = servers

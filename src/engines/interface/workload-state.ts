@@ -12,6 +12,7 @@ import type {Guest} from '../../model/network/workload.types.ts';
 import type {Happening, HistoryEvent, StoreState} from './history.types.ts';
 import {keyJoiner} from '../../core/key-joiner.ts';
 import {memoize} from '../../core/memoize.ts';
+import {isSubset, unique} from '../../core/sets.ts';
 import {haGuests} from '../../model/workload/ha-rules.ts';
 import {lacksPathToDisk, storageGaps, usersAsBuilt} from '../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
@@ -151,7 +152,7 @@ export function usableStores(
 	const canAnyClientWrite = [...clients].some(
 		([node, view]) => !downNodes.has(node) && isAvailable(view),
 	);
-	const views = [...new Set([...monitors.keys(), ...clients.keys()])].map(node => {
+	const views = unique([...monitors.keys(), ...clients.keys()]).map(node => {
 		const canWrite = clients.has(node)
 			? isAvailable(clients.get(node))
 			: canAnyClientWrite && isAvailable(monitors.get(node));
@@ -187,7 +188,7 @@ export function isWorkloadHealthy(
 	state: WorkloadState,
 	unwatched: readonly string[] = [],
 ): boolean {
-	return degradedParts(network, state).every(name => unwatched.includes(name));
+	return isSubset(degradedParts(network, state), unwatched);
 }
 
 /** Names the stores of which some node does not see all members, and the addresses and leases without exactly one holder. */

@@ -4,6 +4,7 @@ import {maxOf, minOf} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import {formatBytes, formatRateBps} from '../../core/quantity-text.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {unique} from '../../core/sets.ts';
 import {
 	ASSUMPTIONS,
 	type AssumptionId,
@@ -116,7 +117,7 @@ function ratesText({cables, guesses}: Network): string | null {
 	if (rates.length === 0) {
 		return null;
 	}
-	const speeds = [...new Set([minOf(rates), maxOf(rates)].map(formatRateBps))].join(' to ');
+	const speeds = unique([minOf(rates), maxOf(rates)].map(formatRateBps)).join(' to ');
 	return `${guessed.length === cables.length ? 'The cables' : 'Cables without a stated rate'} have a speed of ${speeds}.`;
 }
 

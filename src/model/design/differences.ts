@@ -2,6 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {isSameJson} from '../../core/merge-patch.ts';
 import {isMapping} from '../../core/ranges.ts';
+import {unique} from '../../core/sets.ts';
 import {specOf} from './load-design.ts';
 import {designSchema} from './schema/design.ts';
 import {effectAt, type KeyEffect} from './schema/key-effects.ts';
@@ -27,7 +28,7 @@ export function listDesignDifferences(
 		if (entriesBefore === undefined || entriesAfter === undefined || countsAsOne(difference)) {
 			return [difference];
 		}
-		return [...new Set([...entriesBefore.keys(), ...entriesAfter.keys()])].flatMap(key =>
+		return unique([...entriesBefore.keys(), ...entriesAfter.keys()]).flatMap(key =>
 			compare({path: [...path, key], before: entriesBefore.get(key), after: entriesAfter.get(key)}),
 		);
 	};

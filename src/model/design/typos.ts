@@ -8,6 +8,7 @@ import {cleanPasted} from '../../core/pasted.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {isMapping, RANGE} from '../../core/ranges.ts';
 import {readYaml} from '../../core/yaml.ts';
+import {unique} from '../../core/sets.ts';
 
 /** A possible typo, such as a switch that is defined as `swtich1` and used as `switch1`. */
 export type Typo = {
@@ -41,7 +42,7 @@ export function findPossibleTypos(
 	const named = problems.flatMap(({code, word}) =>
 		code === 'unknown-name' ? (word?.split('.') ?? []) : [],
 	);
-	const unknownNames = [...new Set(named)].slice(0, 50);
+	const unknownNames = unique(named).slice(0, 50);
 	const troubledLines = new Set(problems.map(({place}) => place?.line));
 	const correct = (
 		{text, place}: Word,
@@ -72,7 +73,7 @@ export function findPossibleTypos(
 	const names = words
 		.filter(({isKey}) => isKey)
 		.flatMap(word =>
-			[...new Set(unknownNames.flatMap(name => respelt(word.text, name) ?? []))].map(meant => ({
+			unique(unknownNames.flatMap(name => respelt(word.text, name) ?? [])).map(meant => ({
 				...correct(word, meant, nameProblem(word.text, meant)),
 				explainsMin: 2,
 			})),

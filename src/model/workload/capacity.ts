@@ -9,6 +9,7 @@ import {memoize} from '../../core/memoize.ts';
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES} from '../network/assumptions.ts';
 import type {Network} from '../network/network.types.ts';
 import type {Guest} from '../network/workload.types.ts';
+import {serversOf} from '../network/queries/lookup.ts';
 import {fullCopiesOf, sharedStores} from './storage/index.ts';
 
 export type ServerMemory = {
@@ -22,7 +23,7 @@ export type ServerMemory = {
 /** The memory use of each server that states its memory. */
 export const serverMemory = memoize((network: Network): ReadonlyMap<DeviceId, ServerMemory> => {
 	const memory = new Map<DeviceId, ServerMemory>();
-	for (const {id, resources} of network.devices.filter(device => device.kind === 'server')) {
+	for (const {id, resources} of serversOf(network)) {
 		const totalBytes = resources?.memoryBytes ?? null;
 		if (totalBytes !== null) {
 			const daemons = sharedStores(network).map(({memoryBytes}) => memoryBytes.get(id) ?? 0);
@@ -94,8 +95,7 @@ export function diskUsage(network: Network): readonly DiskUsage[] {
 	const copies = fullCopiesOf(network);
 	const local = network.workload.services.filter(({storage}) => storage === 'local');
 	const bytesOf = (guests: typeof local): number => sum(guests.map(({diskBytes}) => diskBytes));
-	return network.devices
-		.filter(device => device.kind === 'server')
+	return serversOf(network)
 		.map(({id, resources}) => ({
 			server: id,
 			totalBytes: resources?.diskBytes ?? null,

@@ -2,6 +2,7 @@
 import type {HaService} from '../cluster/ha/ha.types.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
+import {unique} from '../../core/sets.ts';
 import type {Network} from '../network/network.types.ts';
 import {withoutWayToCeph} from '../network/queries/ceph-clients.ts';
 import {haManagerOf, movedGuests, reachableHosts} from '../network/queries/moved-guests.ts';
@@ -42,7 +43,7 @@ export const haGuests = memoize((network: Network): readonly HaGuest[] => {
 				const allowed = new Set(tier);
 				const nodes = inOrder.filter(node => allowed.has(node));
 				const unfit = nodes.filter(node => isUnlucky(guest, node));
-				return [...new Set([...unfit, ...nodes])];
+				return unique([...unfit, ...nodes]);
 			});
 			// Proxmox VE's flag is on by default. It stays off for a guest outside its rule, which it would move away at once.
 			// `triesLowerTiers` holds only for Pacemaker.
@@ -61,12 +62,10 @@ export const haGuests = memoize((network: Network): readonly HaGuest[] => {
 				maxRelocate: guest.maxRelocate ?? undefined,
 				togetherWith: namesWith(name).filter(other => other !== name),
 				// This follows create_implicit_negative_resource_affinity_rules in Rules/ResourceAffinity.pm.
-				apartFrom: [
-					...new Set([
-						...set.flatMap(({apartFrom}) => apartFrom),
-						...guest.apartFrom.flatMap(namesWith),
-					]),
-				].filter(other => sets.get(other) !== set),
+				apartFrom: unique([
+					...set.flatMap(({apartFrom}) => apartFrom),
+					...guest.apartFrom.flatMap(namesWith),
+				]).filter(other => sets.get(other) !== set),
 			};
 		})
 		.sort(({guest: a}, {guest: b}) =>

@@ -7,6 +7,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {sum} from '../../core/lists.ts';
+import {unique} from '../../core/sets.ts';
 import {candidateNodes, selectNode} from '../cluster/ha/select-node.ts';
 import type {Network} from '../network/network.types.ts';
 import {freeMemoryBytes} from './capacity.ts';
@@ -35,7 +36,7 @@ export function overflowsInAnyOrder(
 ): readonly Overflow[] {
 	const leaving = haGuests(network).filter(({home}) => lost.includes(home));
 	const allBytes = bytesOf(leaving);
-	const tight = [...new Set(leaving.flatMap(({tiers}) => tiers.flat()))].filter(
+	const tight = unique(leaving.flatMap(({tiers}) => tiers.flat())).filter(
 		node => isOnline(node) && freeMemoryBytes(network, node) < allBytes,
 	);
 	if (tight.length === 0 || leaving.every(isNumbered) || !dependsOnOrder(network, leaving)) {

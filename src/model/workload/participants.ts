@@ -1,7 +1,7 @@
 /** Finds the servers that form a cluster, with or without corosync. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../network/network.types.ts';
-import {memberIds} from '../network/queries/lookup.ts';
+import {memberIds, serverIds} from '../network/queries/lookup.ts';
 import {sharedStores} from './storage/index.ts';
 
 /** Returns corosync's nodes. Without corosync, it returns the servers that share storage or an address, in the network's order. */
@@ -22,7 +22,5 @@ export function participants({cluster, workload, devices}: Network): readonly De
 /** The servers that a scenario takes as the nodes: the participants, or all servers of a design that has none. */
 export function nodesOf(network: Network): readonly DeviceId[] {
 	const servers = participants(network);
-	return servers.length > 0
-		? servers
-		: network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
+	return servers.length > 0 ? servers : serverIds(network);
 }

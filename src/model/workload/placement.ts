@@ -7,6 +7,7 @@ import {type ClusterView, nodeToKeep, selectNode} from '../cluster/ha/select-nod
 import {RELOCATIONS_MAX} from '../cluster/ha/times.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
+import {unique, without} from '../../core/sets.ts';
 import type {Network} from '../network/network.types.ts';
 import {reachableHosts, restartedGuests} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';
@@ -95,7 +96,7 @@ const indexOf = memoize((network: Network) => {
 		managed: haGuestsByName(network),
 		leased: new Set(restartedGuests(network).map(({name}) => name)),
 		bySize: services.toSorted(largestFirst),
-		hypervisors: [...new Set(services.map(({server}) => server))],
+		hypervisors: unique(services.map(({server}) => server)),
 	};
 });
 
@@ -186,7 +187,7 @@ function whyNoNode(
 	return {
 		kind: 'kept-apart',
 		others: apartFrom.filter(name => preferred.some(node => view.nodesOf(name).includes(node))),
-		untried: online.flat().filter(node => !taken.includes(node)),
+		untried: without(online.flat(), taken),
 	};
 }
 

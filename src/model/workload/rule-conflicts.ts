@@ -1,4 +1,5 @@
 /** HA rules that contradict each other, or that Proxmox VE refuses (pve-ha-manager, Rules.pm and Rules/ResourceAffinity.pm). */
+import {intersects} from '../../core/sets.ts';
 import type {Network} from '../network/network.types.ts';
 import {hasHaManager} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';
@@ -42,7 +43,7 @@ export function ruleConflicts(network: Network): readonly RuleConflict[] | null 
 		preferred.every(node => named(apartFrom).some(({home}) => home === node));
 	return [
 		find('together-and-apart', ({guest, togetherWith}) =>
-			guest.apartFrom.some(name => togetherWith.includes(name)),
+			intersects(guest.apartFrom, togetherWith),
 		),
 		find('priorities', ({guest}) => isProxmox && guest.nodeRule === 'ranked'),
 		find('different-node-rules', ({name}) => {

@@ -2,6 +2,7 @@
  * Whether a cluster that runs is still the one that was proven. Both are networks, the running one made by the import of its
  * files; what no file describes is not compared, and neither are machines whose files are not there.
  */
+import {unique, without} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {compareCables} from './cables.ts';
 import {withoutKept} from './kept.ts';
@@ -93,7 +94,7 @@ export function compareWithRunning(
 		differences: [...differences, ...cables.differences].toSorted((a, b) => rank(a) - rank(b)),
 		untold: [
 			...unreadMachines,
-			...parts.filter(part => !described.includes(part)).map(({title}) => title),
+			...without(parts, described).map(({title}) => title),
 			...cables.untold,
 		],
 		defects: open.filter(({kind}) => kind === 'conflict').map(({text}) => text),
@@ -104,7 +105,7 @@ export function compareWithRunning(
 }
 
 function differencesOf(wanted: Traits, there: Traits): readonly Difference[] {
-	const names = [...new Set([...wanted.keys(), ...there.keys()])];
+	const names = unique([...wanted.keys(), ...there.keys()]);
 	return names.flatMap(what => {
 		const [provenTrait, other] = [wanted.get(what), there.get(what)];
 		const weight = weightOf(provenTrait, other);

@@ -1,4 +1,5 @@
 /** The parts of a design that `audit` compares, in the order of its report. */
+import {intersects} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {diskServer} from '../../model/network/queries/disk-server.ts';
 import {addCluster, addFencing} from './cluster.ts';
@@ -26,7 +27,7 @@ import type {AuditedPart} from './traits.types.ts';
 const hasGuests = ({workload}: Network): boolean => workload.services.length > 0;
 
 const knowsHa = (formats: readonly string[]): boolean =>
-	['ha-manager status', 'HA configuration', 'Pacemaker CIB'].some(name => formats.includes(name));
+	intersects(['ha-manager status', 'HA configuration', 'Pacemaker CIB'], formats);
 
 const hasPacemaker = ({cluster}: Network): boolean => (cluster?.fencing ?? null) !== null;
 

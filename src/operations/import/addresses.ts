@@ -1,6 +1,7 @@
 /** Address arithmetic for both families, for the addresses that an import has to choose itself. */
 import {Address4, Address6} from 'ip-address';
 import {addressBits, isIpv6} from '../../core/address-family.ts';
+import {unique} from '../../core/sets.ts';
 import {
 	freeHostFrom,
 	isInSubnet,
@@ -58,8 +59,8 @@ export const hostWithoutPort = (text: string): string =>
 	/^\[([^\]]+)\]/.exec(text)?.[1] ?? text.replace(/^([^:]+):\d+$/, '$1');
 
 /** The addresses and names in a list as Ceph writes it: `10.0.0.1, fd00::2` or `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]`. */
-export const hostsIn = (text: string): readonly string[] => [
-	...new Set(
+export const hostsIn = (text: string): readonly string[] =>
+	unique(
 		text
 			.split(/[\s,;]+/)
 			.filter(Boolean)
@@ -72,8 +73,7 @@ export const hostsIn = (text: string): readonly string[] => [
 				),
 			)
 			.map(host => canonical(host) ?? host),
-	),
-];
+	);
 
 export const isPrivate = (address: string): boolean =>
 	isPrivateAddress(withoutPrefixLength(address));

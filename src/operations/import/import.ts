@@ -9,6 +9,7 @@ import {listed, counted} from '../../core/text.ts';
 import type {PurposeName} from '../../model/design/presets/purposes.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {withChecksum} from '../../core/checksum.ts';
+import {intersection, unique} from '../../core/sets.ts';
 import {buildImportedCluster, type ImportedCluster} from './cluster/cluster.ts';
 import {plainName} from './cluster/names.ts';
 import type {MachineFacts, Unread} from './facts.types.ts';
@@ -117,7 +118,7 @@ export function importFiles(
 		questions: questions.filter(({text}) => !confirmed.includes(text)),
 		unread,
 		unknownFiles,
-		formats: [...new Set(facts.formats)],
+		formats: unique(facts.formats),
 		...cablingOf(cluster, wired),
 	};
 }
@@ -152,15 +153,14 @@ function cablingOf(
 	wired: Wired | null,
 ): Pick<Imported, 'seen' | 'openNetworks'> {
 	const {told: knownNics = [], open = []} = wired ?? {};
-	const neighbours = nicsIn(cluster, 'neighbours').filter(nic => knownNics.includes(nic));
+	const neighbours = intersection(nicsIn(cluster, 'neighbours'), knownNics);
 	return {seen: {speeds: nicsIn(cluster, 'speeds'), neighbours}, openNetworks: open};
 }
 
-const nicsIn = ({nodes}: ImportedCluster, key: 'speeds' | 'neighbours'): readonly string[] => [
-	...new Set(
+const nicsIn = ({nodes}: ImportedCluster, key: 'speeds' | 'neighbours'): readonly string[] =>
+	unique(
 		nodes.flatMap(({name, facts}) => facts?.[key].map(({value}) => `${name}.${value.nic}`) ?? []),
-	),
-];
+	);
 
 function draftOf(cluster: ImportedCluster, wiring: Wired['wiring'], notes: Notes): DesignSpec {
 	const {facts, nodes, members, tunnels} = cluster;

@@ -1,5 +1,6 @@
 /** The one way in which a measured round trip gets into a design: as an entry of `pings`. */
 import {groupBy} from '../../core/group-by.ts';
+import {without} from '../../core/sets.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {crossedBy, pingedPath} from '../../model/network/delays/ping-paths.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -39,7 +40,7 @@ export function putPings(
 		// A new entry that replaces all older ones takes the first one's place, and so its comments.
 		spec.pings =
 			replaced.length === 0 || staysLast
-				? [...entries.filter(existing => !replaced.includes(existing)), entry]
+				? [...without(entries, replaced), entry]
 				: entries.flatMap(existing =>
 						existing === replaced[0] ? entry : replaced.includes(existing) ? [] : existing,
 					);
@@ -58,7 +59,7 @@ function olderPings(
 	}
 	// The same output must not count twice.
 	const dropped = all.filter(old => setAside.has(old) || isSameRun(old, entry));
-	const kept = all.filter(old => !dropped.includes(old));
+	const kept = without(all, dropped);
 	// The entries that count now are the last one without `addsUp`, and all after it.
 	const counting = kept.slice(
 		Math.max(

@@ -3,6 +3,7 @@ import {joined} from '../../core/text.ts';
 import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
+import {unique} from '../../core/sets.ts';
 import type {Failure} from '../../judge/impact/catalogue/index.ts';
 import {severityOf} from '../../judge/impact/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
@@ -182,7 +183,7 @@ function nodesOf(design: Network): readonly Failure[] {
 		...(design.cluster === null ? unclustered : memberIds(design)),
 		...hosts,
 	].toSorted(naturalOrder);
-	return [...new Set([...monitors.toSorted(naturalOrder), ...others])].map(node =>
+	return unique([...monitors.toSorted(naturalOrder), ...others]).map(node =>
 		serverPart(design, node),
 	);
 }

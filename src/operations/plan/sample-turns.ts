@@ -6,6 +6,7 @@ import type {Plan, Section} from './plan.types.ts';
 import type {StopAssessment} from './stop/assess.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 
 /** The largest number of nodes for which every turn is simulated. */
 const FULLY_SIMULATED_MAX = 6;
@@ -65,7 +66,7 @@ function similarityKey({start: {network}, halted, moves, pinned, losses}: StopAs
 			dataHosts.some(device => isOwn({device})),
 		]),
 		network.workload.ceph?.monitors.some(isOwn),
-		[...new Set(guests)].sort(),
+		unique(guests).sort(),
 		losses.map(({aspect, consequence}) => [aspect, consequence]),
 	]);
 }

@@ -5,6 +5,7 @@ import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {unique} from '../../core/sets.ts';
 import {describeWorstLosses} from '../../judge/impact/words/index.ts';
 import {idsOf, proxmoxVersion, serversWithoutHbas} from '../procedures/servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -196,26 +197,22 @@ function wavesOf({design, surviving}: PlanStart): readonly Wave[] {
 	const virtual = new Set(guestMachines(design).map(({machine}) => machine));
 	const isUp = (server: DeviceId): boolean => surviving.powered.has(server) && !virtual.has(server);
 	const monitors = (workload.ceph?.monitors ?? []).map(({device}) => device);
-	const nodes = [
-		...new Set([
-			...memberIds(design),
-			...workload.services.map(({server}) => server),
-			...(workload.ceph?.osdHosts ?? []).map(({device}) => device),
-			...monitors,
-			...workload.addresses.flatMap(({holders}) =>
-				cluster === null ? holders.map(({device}) => device) : [],
-			),
-		]),
-	].filter(isUp);
+	const nodes = unique([
+		...memberIds(design),
+		...workload.services.map(({server}) => server),
+		...(workload.ceph?.osdHosts ?? []).map(({device}) => device),
+		...monitors,
+		...workload.addresses.flatMap(({holders}) =>
+			cluster === null ? holders.map(({device}) => device) : [],
+		),
+	]).filter(isUp);
 	// Pacemaker fences or stops a minority, so its nodes go together.
 	const stopsMonitorsLast = monitors.length > 0 && haManagerOf(design) !== 'pacemaker';
 	const arbiter = cluster?.qdevice?.device;
-	const supporting = [
-		...new Set([
-			...stores.flatMap(({ends, dataHosts}) => [...dataHosts, ...ends.map(({device}) => device)]),
-			...(arbiter === undefined ? [] : [arbiter]),
-		]),
-	].filter(server => isUp(server) && !nodes.includes(server));
+	const supporting = unique([
+		...stores.flatMap(({ends, dataHosts}) => [...dataHosts, ...ends.map(({device}) => device)]),
+		...(arbiter === undefined ? [] : [arbiter]),
+	]).filter(server => isUp(server) && !nodes.includes(server));
 	return [
 		{
 			servers: nodes.filter(node => stopsMonitorsLast && !monitors.includes(node)),

@@ -10,6 +10,7 @@ import {
 	TOOLS,
 } from './stop-or-migrate-guests.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import {asRanges, type Bracket, bracket, nodeSelector, runOn} from './shell.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {isProxmoxNode, proxmoxVersion} from './servers.ts';
@@ -124,7 +125,7 @@ export function allGuestsShutDown(
 			within: '5min',
 		},
 	});
-	const homes = [...new Set(network.workload.services.map(({server}) => server))];
+	const homes = unique(network.workload.services.map(({server}) => server));
 	const target = nodeSelector(network, homes);
 	return bracket(
 		{

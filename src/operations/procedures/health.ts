@@ -6,6 +6,7 @@ import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests
 import type {DeviceId} from '../../core/ids.ts';
 import type {Commands, Instruction} from './step.types.ts';
 import {shellLine} from '../../core/shell-line.ts';
+import {unique} from '../../core/sets.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 
 export const quorumCommand = (network: Network): string =>
@@ -49,7 +50,7 @@ export function redundancyCheck(
 	const {cluster, workload, devices} = design;
 	const firstMember = members.slice(0, 1);
 	const up = (ends: readonly {readonly device: DeviceId}[]) =>
-		[...new Set(ends.map(({device}) => device))].filter(id => !off.has(id));
+		unique(ends.map(({device}) => device)).filter(id => !off.has(id));
 	const bonded = members.filter(id =>
 		devices.some(
 			device => device.id === id && device.ports.some(({over}) => over?.kind === 'bond'),
@@ -96,7 +97,7 @@ export function redundancyCheck(
 		],
 	];
 	const used = signs.filter(([applies]) => applies);
-	const texts = [...new Set(used.map(([, text]) => text))];
+	const texts = unique(used.map(([, text]) => text));
 	return {
 		text: texts.length === 0 ? 'every server answers' : texts.join('; '),
 		commands: mergeCommandBlocks(used.flatMap(([, , on, command]) => runOn(on, command))),

@@ -4,6 +4,7 @@
  */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import {nodesText} from '../../engines/outcome/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
@@ -69,10 +70,10 @@ export function migrationCheck(
 				...[...byNode].flatMap(([node, nodeGuests]) =>
 					runOn(
 						[node],
-						[...new Set(nodeGuests.map(({kind}) => queryLoop(node, kind, hasContainerQuery)))],
+						unique(nodeGuests.map(({kind}) => queryLoop(node, kind, hasContainerQuery))),
 					),
 				),
-				...runOn([...new Set([...byNode.keys(), ...targets])], NODE_COMMANDS),
+				...runOn(unique([...byNode.keys(), ...targets]), NODE_COMMANDS),
 			],
 		},
 		ifFails,

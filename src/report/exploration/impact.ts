@@ -2,6 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
+import {without} from '../../core/sets.ts';
 import {formatNameList} from '../../engines/outcome/words.ts';
 import {comparedCost, damagesData, foldRows, MINUTES_A_YEAR} from '../../judge/impact/index.ts';
 import {describeLastingLoss} from '../../judge/impact/words/index.ts';
@@ -52,7 +53,7 @@ export function weakPointsBlock(exploration: Exploration, max: number): Block | 
 	const items = sorted.map((points): ListItem => {
 		const [first] = points;
 		const sameCost = points.filter(point => costWords(point, false) === costWords(first, false));
-		const others = points.filter(point => !sameCost.includes(point));
+		const others = without(points, sameCost);
 		const also = [...groupBy(others, point => relationOf(point, first, exploration))]
 			.map(
 				([relation, related]) =>

@@ -1,5 +1,6 @@
 /** Cables, bonds and tunnels as links between devices, and the switch groups that bonds end at. */
 import {groupBy} from '../../core/group-by.ts';
+import {unique} from '../../core/sets.ts';
 import type {Cable, Device, Network, PortRef} from '../../model/network/network.types.ts';
 import {latencyText} from '../words.ts';
 import type {Legend} from './legend.ts';
@@ -111,7 +112,7 @@ function switchGroups(
 		})),
 		...bonds.map(bond => ({
 			title: 'separate switches',
-			switches: [...new Set(bond.map(({upper}) => upper.device))],
+			switches: unique(bond.map(({upper}) => upper.device)),
 		})),
 	];
 	const groups: BoxGroup[] = [];

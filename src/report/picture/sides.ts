@@ -10,6 +10,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
 import {memoize} from '../../core/memoize.ts';
+import {intersection} from '../../core/sets.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import type {BoxGroup} from './picture.types.ts';
@@ -66,7 +67,7 @@ export function lowerSwitches(network: Network, groups: readonly BoxGroup[]): Re
 		device =>
 			device.kind === 'switch' &&
 			!access.includes(device) &&
-			neighbours(device).filter(other => access.includes(other)).length > 2,
+			intersection(neighbours(device), access).length > 2,
 	);
 	const lowerOf = (siteSwitches: readonly [Device, ...Device[]]): readonly Device[] => {
 		if (witnessSites(network).has(siteSwitches[0].site ?? '')) {

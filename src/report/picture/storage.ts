@@ -7,6 +7,7 @@ import type {StorageArray} from '../../model/network/workload.types.ts';
 import {formatStorageSize} from '../sizes.ts';
 import {HBA_KINDS} from '../../model/design/storage.ts';
 import {joined} from '../../core/text.ts';
+import {isSubset} from '../../core/sets.ts';
 import type {BoxGroup} from './picture.types.ts';
 import {givenCapacityBytes} from '../../model/network/compile/answered.ts';
 
@@ -47,7 +48,7 @@ export function chassisOf(
 	return network.failureDomains.find(
 		domain =>
 			domain.devices.length === controllers.length &&
-			controllers.every(controller => domain.devices.includes(controller)) &&
+			isSubset(controllers, domain.devices) &&
 			isChassis(network, domain),
 	);
 }

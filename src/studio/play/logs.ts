@@ -1,4 +1,5 @@
 /** Logs that somebody drops on the page: explained, and played as a cluster that runs. */
+import {intersection, without} from '../../core/sets.ts';
 import {type Design, openDesign} from '../../app/design/design.ts';
 import {explain} from '../../app/explain/explain.ts';
 import {HA_QUESTION} from '../../model/draft/import-notes.ts';
@@ -40,7 +41,7 @@ export async function playLogs(files: readonly InputFile[]): Promise<PlayedLogs 
 	if (logs.length === 0) {
 		return null;
 	}
-	const taken = takeFiles(files.filter(file => !logs.includes(file)));
+	const taken = takeFiles(without(files, logs));
 	const {explanation, run, network, design} = await explain(
 		logs.map(({name, text}) => ({name, text: [text]})),
 		taken === null ? {} : {design: taken.design},
@@ -61,7 +62,7 @@ function withHaOfLogs(design: Design, events: readonly HistoryEvent[]): Design {
 	const {cluster, workload} = design.network;
 	const members = memberIds({cluster});
 	const resets = listResetNodes(events);
-	const reset = members.filter(member => resets.includes(member));
+	const reset = intersection(members, resets);
 	if (reset.length === 0 || workload.services.some(({highlyAvailable}) => highlyAvailable)) {
 		return design;
 	}

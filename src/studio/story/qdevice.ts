@@ -4,6 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {followRun} from '../../report/replay.ts';
 import {followQdevice} from '../../report/replay-reach.ts';
 import {oneOrMany} from '../../core/text.ts';
+import {without} from '../../core/sets.ts';
 import type {StorySentence} from './line.types.ts';
 import {namedOrCounted} from './words.ts';
 
@@ -19,7 +20,7 @@ export function followVote(network: Network): (event: HistoryEvent) => readonly 
 		const moment = run.moment(event.atMs);
 		const [before, now] = [reportedCutOff, cutOffAt(moment)];
 		reportedCutOff = now;
-		const lost = now.filter(node => !before.includes(node));
+		const lost = without(now, before);
 		if (lost.length > 0) {
 			const text = `${namedOrCounted(lost)} no longer ${oneOrMany(lost, 'reaches', 'reach')} the QDevice, and cannot get its vote.`;
 			return [{text, tone: 'bad', source: 'quorum'}];

@@ -2,6 +2,7 @@
 import {isIP} from 'node:net';
 import type {ContainerCreateOptions} from 'dockerode';
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {AttachPlace, AttachRequest} from '../../interface/attach.types.ts';
 
 export type SplitOptions = {
@@ -49,7 +50,7 @@ export function splitOptions(
 		},
 		request: {
 			name: place.name ?? wanted.name ?? networkAliases[0] ?? imageName(wanted.Image),
-			names: [...new Set([hostname, ...networkAliases])].filter(name => name !== node),
+			names: unique([hostname, ...networkAliases]).filter(name => name !== node),
 			extraHosts: hosts.filter(isReachable),
 			ports: ports.filter(({protocol}) => protocol === 'tcp'),
 			clientOn,

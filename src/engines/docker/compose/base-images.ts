@@ -1,4 +1,5 @@
 /** The images that a build starts from, and whether a pipeline may have made one of them. */
+import {without} from '../../../core/sets.ts';
 import {type DockerClient, statusOf} from '../client.ts';
 import {nodeImageTag} from '../image.ts';
 
@@ -33,7 +34,7 @@ export function imagesIn({dockerfile, args, contexts}: Recipe): readonly string[
 		const words = rest.trim().split(/\s+/);
 		const flags = words.filter(word => word.startsWith('--'));
 		const isFrom = keyword.toUpperCase() === 'FROM';
-		const [first = '', , stage] = words.filter(word => !flags.includes(word));
+		const [first = '', , stage] = without(words, flags);
 		const sources = isFrom ? [first] : flags.flatMap(flag => FROM_FLAG.exec(flag)?.[1] ?? []);
 		images.push(...sources.map(filled).filter(name => !isStage(name, stages)));
 		if (isFrom && stage !== undefined) {

@@ -1,6 +1,7 @@
 /** Rewrites a user's project for the lab: each service once on each of its nodes, in that node's network, with volumes of that node. */
 import {isIP} from 'node:net';
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {AttachPlace, AttachRequest} from '../../interface/attach.types.ts';
 import type {ComposeRequest} from '../../interface/containers.ts';
 import type {Project, Service} from './read-project.ts';
@@ -178,16 +179,14 @@ function requestOf(name: string, service: Service, {services}: Project): AttachR
 	const ports = service.ports.filter(({protocol}) => protocol === 'tcp').map(({target}) => target);
 	return {
 		name,
-		names: [
-			...new Set([
-				name,
-				service.hostname ?? name,
-				service.container_name ?? name,
-				...aliases,
-				...linkedAs,
-			]),
-		],
+		names: unique([
+			name,
+			service.hostname ?? name,
+			service.container_name ?? name,
+			...aliases,
+			...linkedAs,
+		]),
 		extraHosts: service.extra_hosts.filter(({address}) => isIP(address) !== 0),
-		ports: [...new Set(ports)].map(port => ({port, hostPort: 0})),
+		ports: unique(ports).map(port => ({port, hostPort: 0})),
 	};
 }

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import type {Problem} from '../../../core/errors.ts';
 import {readInput} from '../../../core/files/read.ts';
 import {suggest} from '../../../core/nearest.ts';
+import {without} from '../../../core/sets.ts';
 
 type Services = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 
@@ -13,13 +14,11 @@ export function placementProblems(
 ): readonly Problem[] {
 	const names = Object.keys(services);
 	return [
-		...placed
-			.filter(name => !names.includes(name))
-			.map(name => ({
-				code: 'unknown-name',
-				message: `There is no service "${name}".`,
-				remedy: suggest(name, names, 'Valid'),
-			})),
+		...without(placed, names).map(name => ({
+			code: 'unknown-name',
+			message: `There is no service "${name}".`,
+			remedy: suggest(name, names, 'Valid'),
+		})),
 		...names
 			.filter(name => !placed.includes(name) && services[name]?.['profiles'] === undefined)
 			.map(name => ({

@@ -6,6 +6,7 @@
  *
  * So a frame reaches each aggregate once, and never returns to the one that it came from.
  */
+import {intersects, unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {tagOutside, vlanInside} from '../../../model/network/vlan.ts';
 import type {LabMlagMember, MemberPort} from './mlag-groups.ts';
@@ -92,8 +93,7 @@ function peerTree(
 	for (const {owner, port} of ends) {
 		const far = ends.find(
 			end =>
-				parts[end.owner.rank] !== parts[owner.rank] &&
-				end.port.cables.some(cable => port.cables.includes(cable)),
+				parts[end.owner.rank] !== parts[owner.rank] && intersects(end.port.cables, port.cables),
 		);
 		if (far !== undefined) {
 			const [kept = 0, merged] = [parts[owner.rank], parts[far.owner.rank]];
@@ -109,5 +109,5 @@ function tagsOf({devices}: Network): readonly number[] {
 	const tags = devices
 		.flatMap(({ports}) => ports)
 		.flatMap(({over, vlans}) => [over?.kind === 'vlan' ? over.tag : 0, vlans?.untagged ?? 0]);
-	return [...new Set([0, ...tags])];
+	return unique([0, ...tags]);
 }

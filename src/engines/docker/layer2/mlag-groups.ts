@@ -3,6 +3,7 @@ import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, Switch} from '../../../model/network/network.types.ts';
 import {switchGroups, type SwitchGroup} from '../../../model/network/queries/mlag.ts';
+import {switchesOf} from '../../../model/network/queries/lookup.ts';
 import {labSwitchPorts, type SwitchPort} from './aggregates.ts';
 
 export type LabMlagMember = {
@@ -40,9 +41,7 @@ function membersOf(
 	network: Network,
 	{members, peerCables, aggregates}: SwitchGroup,
 ): readonly LabMlagMember[] {
-	const switches = network.devices
-		.filter(device => device.kind === 'switch')
-		.filter(({id}) => members.includes(id));
+	const switches = switchesOf(network).filter(({id}) => members.includes(id));
 	const withRole = (port: SwitchPort): MemberPort => {
 		const cables = port.nics.flatMap(({cable}) => cable ?? []);
 		const isOwn = (cable: CableId): boolean => cables.includes(cable);

@@ -1,4 +1,5 @@
 /** When bonds and spanning trees have come to rest after the lab was wired. */
+import {intersects} from '../../../core/sets.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {Lab} from '../lab.ts';
@@ -23,7 +24,7 @@ export async function awaitBonds({network, journal}: Lab): Promise<void> {
 	);
 	const ends = network.cables
 		.map(({a, b}) => [portKey(a), portKey(b)])
-		.filter(keys => keys.some(key => nics.includes(key)))
+		.filter(keys => intersects(keys, nics))
 		.flat();
 	const holds = (history: readonly HistoryEvent[]): boolean => {
 		const events = history.filter(event => event.kind === 'bond-port');

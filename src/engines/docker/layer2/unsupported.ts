@@ -1,5 +1,6 @@
 /** What the live lab, or this machine's kernel, lacks for a design's switches, bridges, bonds and VLANs. */
 import type {CableId} from '../../../core/ids.ts';
+import {intersects} from '../../../core/sets.ts';
 import type {Lack} from '../../interface/engine.types.ts';
 import {hasItsMode} from '../../../model/network/bond-modes.ts';
 import {carrierDelayMs} from '../../../model/network/bond-timing.ts';
@@ -178,7 +179,7 @@ function unsupportedMlag(network: Network, {id, implementation, union}: Switch):
 function isInLoop(network: Network, memberCables: readonly CableId[]): boolean {
 	const aggregateCables = switchGroups(network)
 		.flatMap(({aggregates}) => aggregates)
-		.filter(({cables}) => cables.some(cable => memberCables.includes(cable)))
+		.filter(({cables}) => intersects(cables, memberCables))
 		.flatMap(({cables}) => cables);
 	const trunks = network.cables.flatMap(({id, a, b}) => {
 		const ends = [a, b].map(({device}) => deviceOf(network, device));

@@ -1,4 +1,5 @@
 /** The probes, asked with rp-probe and corosync's own tools from inside the nodes. */
+import {unique} from '../../../core/sets.ts';
 import {effectiveDaemon} from '../../interface/effective.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
 import {orderedPairs, probedBytesMax} from '../../interface/probe-pairs.ts';
@@ -93,7 +94,7 @@ async function probeMtu(lab: Lab, probe: Probe & {kind: 'mtu'}): Promise<ProbeRe
 async function probeNames(lab: Lab): Promise<ProbeResult> {
 	const {names} = lab.network;
 	const asked = await Promise.all(
-		[...new Set(names.map(({at}) => at))].map(async at => {
+		unique(names.map(({at}) => at)).map(async at => {
 			const node = labNodeOf(lab, at);
 			const namesHere = names.filter(name => name.at === at).map(({name}) => name);
 			const {stdout} = canRun(node)

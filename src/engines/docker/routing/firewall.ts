@@ -7,6 +7,7 @@
  */
 import {isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import {blockedPorts, droppedAddresses, mutedTaps, partedPeers} from '../../interface/effective.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -82,7 +83,7 @@ export function firewalledBy(network: Network, effects: readonly Effect[]): read
 	const muted = mutedTaps(network, effects)
 		.map(({device}) => device)
 		.filter(device => unheardHolders(network, device, effects).length > 0);
-	return [...new Set([...servers, ...muted])];
+	return unique([...servers, ...muted]);
 }
 
 /**

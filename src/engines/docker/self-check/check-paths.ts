@@ -8,6 +8,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {followWorkload} from '../../interface/workload-state.ts';
@@ -42,7 +43,7 @@ async function silentPaths(
 		const {stdout} = await executeOwn(labNodeOf(lab, from.device).container, [
 			...ONE_PROBE,
 			...(from.address === null ? [] : ['--from', from.address]),
-			...[...new Set(proberPairs.map(({to}) => to))].flatMap(to => ['--to', to]),
+			...unique(proberPairs.map(({to}) => to)).flatMap(to => ['--to', to]),
 		]);
 		const answered = answersIn(stdout).filter(({received}) => received === 1);
 		return proberPairs.filter(({to}) => !answered.some(answer => answer['to'] === to));

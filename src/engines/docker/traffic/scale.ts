@@ -9,6 +9,7 @@
  */
 import type {CableId} from '../../../core/ids.ts';
 import {maxOf, minOf} from '../../../core/lists.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveCable, type WireState} from '../../interface/effective.ts';
 import {orderedPairs} from '../../interface/probe-pairs.ts';
@@ -198,13 +199,9 @@ function crossingBps(network: Network, flows: readonly Flow[]): number {
 /** Returns every direction of a cable that these flows can use, over any member of a bond. */
 function channelsOf(network: Network, ends: readonly FlowEnds[]): readonly CableChannel[] {
 	const lanes = lanesOf(network, NOTHING_REMOVED);
-	return [
-		...new Set(
-			lanes.flatMap(lane =>
-				ends.flatMap(flowEnds => lane(flowEnds)?.channels.filter(isCable) ?? []),
-			),
-		),
-	];
+	return unique(
+		lanes.flatMap(lane => ends.flatMap(flowEnds => lane(flowEnds)?.channels.filter(isCable) ?? [])),
+	);
 }
 
 function ringPairs({cluster}: Network): readonly FlowEnds[] {

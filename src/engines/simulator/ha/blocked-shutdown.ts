@@ -2,6 +2,7 @@
 import type {Agent} from '../../../model/cluster/ha/agent.ts';
 import {ordersOf} from '../../../model/cluster/ha/orders.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Host} from '../hosts/host.ts';
 import {forceShutdown} from '../hosts/power.ts';
 import {after, type World} from '../world.ts';
@@ -27,7 +28,9 @@ export function limitShutdown(
 		const ordered = [...ordersOf(agent.node.files(), node).entries].flatMap(([name, {state}]) =>
 			state === 'migrate' ? name : [],
 		);
-		const guests = [...new Set([...(ha.running.get(node) ?? []), ...ordered])].sort().join(', ');
+		const guests = unique([...(ha.running.get(node) ?? []), ...ordered])
+			.sort()
+			.join(', ');
 		if (guests !== '') {
 			world.journal.record({
 				kind: 'note',

@@ -1,6 +1,7 @@
 /** Simulates the devices behind Pacemaker's fence agents, from the order to its effect. */
 import {SBD_LOOP_MS} from '../../../model/cluster/pacemaker/times.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersects} from '../../../core/sets.ts';
 import {bmcTimes, fencersNow} from '../../interface/fence-device.ts';
 import type {Fencing} from '../../../model/network/cluster.types.ts';
 import {
@@ -37,7 +38,7 @@ export function orderFencing(world: World, order: Order): void {
 			// The requesting nodes were fenced first.
 			return;
 		}
-		const isReached = fencersIn(world, target).some(member => senders.includes(member));
+		const isReached = intersects(fencersIn(world, target), senders);
 		if (!isReached) {
 			after(world, fencing.timeoutMs, () => {
 				done(false);

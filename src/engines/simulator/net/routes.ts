@@ -3,6 +3,7 @@
  * a packet that is lost on a shared cable is lost for everybody behind it.
  */
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersection, unique} from '../../../core/sets.ts';
 import {type HolderOf, virtualGateways} from '../../../model/network/queries/address-holders.ts';
 import type {Leg} from '../../../model/network/queries/legs.ts';
 import {passesFramesOn} from '../../../model/network/queries/flooded-ports.ts';
@@ -151,7 +152,7 @@ function createHolderFinder(net: LayerTwo, known: ReturnType<typeof createRouteC
 		return known(`${from.key} to ${to.key}`, () => betweenPorts(net, from, to)) !== null;
 	};
 	return ({holders}, asking) => {
-		const present = fabric.gatewayHolders.filter(holder => holders.includes(holder));
+		const present = intersection(fabric.gatewayHolders, holders);
 		return present.length === 1
 			? present[0]
 			: present.find(holder => hears(fabric.endOf(asking), fabric.endOf(holder)));
@@ -205,10 +206,10 @@ function createLoopFinder(net: LayerTwo): () => readonly DeviceId[] {
 				? []
 				: [...walk(within, {start, kind: 'unicast', flow: '', around: BARE, land, to: null}).loops];
 		});
-		return [...new Set(loops)].sort();
+		return unique(loops).sort();
 	};
 	const unblocked = {...net, fabric: {...net.fabric, blockedPorts: new Set<string>()}};
-	const bonds = [...new Set(net.fabric.bonds.values())].filter(({device}) =>
+	const bonds = unique(net.fabric.bonds.values()).filter(({device}) =>
 		passesFramesOn(device.device),
 	);
 	const searched = new Set<string>();

@@ -5,6 +5,7 @@
  */
 import {bug} from '../../../core/errors.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import {leavesOf} from '../../../model/network/queries/leaves.ts';
 import type {FabricBond} from './bond.ts';
 import type {LayerTwo} from './explore.types.ts';
@@ -73,7 +74,7 @@ function followStates(
 ): (server: FabricDevice) => SenderRoutes {
 	const {servers: leaves} = leavesOf(fabric.network);
 	const isInCore = ({device}: FabricDevice): boolean => !leaves.has(device.id);
-	const bonds = [...new Set(fabric.bonds.values())];
+	const bonds = unique(fabric.bonds.values());
 	const coreState = (): string =>
 		[
 			...fabric.lines.filter(({a, b}) => isInCore(a.device) && isInCore(b.device)).map(cableState),

@@ -1,6 +1,7 @@
 /** Estimates the minutes per year without quorum, from the failure rates of the parts and the effects of their failures. */
 import {groupBy} from '../../../core/group-by.ts';
 import {createPrng} from '../../../core/prng.ts';
+import {isSubset} from '../../../core/sets.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
 import {MINUTES_A_YEAR} from '../../impact/index.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
@@ -135,9 +136,7 @@ function createStopTest(
 	const byPart = groupBy(cuts, ([first = -1]) => first);
 	return failed =>
 		byPart.has(-1) ||
-		failed.some(
-			part => byPart.get(part)?.some(cut => cut.every(other => failed.includes(other))) === true,
-		);
+		failed.some(part => byPart.get(part)?.some(cut => isSubset(cut, failed)) === true);
 }
 
 type RatedElement = {

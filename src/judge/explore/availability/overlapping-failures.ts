@@ -4,6 +4,7 @@
  */
 import {sum, unorderedPairs} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {isSubset} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {combineFailures, type Failure} from '../../impact/catalogue/index.ts';
 import {MINUTES_A_YEAR} from '../../impact/index.ts';
@@ -67,7 +68,7 @@ const overlapMinutes = (failures: readonly Failure[]): number =>
 	failures.reduce((minutes, failure) => minutes * shareOfTimeFailed(failure), MINUTES_A_YEAR);
 
 const isSameSet = (set: GuestCutSet, pair: FailurePair): boolean =>
-	set.length === pair.length && pair.every(failure => set.includes(failure));
+	set.length === pair.length && isSubset(pair, set);
 
 function likeliestPairs(failures: readonly Failure[]): readonly FailurePair[] {
 	const longestDown = failures

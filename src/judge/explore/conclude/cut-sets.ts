@@ -1,6 +1,7 @@
 /** Finds the minimal cut sets, from forecast and simulation: the smallest sets of failures that cause an event, such as lost quorum or a stopped guest. */
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import {type QuorumForecast as Static, QUORUM_EVENTS, type QuorumLossEvent} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 import {type Failure, isSmallPart} from '../../impact/catalogue/index.ts';
@@ -75,7 +76,7 @@ function questionsOf(request: CutSetRequest): readonly CutQuestion[] {
 	const {forecast, workload, hasQuorum, verdicts} = request;
 	const {baseline, singles, pairs, triples: simulated} = verdicts;
 	const all = [baseline, ...singles, ...pairs.values(), ...simulated.values()];
-	const distinct = [...new Set(all.map(({troubles}) => troubles))].filter(({size}) => size > 0);
+	const distinct = unique(all.map(({troubles}) => troubles)).filter(({size}) => size > 0);
 	const triplesOf = groupBy(workload.triples, ({subject}) => subject);
 	return [
 		...(hasQuorum ? QUORUM_EVENTS : []).map((event): CutQuestion => ({

@@ -1,4 +1,5 @@
 /** Finds the failures and combinations that cost more than the requirements allow, and that the table of `prove` does not report. */
+import {unique} from '../../../core/sets.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
 import {type Row, severityOf} from '../../impact/index.ts';
 import {judgeExploredFailure, judgeCombinations} from '../../impact/judging.ts';
@@ -34,7 +35,7 @@ export function findFurtherViolations({
 		})
 		.filter(isViolated);
 	const fatal = new Set([...known, ...singles.map(({id}) => id)]);
-	const distinct = [...new Set(cuts.map(eventCuts => eventCuts.cuts))].flat();
+	const distinct = unique(cuts.map(eventCuts => eventCuts.cuts)).flat();
 	const sets = [...new Map(distinct.map(cut => [cut.elements.join(), cut.elements])).values()]
 		.map(numbers => numbers.flatMap(number => elements[number]?.id ?? []))
 		.filter(ids => ids.length > 1 && !ids.some(id => fatal.has(id)));

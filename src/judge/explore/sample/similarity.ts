@@ -3,6 +3,7 @@
  * same parts in common. They may still behave differently, because corosync's token visits the nodes in a fixed order.
  */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
@@ -99,7 +100,7 @@ function withoutRoles(network: Network): object {
 		cluster: breaksTies ? form.cluster : {...form.cluster, lowest: null},
 		writers: diverging.map(({name}) => {
 			const guests = workload.services.filter(({storage}) => storage === name);
-			return {devices: [...new Set(guests.map(({server}) => server))]};
+			return {devices: unique(guests.map(({server}) => server))};
 		}),
 	};
 }

@@ -1,4 +1,5 @@
 /** DRBD's resources, with the defaults of its version 9. */
+import {intersection, without} from '../../../core/sets.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import type {Cluster} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
@@ -37,7 +38,7 @@ export function compileDrbd(
 			path: [...path, 'diskless'],
 		});
 		const copies = spec.nodes.length;
-		for (const twice of diskless.filter(node => spec.nodes.includes(node))) {
+		for (const twice of intersection(diskless, spec.nodes)) {
 			reportMistake(compilation, [...path, 'diskless'], {
 				code: 'duplicate-member',
 				message: `\`${twice}\` is among \`nodes\` and \`diskless\`.`,
@@ -98,7 +99,7 @@ function sideConnectionsOf(network: Network, {nodes, copies}: DrbdResource): rea
 	const outside = nodes
 		.slice(copies)
 		.filter(peer => nodes.slice(0, copies).some(end => endTowards(network, end, peer) !== end));
-	const inside = nodes.filter(end => !outside.includes(end));
+	const inside = without(nodes, outside);
 	return outside.flatMap((peer, index) =>
 		[...inside, ...outside.slice(0, index)].map((end): EndPair => [
 			endTowards(network, end, peer),

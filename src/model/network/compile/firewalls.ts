@@ -1,5 +1,6 @@
 /** Places the users of guests behind a declared firewall at the far end of that firewall's uplinks. */
 import {joined} from '../../../core/text.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import type {Network} from '../network.types.ts';
 import {
 	type Attachment,
@@ -25,7 +26,7 @@ export function withUsersBehindFirewalls(network: Network): Network {
 		users?.gateway ? gatewayRoutersOf(network, users.gateway) : [];
 	const guests = network.workload.services.map(guest => {
 		const behind = statesUsers(guest) ? guest : behindItsGateway(network, guest);
-		return routersFor(behind).some(router => firewalls.includes(router)) ? behind : guest;
+		return intersects(routersFor(behind), firewalls) ? behind : guest;
 	});
 	const used = new Set(guests.filter(statesUsers).flatMap(routersFor));
 	const unused = firewalls.filter(id => !used.has(id));
@@ -48,7 +49,7 @@ const unusedText = (names: readonly string[]): string =>
  */
 function behindItsGateway(network: Network, guest: Guest): Guest {
 	const written = guest.users?.ports ?? [];
-	const hosts = [...new Set([guest.server, ...guest.group])];
+	const hosts = unique([guest.server, ...guest.group]);
 	const ports = hosts.flatMap(host => {
 		const hostPorts = written.filter(({device}) => device === host);
 		return (hostPorts.length > 0 ? hostPorts : guestPortsOf(network, host).ports).slice(0, 1);

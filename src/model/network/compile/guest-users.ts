@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 import {parseDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {ServiceSpec} from '../../design/design.types.ts';
 import type {PortRef} from '../network.types.ts';
 import type {GuestGateway, GuestUsers} from '../workload.types.ts';
@@ -28,7 +29,7 @@ export function guestUsers(
 	}
 	const candidates = [...devices.keys()];
 	const what = 'a provider, switch or server';
-	const at = [...new Set([spec.users ?? []].flat())].flatMap(name =>
+	const at = unique([spec.users ?? []].flat()).flatMap(name =>
 		isKnown(compilation, {name, path: [...path, 'users'], what, candidates})
 			? (devices.get(name)?.id ?? [])
 			: [],

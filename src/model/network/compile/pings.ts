@@ -1,6 +1,7 @@
 /** Reads a design's pings, and finds the paths that each one stands for. */
 import type {DocumentPath} from '../../../core/places.ts';
 import {listed} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {addedUp} from '../delays/add-up-pings.ts';
 import {contradictionOf} from '../delays/contradiction.ts';
 import {crossingsOn, hopsOf} from '../delays/crossings.ts';
@@ -8,7 +9,7 @@ import type {Ping, PingSetAside} from '../delays/delays.types.ts';
 import {crossedBy, pathsBetween, pingedPath, serversIn} from '../delays/ping-paths.ts';
 import {makeUpOf, peculiaritiesOf, pingOn} from '../delays/pinged.ts';
 import type {Network, PortRef} from '../network.types.ts';
-import {portOf} from '../queries/lookup.ts';
+import {portOf, serversOf} from '../queries/lookup.ts';
 import type {Path} from '../queries/path.types.ts';
 import {subnetOf} from '../subnet.ts';
 import {isKnown, reportMistake, type Compilation} from './compilation.ts';
@@ -109,7 +110,7 @@ function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 	const hops = stoodFor.flatMap(({there, back}) =>
 		[there, back].flatMap(path => hopsOf(network, path)),
 	);
-	const cables = [...new Set(hops.map(({cable}) => cable.id))];
+	const cables = unique(hops.map(({cable}) => cable.id));
 	const extended = others
 		.filter(({there}) => extendsTunnel(network, measured.there, there))
 		.flatMap(({there, back}) => [there, back].map(path => makeUpOf(network, path)));
@@ -117,7 +118,7 @@ function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 		between: namesOf(entry.spec),
 		ends,
 		isOfSites,
-		makeUps: [...new Set([...makeUps, ...extended])],
+		makeUps: unique([...makeUps, ...extended]),
 		cables,
 		...figures,
 	};
@@ -195,7 +196,7 @@ const namesOf = ({between: [first = '', second = '']}: PingSpec) => [first, seco
 
 /** Returns the path that the ping took, or reports why there is none. */
 function reportedPath(compilation: Compilation, network: Network, {spec, path}: Entry) {
-	const servers = network.devices.filter(({kind}) => kind === 'server');
+	const servers = serversOf(network);
 	const candidates = [...servers, ...network.sites].map(({id}) => String(id));
 	const areKnown = spec.between.map((name, index) =>
 		isKnown(compilation, {

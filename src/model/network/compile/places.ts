@@ -1,6 +1,7 @@
 /** Where a guest may run, and in which order its HA manager would have it there. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {DocumentPath} from '../../../core/places.ts';
+import {isSubset, unique} from '../../../core/sets.ts';
 import type {ServiceSpec} from '../../design/design.types.ts';
 import type {Guest} from '../workload.types.ts';
 import {entryAt, reportMistake, type Compilation} from './compilation.ts';
@@ -53,7 +54,7 @@ function nodeRuleOf(
 	if (new Set(ruleNodes.map(priorityOf)).size > 1) {
 		return 'ranked';
 	}
-	return members.every(member => ruleNodes.includes(member)) ? 'none' : 'flat';
+	return isSubset(members, ruleNodes) ? 'none' : 'flat';
 }
 
 function namedIn(
@@ -74,7 +75,7 @@ function groupOf(
 	{spec: {strict = true}, server, members}: Placed,
 	ruleNodes: readonly DeviceId[],
 ): readonly DeviceId[] {
-	const open = strict ? ruleNodes : [...new Set([...ruleNodes, ...members])];
+	const open = strict ? ruleNodes : unique([...ruleNodes, ...members]);
 	return open.includes(server) ? open : [server, ...open];
 }
 
@@ -82,6 +83,6 @@ function tiersOf(
 	group: readonly DeviceId[],
 	priorityOf: (device: DeviceId) => number,
 ): Guest['tiers'] {
-	const priorities = [...new Set(group.map(priorityOf))].sort((a, b) => b - a);
+	const priorities = unique(group.map(priorityOf)).sort((a, b) => b - a);
 	return priorities.map(priority => group.filter(device => priorityOf(device) === priority));
 }

@@ -7,6 +7,7 @@
  * from one point to another makes both points one.
  */
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {PortStack} from '../layer2.types.ts';
 import type {Cable, Device, Overlay, PortRef, Segment, Switch} from '../network.types.ts';
 import {bridgedPorts} from '../queries/masters.ts';
@@ -223,7 +224,7 @@ function subnetsOf(devices: Devices, ports: readonly PortRef[]): readonly string
 				?.ports.find(({name}) => name === port)
 				?.addresses.map(subnetOf) ?? [],
 	);
-	return [...new Set(subnets)];
+	return unique(subnets);
 }
 
 const point = (kind: string, id: DeviceId | OverlayId, tag: number): string =>

@@ -1,5 +1,6 @@
 /** Disks and folders that one machine or array holds for others: iSCSI, NVMe/TCP, Fibre Channel, SAS, NFS and SMB. */
 import type {DocumentPath} from '../../../core/places.ts';
+import {unique} from '../../../core/sets.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import {
 	type DiskKind,
@@ -79,7 +80,7 @@ function compileDisk(
 		name,
 		store: `${kind}:${name}`,
 		target,
-		initiators: [...new Set(spec.initiators)].flatMap(firstEnd),
+		initiators: unique(spec.initiators).flatMap(firstEnd),
 		protection: spec.protection ?? 'none',
 		...session,
 		...(keepsTrying !== undefined && {keepsTrying}),

@@ -1,4 +1,5 @@
 /** Gluster and leases, with the daemons' own defaults. */
+import {unique} from '../../../core/sets.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import {writtenDisks} from '../../design/storage.ts';
 import type {GlusterQuorum, GlusterVolume, Sanlock, StorageName} from '../workload.types.ts';
@@ -43,7 +44,7 @@ export function compileGluster(
 			}),
 			arbiter,
 			clients: resolveEnds(compilation, devices, {
-				names: volume.clients ?? [...new Set([...withData, ...withGuests])],
+				names: volume.clients ?? unique([...withData, ...withGuests]),
 				path: [...path, 'clients'],
 				form: 'list',
 				...ends,

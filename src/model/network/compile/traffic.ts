@@ -1,6 +1,7 @@
 /** Networks and limits of migration, replication and backup. */
 import type {DocumentPath} from '../../../core/places.ts';
 import {parseDurationMs, parseLimitBps, parseRatio} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Cluster} from '../cluster.types.ts';
 import {
 	MIGRATIONS_AT_ONCE,
@@ -25,7 +26,7 @@ export function compileTraffic(
 	const {traffic = {}, switches = {}, services = {}} = compilation.spec;
 	const nodes =
 		cluster === null
-			? [...new Set(Object.values(services).map(({server}) => server))]
+			? unique(Object.values(services).map(({server}) => server))
 			: memberIds({cluster});
 	const settingsOf = (kind: 'migration' | 'replication'): TransferSettings => {
 		const {over, limit} = traffic[kind] ?? {};

@@ -1,4 +1,5 @@
 /** What the open questions of a design leave unknown about the path between two nodes. */
+import {intersects} from '../../../core/sets.ts';
 import type {Network} from '../network.types.ts';
 import type {Path} from '../queries/path.types.ts';
 import type {DelayBudget} from './budget.ts';
@@ -42,8 +43,7 @@ export function withOpenPath(network: Network, path: Path, budget: DelayBudget):
 	);
 	const asked = open.filter(
 		({kind, checks, failures}) =>
-			checks.includes(ABOUT_THE_PATH) ||
-			(kind === 'guessed' && failures.some(id => providers.includes(id))),
+			checks.includes(ABOUT_THE_PATH) || (kind === 'guessed' && intersects(failures, providers)),
 	);
 	const isPlaced = [hops[0]?.from, hops.at(-1)?.to].every(end =>
 		network.sites.some(({id, location}) => id === end?.site && location !== null),

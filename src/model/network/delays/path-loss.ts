@@ -3,6 +3,7 @@
  * cross too. That is a guess of where the packets were lost, so a pair's own ping overrules it.
  */
 import {memoize} from '../../../core/memoize.ts';
+import {intersects} from '../../../core/sets.ts';
 import type {Network} from '../network.types.ts';
 import {pathFigures} from '../queries/figures.ts';
 import type {Path} from '../queries/path.types.ts';
@@ -35,7 +36,7 @@ export function pathLoss(network: Network, there: Path, back?: Path): PathLoss {
 	const pings =
 		lossPings.length > 0
 			? lossPings
-			: network.delays.pings.filter(ping => ping.cables.some(id => cables.includes(id)));
+			: network.delays.pings.filter(ping => intersects(ping.cables, cables));
 	const [ping] = pings.toSorted((a, b) => b.lossRatio - a.lossRatio);
 	// A ping's loss is that of a round trip, to which both directions are taken to contribute equally.
 	const forDirections = (ratio: number): number =>

@@ -1,10 +1,12 @@
 /** Finds the path that an entry of `pings` names, and says what it crosses. */
+import {intersection, unique} from '../../../core/sets.ts';
 import type {Device, Network} from '../network.types.ts';
 import {overlaysOn} from '../queries/figures.ts';
 import {pathTo} from '../queries/path.ts';
 import type {Path} from '../queries/path.types.ts';
 import {crossingsOn, hopsOf} from './crossings.ts';
 import {peculiaritiesOf} from './pinged.ts';
+import {serversOf} from '../queries/lookup.ts';
 
 type Named = {readonly between: readonly string[]; readonly over?: string | undefined};
 
@@ -13,7 +15,7 @@ type Sides = readonly (readonly Device[])[];
 
 /** Returns the path that a ping took. Between sites, that is the plainest one. */
 export function pingedPath(network: Network, {between, over}: Named): BothWays | undefined {
-	const servers = network.devices.filter(({kind}) => kind === 'server');
+	const servers = serversOf(network);
 	const areServers = between.every(name => servers.some(({id}) => id === name));
 	const sides = between.map(name =>
 		!areServers && network.sites.some(({id}) => id === name)
@@ -48,7 +50,7 @@ export function crossedBy(network: Network, {from, to, there}: BothWays): string
 		...overlaysOn(network, there).map(({id}) => `tunnel ${id}`),
 		...hops.map(({cable}) => network.delays.cables[cable.id]?.medium ?? 'ethernet'),
 	];
-	return [...new Set(crossed)].sort();
+	return unique(crossed).sort();
 }
 
 export const serversIn = ({devices}: Network, wanted: string | null): readonly Device[] =>
@@ -100,7 +102,5 @@ function addressesOf(network: Network, {id, ports}: Device, portName?: string): 
 				.filter(member => member.device === id && member.port === port)
 				.map(({underlayAddress}) => underlayAddress),
 		]);
-	return [
-		...new Set([...preferred.filter(address => portAddresses.includes(address)), ...portAddresses]),
-	];
+	return unique([...intersection(preferred, portAddresses), ...portAddresses]);
 }

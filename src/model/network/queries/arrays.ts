@@ -2,6 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {intersects} from '../../../core/sets.ts';
 import {chassisName} from '../../design/arrays.ts';
 import type {FailureDomain, Network, Server} from '../network.types.ts';
 import type {SharedDisk, StorageArray, Workload} from '../workload.types.ts';
@@ -34,9 +35,7 @@ export function isChassis(
 	{workload, power}: Network,
 	{id, kind, title, devices}: FailureDomain,
 ): boolean {
-	const declared = workload.arrays.find(({controllers}) =>
-		controllers.some(controller => devices.includes(controller)),
-	);
+	const declared = workload.arrays.find(({controllers}) => intersects(controllers, devices));
 	if (declared !== undefined) {
 		return id === `shared-risk:${chassisName(declared.name)}`;
 	}
@@ -51,7 +50,7 @@ export const namesPower = (words: string): boolean =>
 /** The declared arrays that serve a disk or share: none, one, or a mirrored pair with the preferred one first. */
 export function arraysServing({arrays}: Workload, disk: SharedDisk): readonly StorageArray[] {
 	const serving = controllersOf(disk);
-	const direct = arrays.filter(({controllers}) => controllers.some(id => serving.includes(id)));
+	const direct = arrays.filter(({controllers}) => intersects(controllers, serving));
 	const rank = ({mirror}: StorageArray): number => (mirror?.isPreferred === false ? 1 : 0);
 	return arrays
 		.filter(array =>

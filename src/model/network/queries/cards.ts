@@ -1,6 +1,7 @@
 /** The network cards of the servers. A design states one as a shared risk, and the others are guessed from the names of their ports. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {CableId, DeviceId} from '../../../core/ids.ts';
+import {intersects, isSubset, unique} from '../../../core/sets.ts';
 import {cardInName, countCardsByName} from '../card-names.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import {cableOf} from './lookup.ts';
@@ -22,8 +23,7 @@ export function guessCards(network: Network): readonly Card[] {
 		[...groupBy(all.filter(isNic), ({name}) => cardInName(name))].flatMap(([name, ports]) => {
 			const cables = cablesAt(ports);
 			const isStated =
-				cables.length > 0 &&
-				statedCards(network, server).some(stated => cables.every(id => stated.includes(id)));
+				cables.length > 0 && statedCards(network, server).some(stated => isSubset(cables, stated));
 			return name === null || isStated ? [] : {server, name, ports};
 		}),
 	);
@@ -36,7 +36,7 @@ export function hasUnknownCards(network: Network): boolean {
 		return listRedundantNics(network, server).some(
 			nics =>
 				countCardsByName(nics.map(({name}) => name)) === 'unknown' &&
-				!cablesAt(nics).some(id => stated.includes(id)),
+				!intersects(cablesAt(nics), stated),
 		);
 	});
 }
@@ -69,7 +69,7 @@ function listRedundantNics(network: Network, {id, ports}: Device): readonly (rea
 		),
 		routing?.servers.find(({device}) => device === id)?.ports ?? [],
 	]
-		.map(names => [...new Set(names.flatMap(port => portsBeneath(network, {device: id, port})))])
+		.map(names => unique(names.flatMap(port => portsBeneath(network, {device: id, port}))))
 		.map(beneath => beneath.filter(port => isNic(port) && port.cable !== null))
 		.filter(nics => nics.length > 1);
 }

@@ -1,5 +1,6 @@
 /** The ways to a shared disk: one, several behind multipath, or the ports to which a share's address can move. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {portKey} from './lookup.ts';
 import {portsSharingSubnets} from './routes.ts';
@@ -15,7 +16,7 @@ export function diskEnds(disk: SharedDisk): readonly StackEnd[] {
 
 /** The machines that offer the disk, the preferred one first. */
 export function controllersOf(disk: SharedDisk): readonly DeviceId[] {
-	return [...new Set(pathsOf(disk).map(({target}) => target.device))];
+	return unique(pathsOf(disk).map(({target}) => target.device));
 }
 
 /** The paths on which this host logs in, each with the host's own end. */

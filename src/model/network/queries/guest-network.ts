@@ -4,6 +4,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import type {GuestGateway} from '../workload.types.ts';
 import {deadEndAt} from './dead-ends.ts';
@@ -138,7 +139,7 @@ export function providersBehind(network: Network, gateway: GuestGateway): readon
 			providersAt(network, {device: router, port: name}),
 		),
 	);
-	return [...new Set(providers)];
+	return unique(providers);
 }
 
 function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
@@ -164,7 +165,7 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 				portOf(network, port).addresses.some(({address}) => named === null || address === named),
 		)
 		.map(({port}) => port.device);
-	return [...new Set(routers)].map(device => ({kind: 'server', device}));
+	return unique(routers).map(device => ({kind: 'server', device}));
 }
 
 /** Most designs have neither a gateway nor a provider, and need no search through a broadcast domain for one. */
@@ -314,6 +315,6 @@ function hostPortsBeside(network: Network, port: PortRef): readonly PortRef[] {
 }
 
 /** The servers that may run a guest. */
-export const guestHostsOf = memoize(({workload}: Network): readonly DeviceId[] => [
-	...new Set(workload.services.flatMap(({server, group}) => [server, ...group])),
-]);
+export const guestHostsOf = memoize(({workload}: Network): readonly DeviceId[] =>
+	unique(workload.services.flatMap(({server, group}) => [server, ...group])),
+);

@@ -11,6 +11,8 @@ import type {
 	Port,
 	PortRef,
 	Segment,
+	Server,
+	Switch,
 } from '../network.types.ts';
 import type {CableDirection} from './removal.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
@@ -55,6 +57,15 @@ export const lookupOf = memoize(buildLookup);
 export function memberIds({cluster}: Pick<Network, 'cluster'>): readonly DeviceId[] {
 	return cluster?.members.map(({device}) => device) ?? [];
 }
+
+export const serversOf = ({devices}: Pick<Network, 'devices'>): Server[] =>
+	devices.filter(device => device.kind === 'server');
+
+export const serverIds = (network: Pick<Network, 'devices'>): DeviceId[] =>
+	serversOf(network).map(({id}) => id);
+
+export const switchesOf = ({devices}: Pick<Network, 'devices'>): Switch[] =>
+	devices.filter(device => device.kind === 'switch');
 
 export function deviceOf(network: Network, id: DeviceId): Device {
 	return found(lookupOf(network).devices.get(id), id);

@@ -1,4 +1,5 @@
 /** What a server's port is part of, and the spanning tree that decides its use. */
+import {without} from '../../../core/sets.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import {deviceOf, lookupOf, portKey, portOf} from './lookup.ts';
 
@@ -18,7 +19,7 @@ export function bridgedPorts({
 	const bonds = ports
 		.filter(({over}) => over !== null)
 		.flatMap(({over}) => (over?.kind === 'bond' ? over.ports : []));
-	return bonds.length === 0 ? names : names.filter(name => !bonds.includes(name));
+	return bonds.length === 0 ? names : without(names, bonds);
 }
 
 /** Open vSwitch runs no spanning tree on a bond. It forwards there, and drops the BPDUs (vswitchd/bridge.c, port_configure_stp and port_configure_rstp). */

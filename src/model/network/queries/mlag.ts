@@ -9,9 +9,10 @@
  */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {BondPort} from '../layer2.types.ts';
 import type {Device, Network, PortRef, Switch, SwitchUnion} from '../network.types.ts';
-import {cableOf, deviceOf, lookupOf, portKey} from './lookup.ts';
+import {cableOf, deviceOf, lookupOf, portKey, switchesOf} from './lookup.ts';
 
 export type SwitchGroup = Omit<SwitchUnion, 'initDelayMs' | 'reloadTimerMs'> & {
 	/** The switches, in the design's order; the first is the primary. */
@@ -41,7 +42,7 @@ export function logicalSwitch(device: Device): string {
 }
 
 export const switchGroups = memoize((network: Network): readonly SwitchGroup[] => {
-	const switches = network.devices.filter(device => device.kind === 'switch');
+	const switches = switchesOf(network);
 	return switches.flatMap(first => {
 		const members = switches.filter(other => logicalSwitch(other) === logicalSwitch(first));
 		return first.union === null || members[0] !== first || members.length < 2
@@ -54,8 +55,8 @@ function groupOf(network: Network, union: SwitchUnion, switches: readonly Switch
 	const members = switches.map(({id}) => id);
 	const links = switches.flatMap(device => linksOf(network, device));
 	const peers = links.filter(({far}) => members.includes(far));
-	const outer = links.filter(link => !peers.includes(link));
-	const aggregates = [...new Set(outer.flatMap(({aggregate}) => aggregate ?? []))].map(name => {
+	const outer = without(links, peers);
+	const aggregates = unique(outer.flatMap(({aggregate}) => aggregate ?? [])).map(name => {
 		const bundled = outer.filter(({aggregate}) => aggregate === name);
 		return {name, ports: portsOf(bundled), cables: bundled.map(({cable}) => cable)};
 	});
@@ -65,7 +66,7 @@ function groupOf(network: Network, union: SwitchUnion, switches: readonly Switch
 		keepalive: switches.some(member => member.union?.keepalive === true),
 		lacpIdFallback: switches.some(member => member.union?.lacpIdFallback === true),
 		members,
-		peerCables: [...new Set(peers.map(({cable}) => cable))],
+		peerCables: unique(peers.map(({cable}) => cable)),
 		peerPorts: portsOf(peers),
 		aggregates: aggregates.filter(({ports}) => new Set(ports.map(({device}) => device)).size > 1),
 	};

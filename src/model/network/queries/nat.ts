@@ -11,6 +11,7 @@
 import {familyOf, isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import {overlayMemberOf} from '../../overlays/_common.ts';
 import type {Network, Overlay, PortRef} from '../network.types.ts';
 import {isInSubnet} from '../subnet.ts';
@@ -172,13 +173,12 @@ function qdeviceConnections(network: Network, holderOf: HolderOf): readonly NatC
 }
 
 /** Returns the outermost routers of those connections in one version of IP. */
-export const natRoutersInUse = (network: Network, family: 4 | 6): readonly DeviceId[] => [
-	...new Set(
+export const natRoutersInUse = (network: Network, family: 4 | 6): readonly DeviceId[] =>
+	unique(
 		natConnections(network)
 			.filter(({toAddress}) => familyOf(toAddress) === family)
 			.flatMap(({routers}) => routers[0]?.device ?? []),
-	),
-];
+	);
 
 /** Returns the router whose NAT keeps a sender from opening a connection to an address, or `null` if there is none. */
 export function natRouterBefore(

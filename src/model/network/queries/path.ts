@@ -1,11 +1,13 @@
 /** Paths and hearers in a network of which something may be out of order. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {findHearers, findPath} from './find-path.ts';
 import {loopsFrom} from './flood.ts';
 import type {Arrival, Path, PathQuestion} from './path.types.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {viewOf} from './view.ts';
+import {serversOf} from './lookup.ts';
 
 /** Returns a packet's path, or `null` if it does not arrive. Throws if the address is the sender's own. */
 export function pathTo(
@@ -31,12 +33,10 @@ export function broadcastLoops(
 	removal: Removal = NOTHING_REMOVED,
 ): readonly DeviceId[] {
 	const view = viewOf(network, removal);
-	const nics = network.devices
-		.filter(({kind}) => kind === 'server')
-		.flatMap(({id, ports}) =>
-			ports.filter(({cable}) => cable !== null).map(({name}) => ({device: id, port: name})),
-		);
-	return [...new Set(nics.flatMap(nic => [...loopsFrom(view, nic)]))].sort();
+	const nics = serversOf(network).flatMap(({id, ports}) =>
+		ports.filter(({cable}) => cable !== null).map(({name}) => ({device: id, port: name})),
+	);
+	return unique(nics.flatMap(nic => [...loopsFrom(view, nic)])).sort();
 }
 
 /** Returns the devices at which the frames from one port circle in the healthy network. */

@@ -1,5 +1,6 @@
 /** Where outsiders could read or change what passes: networks that others use too, unless a tunnel encrypts it. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../network.types.ts';
 import {deviceOf, overlayOf} from './lookup.ts';
 import type {Path} from './path.types.ts';
@@ -11,7 +12,7 @@ export function readableAt(network: Network, {devices, steps}: Path): readonly D
 			? readableAt(network, step.path)
 			: [],
 	);
-	return [...new Set([...devices.filter(id => isReadable(network, id)), ...beneath])];
+	return unique([...devices.filter(id => isReadable(network, id)), ...beneath]);
 }
 
 function isReadable(network: Network, id: DeviceId): boolean {

@@ -1,7 +1,7 @@
 /** What follows from renting the servers. */
 import type {DesignSpec} from '../../design/design.types.ts';
 import type {Network} from '../network.types.ts';
-import {memberIds} from './lookup.ts';
+import {memberIds, serverIds} from './lookup.ts';
 
 /** Whether the nodes, or these servers, are rented, which shows in each being plugged directly into a provider's network. An empty list counts as rented. */
 export function isRented(
@@ -16,9 +16,7 @@ export function isRented(
 
 /** A design without a cluster has no nodes, so it goes by all its servers. */
 const nodesOrAllServers = (network: Network): readonly string[] =>
-	network.cluster === null
-		? network.devices.filter(({kind}) => kind === 'server').map(({id}) => id)
-		: memberIds(network);
+	network.cluster === null ? serverIds(network) : memberIds(network);
 
 /** Whether a node has no cable but its uplinks. Nobody can put a switch or a power strip of their own beside it. */
 export const hasNodeWithoutRack = (network: Network): boolean =>

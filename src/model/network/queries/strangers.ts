@@ -14,6 +14,7 @@ import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {opensNoNewPaths} from './no-new-paths.ts';
 import {hitBy, type PathNeed} from './path-needs.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import {memberIds} from './lookup.ts';
 
 /** For every running member the others that it does not exchange messages with; itself is not among them. */
@@ -66,7 +67,7 @@ function findStrangerPairs(
 		return findDisconnectedPairs(network, healthy, {pairs: healthy.pairs, removal, hits: null});
 	}
 	const hits = hitBy(network, removal);
-	const pairs = [...new Set([...hits].flatMap(hit => healthy.needing.get(hit) ?? []))];
+	const pairs = unique([...hits].flatMap(hit => healthy.needing.get(hit) ?? []));
 	return [...healthy.strangers, ...findDisconnectedPairs(network, healthy, {pairs, removal, hits})];
 }
 

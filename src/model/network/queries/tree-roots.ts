@@ -3,6 +3,7 @@
  * switches that is any of them, and in a design it is the first in the file.
  */
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Device, Network} from '../network.types.ts';
 import {lookupOf} from './lookup.ts';
 import {NOTHING_REMOVED} from './removal.ts';
@@ -76,5 +77,7 @@ function withRoot(network: Network, root: SpeakingBridge): Network {
 function blockedCables(network: Network): string {
 	const {plugs} = lookupOf(network);
 	const blocked = [...viewOf(network, NOTHING_REMOVED).blockedPorts];
-	return [...new Set(blocked.map(key => plugs.get(key)?.cable.id ?? key))].sort().join(' ');
+	return unique(blocked.map(key => plugs.get(key)?.cable.id ?? key))
+		.sort()
+		.join(' ');
 }

@@ -5,6 +5,7 @@
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {isSubset} from '../../../core/sets.ts';
 import type {Cable, Network} from '../../network/network.types.ts';
 import {stepsToArrival} from '../../network/queries/arrival.ts';
 import {membersInUse} from '../../network/queries/bond-members.ts';
@@ -66,7 +67,7 @@ export const delaysCorosync = (channel: RouteChannel): boolean =>
 
 function isPrioritised(network: Network, {a, b}: Cable): boolean {
 	const others = [a.device, b.device].filter(id => deviceOf(network, id).kind !== 'server');
-	return others.length > 0 && others.every(id => network.traffic.prioritySwitches.includes(id));
+	return others.length > 0 && isSubset(others, network.traffic.prioritySwitches);
 }
 
 const lanesIn = memoize((view: View): readonly Lane[] => {

@@ -3,6 +3,7 @@ import {memberVotes} from '../../../model/network/queries/votes.ts';
 import {quorumFor} from '../../../model/cluster/votequorum/forecast.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
@@ -13,9 +14,8 @@ export function findWrongSettings(
 	{cluster}: Network,
 	{observations}: ClusterLog,
 ): readonly string[] {
-	const nodesWith = (kind: LogEventKind): readonly string[] => [
-		...new Set(observations.filter(line => line.kind === kind).map(({node}) => node)),
-	];
+	const nodesWith = (kind: LogEventKind): readonly string[] =>
+		unique(observations.filter(line => line.kind === kind).map(({node}) => node));
 	const refused = observations.find(({kind}) => kind === 'settings-refused');
 	const nodesWithKeyErrors = nodesWith('key-differs');
 	const mtuError = observations.find(

@@ -2,6 +2,7 @@
 import {itemsBetween} from './time-search.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {pushAll} from '../../../core/lists.ts';
+import {unique} from '../../../core/sets.ts';
 import {SINCE} from '../../../engines/logs/lines/line.types.ts';
 import {lineReader} from '../../../engines/logs/lines/read-line.ts';
 import {ids} from '../../../engines/logs/words/sign.types.ts';
@@ -162,7 +163,7 @@ function mergeTracks({
 				return id === undefined || track === undefined ? [] : [[nodeOf(track), id] as const];
 			}),
 		),
-		localhosts: [...new Set(localhosts.values())].sort(),
+		localhosts: unique(localhosts.values()).sort(),
 		peerNames,
 		lineCount,
 		zoneMinutes,
@@ -172,15 +173,14 @@ function mergeTracks({
 		observations: byNode.flatMap(({observations}) => observations),
 		bootSpans: byNode.flatMap(({bootSpans}) => bootSpans),
 		unplaced: others.flatMap(({observations}) => observations),
-		unplacedFiles: [...new Set(others.map(({file}) => file))].filter(file =>
+		unplacedFiles: unique(others.map(({file}) => file)).filter(file =>
 			tracks.every(track => track.file !== file),
 		),
 	};
 }
 
-const hostsOf = (tracks: readonly LogTrack[]): readonly string[] => [
-	...new Set(tracks.flatMap(({host}) => host ?? [])),
-];
+const hostsOf = (tracks: readonly LogTrack[]): readonly string[] =>
+	unique(tracks.flatMap(({host}) => host ?? []));
 
 const filesOfLocalhost = (all: readonly LogTrack[]): readonly string[] =>
 	[...groupBy(all, ({file}) => file)].flatMap(([file, fileTracks]) =>
@@ -191,7 +191,7 @@ function nodeNamer(
 	all: readonly LogTrack[],
 	localhosts: ReadonlyMap<string, string>,
 ): (track: LogTrack) => string {
-	const inAll = [...new Set(all.flatMap(({host, file}) => localhosts.get(file) ?? host ?? []))];
+	const inAll = unique(all.flatMap(({host, file}) => localhosts.get(file) ?? host ?? []));
 	return ({host, file}) => {
 		const inFile = hostsOf(all.filter(other => other.file === file));
 		// A file that begins with a boot has lines of `localhost` before the node knows its name.

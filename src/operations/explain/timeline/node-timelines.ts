@@ -4,6 +4,7 @@
  */
 import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {NodeStop} from './node-stops.ts';
 import {
@@ -96,10 +97,7 @@ const followMembership: Follow = (node, observation, sweep) => {
 	const before = latestNodeState(node);
 	const everybody = sweep.log.nodelist.members.map(({nodeid}) => nodeid);
 	const members =
-		nodes ??
-		[...new Set([node.nodeid, ...(before.members ?? everybody), ...joined])].filter(
-			id => !left.includes(id),
-		);
+		nodes ?? without(unique([node.nodeid, ...(before.members ?? everybody), ...joined]), left);
 	const isStart = joined.includes(node.nodeid) && members.length === 1;
 	const isQuorate = quorumAfter(node, {...observation, nodes: members}, sweep);
 	setNodeState(node, atMs, {

@@ -8,6 +8,7 @@ import type {Suspicion} from './suspicion.types.ts';
 import {describeObservation} from '../wording/describe.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {INFERRED_WEIGHTS} from './factors.ts';
 
 type Refine = (suspicion: Suspicion, line: Observation, state: ReconstructedCluster) => Suspicion;
@@ -35,9 +36,9 @@ const withLastError: Refine = (suspicion, {atMs, what = '', quote}, {log}) => {
 	const [error] = errors;
 	// An agent's own verdict often stands before the error of the program that it called.
 	const shown = suspicion.cause === 'resource-failed' ? AGENT_ERRORS_MAX : 1;
-	const words = [
-		...new Set(errors.map(({what: text = ''}) => text.slice(daemon.length + 2).replace(/\.$/, ''))),
-	].slice(0, shown);
+	const words = unique(
+		errors.map(({what: text = ''}) => text.slice(daemon.length + 2).replace(/\.$/, '')),
+	).slice(0, shown);
 	const lead = oneOrMany(words, 'this error', 'these errors');
 	return error === undefined
 		? suspicion

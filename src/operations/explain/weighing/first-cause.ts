@@ -1,5 +1,6 @@
 /** The answer to "why?": the cause that weighs most and its runners-up, or the first symptom where none weighs enough. */
 import {firstOfEach} from '../../../core/group-by.ts';
+import {unique} from '../../../core/sets.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {LoggedCause, FirstCause, RunnerUp} from '../explanation.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
@@ -50,7 +51,7 @@ export function rankCauses(
 	const together = weighed
 		.filter(candidate => isSame(candidate) && candidate.score >= SCORE.named)
 		.map(candidate => candidate.suspicion);
-	const nodes = [...new Set(together.map(candidate => candidate.node))].sort();
+	const nodes = unique(together.map(candidate => candidate.node)).sort();
 	const others = weighed.filter(
 		candidate =>
 			!isSame(candidate) &&
@@ -136,7 +137,7 @@ function tunnelPlace(tunnels: readonly Suspicion[]): Pick<FirstCause, 'nodes' | 
 	const end = commonEndOf(tunnels);
 	return end === undefined
 		? {
-				nodes: [...new Set(tunnels.flatMap(({node, peer = node}) => [node, peer]))].sort(),
+				nodes: unique(tunnels.flatMap(({node, peer = node}) => [node, peer])).sort(),
 				where:
 					'These lines do not show whether one end of the tunnel failed, or the network below it.',
 			}

@@ -1,4 +1,5 @@
 /** Whether a fault can have produced a symptom, in logs that show no loss. */
+import {intersects} from '../../../core/sets.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
@@ -48,8 +49,7 @@ export function symptomFit(
 		return null;
 	}
 	const canProduce = ({kind}: Observation): boolean =>
-		endsCorosync(fault) ||
-		(BEGINS.get(kind) ?? BEFORE_A_RESET).some(loss => fault.rule.explains.includes(loss));
+		endsCorosync(fault) || intersects(BEGINS.get(kind) ?? BEFORE_A_RESET, fault.rule.explains);
 	if (!during.every(canProduce) || (isMtuProbe(fault) && !looksLikeSmallMtu(during))) {
 		return [FACTORS.otherKindOfLoss, 'it does not lead to this kind of trouble'];
 	}

@@ -2,6 +2,7 @@
  * Scores how well each suspicion explains a loss. Its own weight is multiplied by factors for being on the right node, for
  * being able to cause what happened there, and for being in effect when the membership broke.
  */
+import {intersects} from '../../../core/sets.ts';
 import type {Absence} from '../timeline/absences.ts';
 import {WATCHDOG_RESET_MS} from '../timeline/node-stops.ts';
 import {
@@ -128,7 +129,7 @@ function placeFit({rule, node, cause}: Suspicion, {onset: {suspects}, log}: Case
 			? [FACTORS.nodeNotLost, `${node} was not lost at that time`]
 			: [FACTORS.notAMember, `${node} is not known as a member`];
 	}
-	return lossKinds.some(lossKind => rule.explains.includes(lossKind))
+	return intersects(lossKinds, rule.explains)
 		? FITS
 		: [FACTORS.otherKindOfLoss, 'it does not lead to this kind of loss'];
 }

@@ -1,5 +1,6 @@
 /** An incident of Ceph in words: what it cost, what began it, and what to do. */
 import {firstOfEach, groupBy} from '../../../core/group-by.ts';
+import {unique} from '../../../core/sets.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {FirstCause, PlannedPeriod, OutageStory} from '../explanation.types.ts';
@@ -261,11 +262,9 @@ export function describeCephIncidentLosses(
 	const [back = [], gone = []] = [true, false].map(wanted =>
 		down.filter(entry => isBack(entry) === wanted).map(([daemon]) => placed(daemon)),
 	);
-	const alone = [
-		...new Set(
-			lines.filter(({kind}) => kind === 'monitor-without-quorum').map(({what = ''}) => what),
-		),
-	];
+	const alone = unique(
+		lines.filter(({kind}) => kind === 'monitor-without-quorum').map(({what = ''}) => what),
+	);
 	const checks = firstOfEach(
 		lines.filter(({kind}) => kind === 'ceph-health' || kind === 'monitors-down'),
 		({kind, what}) => (kind === 'ceph-health' ? what : kind),

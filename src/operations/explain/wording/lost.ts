@@ -7,6 +7,7 @@ import type {NodeStop, StopKind} from '../timeline/node-stops.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {unique, without} from '../../../core/sets.ts';
 import {failedFencingLines, isOnlyToBeFenced} from './fencing.ts';
 
 export function describeOutageLosses(facts: OutageFacts): readonly string[] {
@@ -82,7 +83,7 @@ function endLines(facts: OutageFacts, ends: readonly NodeStop[]): readonly strin
 	const all = nodelist.members.length;
 	return Object.entries(STOP_WORDS).flatMap(([how, words]) => {
 		const such = ends.filter(end => end.how === how);
-		const nodes = [...new Set(such.map(({node}) => node))].sort();
+		const nodes = unique(such.map(({node}) => node)).sort();
 		if (nodes.length === 0) {
 			return [];
 		}
@@ -115,7 +116,7 @@ function fencedLine({between, outage, ends}: OutageFacts): readonly string[] {
 	const fenced = between(outage.fromMs - 60_000, outage.toMs + 600_000)
 		.filter(({kind}) => FENCED.has(kind))
 		.flatMap(({kind, node, names = []}) => (kind === 'was-fenced' ? [node] : names));
-	const nodes = [...new Set(fenced)]
+	const nodes = unique(fenced)
 		.filter(node => outage.isSplit || outage.losses.some(loss => loss.node === node))
 		.filter(node => ends.every(end => end.node !== node || end.how === 'abrupt'))
 		.sort();
@@ -149,8 +150,7 @@ function outLines(facts: OutageFacts): readonly string[] {
 		.toSorted(([a], [b]) => (a < b ? -1 : 1));
 	// A node that went down has its own sentence, which says how, and that no log shows its return.
 	const undecided = [...stillAway].filter(node => isOnlyToBeFenced(facts, node)).sort();
-	const gone = [...stillAway]
-		.filter(node => !undecided.includes(node))
+	const gone = without([...stillAway], undecided)
 		.filter(node => facts.ends.every(end => end.node !== node || end.bootMs !== null))
 		.filter(
 			node =>
@@ -160,7 +160,7 @@ function outLines(facts: OutageFacts): readonly string[] {
 		.sort();
 	const isTotalOutage =
 		back.length === 0 && facts.outage.nobodySinceMs !== null && losses.every(({isBack}) => !isBack);
-	const failed = [...new Set(losses.filter(loss => loss.isFailedReturn).map(({node}) => node))];
+	const failed = unique(losses.filter(loss => loss.isFailedReturn).map(({node}) => node));
 	const dropOuts = losses.length > byNode.size ? `, in ${losses.length} drop-outs` : '';
 	const backNodes = back.map(([node]) => node);
 	return [

@@ -2,6 +2,7 @@
  * Chooses which trouble is explained. An outage of the cluster comes first, then one of Ceph or of other storage, then a lost guest,
  * then whatever else went wrong. The losses of the others are added to it if they fall into its time, and listed apart if they do not.
  */
+import {unique, without} from '../../../core/sets.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import type {LoggedWarning, Period, OutageStory} from '../explanation.types.ts';
 import {findCephIncidents} from '../timeline/ceph-incidents.ts';
@@ -58,14 +59,16 @@ export function mainStory(
 	return {
 		story: story && {
 			...story,
-			lost: [...new Set([...story.lost, ...during.flatMap(({losses}) => losses())])],
+			lost: unique([...story.lost, ...during.flatMap(({losses}) => losses())]),
 		},
 		isOutage: worst !== undefined || chosen?.incident.isOutage === true,
 		warnings: story === null ? describeLoggedWarnings(suspicions, state) : [],
 		isOutsideCorosync: chosen !== null,
-		otherIncidents: rest
-			.filter(incident => !during.includes(incident))
-			.map(({fromMs, toMs, losses}) => ({fromMs, toMs, text: losses().join(' ')})),
+		otherIncidents: without(rest, during).map(({fromMs, toMs, losses}) => ({
+			fromMs,
+			toMs,
+			text: losses().join(' '),
+		})),
 	};
 }
 

@@ -2,6 +2,7 @@
 import {firstOfEach} from '../../../core/group-by.ts';
 import {maxOf, minOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {intersection, intersects, unique} from '../../../core/sets.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {Absence} from '../timeline/absences.ts';
@@ -38,8 +39,8 @@ export function openQuestions(
 	log: ClusterLog,
 	{about, ends, uncovered, unplaced, ports, waiting, localTime}: Asked,
 ): Pick<Explanation, 'open' | 'fetch'> {
-	const restarted = [...new Set(ends.filter(({how}) => how === 'unknown').map(({node}) => node))];
-	const stopped = [...new Set(uncovered.map(({node}) => node))];
+	const restarted = unique(ends.filter(({how}) => how === 'unknown').map(({node}) => node));
+	const stopped = unique(uncovered.map(({node}) => node));
 	const gaps = [
 		...gap(
 			stopped,
@@ -79,13 +80,13 @@ export function openQuestions(
 	const wanted = gaps.flatMap(({nodes, isOfProgram}) =>
 		nodes.filter(node => isOfProgram !== true || filtered.includes(node)),
 	);
-	const nodes = [...new Set(wanted.length === 0 && isCauseUnknown ? filtered : wanted)];
+	const nodes = unique(wanted.length === 0 && isCauseUnknown ? filtered : wanted);
 	if (nodes.length === 0) {
 		return {open};
 	}
 	const fetch = {
 		...fetchOf(nodes, about ?? uncovered.at(-1) ?? null, localTime),
-		isUnfiltered: !nodes.some(node => filtered.includes(node)),
+		isUnfiltered: !intersects(nodes, filtered),
 	};
 	return {open: [...open, `${fetchAdvice(fetch)} on ${fetch.on}: \`${fetch.command}\``], fetch};
 }
@@ -154,7 +155,7 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 		];
 	}
 	const suspects = about.first?.nodes ?? [];
-	const missing = suspects.filter(node => withoutLog.includes(node));
+	const missing = intersection(suspects, withoutLog);
 	const isConcerned = (node: string): boolean => suspects.length === 0 || suspects.includes(node);
 	const firstMs = beginningOf(about);
 	const noKernel = about.first?.certainty === 'sure' ? [] : lacking('kernel').filter(isConcerned);

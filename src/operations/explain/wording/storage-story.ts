@@ -4,6 +4,7 @@ import {firstOfEach, groupBy} from '../../../core/group-by.ts';
 import {maxOf, minOf} from '../../../core/lists.ts';
 import {listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {PathProtocol} from '../../../engines/logs/words/storage.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {FirstCause, OutageStory} from '../explanation.types.ts';
@@ -97,13 +98,11 @@ function firstCauseOf(
 	}
 	const isStated = !isLocal(lead);
 	const lostPeers = peerLossOf(lead, log);
-	const nodes = [
-		...new Set(
-			incident.interruptions
-				.filter(({first}) => first.kind === lead.first.kind)
-				.map(({first}) => first.node),
-		),
-	].sort();
+	const nodes = unique(
+		incident.interruptions
+			.filter(({first}) => first.kind === lead.first.kind)
+			.map(({first}) => first.node),
+	).sort();
 	return {
 		atMs: lostPeers?.first.atMs ?? lead.fromMs,
 		quote: (lostPeers ?? lead).first.quote,
@@ -155,11 +154,11 @@ export function describeStorageIncidentLosses(
 	const shown = withOneLayerPerNode(losses.length > 0 ? losses : interruptions);
 	const subjects = [...groupBy(shown, ({first}) => lostStorageClause(first)).entries()];
 	const sentences = subjects.slice(0, LOSSES_MAX).map(([clause, group]) => {
-		const nodes = [...new Set(group.map(({first}) => first.node))].sort();
+		const nodes = unique(group.map(({first}) => first.node)).sort();
 		return `${formatNameList(nodes)} ${clause}${lengthText(group, log)}.`;
 	});
 	const more = subjects.length - sentences.length;
-	const failedOn = [...new Set(failures.map(({node}) => node))].sort();
+	const failedOn = unique(failures.map(({node}) => node)).sort();
 	return [
 		...sentences,
 		...(losses.some(loss => !isProbed(loss) && !isLocal(loss)) ? [BEGAN_EARLIER] : []),
@@ -221,7 +220,7 @@ function peerLines({first, fromMs}: StorageInterruption, log: ClusterLog, sinceM
 }
 
 const peersIn = (lines: readonly Observation[]): readonly string[] =>
-	[...new Set(lines.flatMap(({names = []}) => names))].sort();
+	unique(lines.flatMap(({names = []}) => names)).sort();
 
 /** Returns the first line about the named peers that were lost right before, or `null` if there is none. */
 function peerLossOf(

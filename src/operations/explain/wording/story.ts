@@ -1,6 +1,7 @@
 /** Describes one outage from its cause to its damage, or the trouble in logs that show no outage. */
 import {bug} from '../../../core/errors.ts';
 import {firstOfEach} from '../../../core/group-by.ts';
+import {unique} from '../../../core/sets.ts';
 import {type Absence, failedReturnMs} from '../timeline/absences.ts';
 import {describeEventChain} from './chain.ts';
 import type {ChainStep, OutageStory} from '../explanation.types.ts';
@@ -74,12 +75,10 @@ export function outageStory(
 		// Failed fencing is reported as a loss, and not as a possible cause.
 		runnersUp: story.runnersUp.filter(({cause}) => cause !== 'fence-failed'),
 		chain: [...story.chain, ...steps].sort((a, b) => a.atMs - b.atMs),
-		nextTime: [
-			...new Set([
-				...story.nextTime,
-				...further.flatMap(({first}) => findCauseRemedies(first, facts)),
-			]),
-		],
+		nextTime: unique([
+			...story.nextTime,
+			...further.flatMap(({first}) => findCauseRemedies(first, facts)),
+		]),
 	};
 }
 
@@ -181,9 +180,7 @@ function storyOf(
 		chain: describeEventChain(facts).filter(
 			({quote, text}) => text !== first?.text && (quote === null || quote !== first?.quote),
 		),
-		nextTime: [
-			...new Set([...findCauseRemedies(first, facts), ...listPreventionAdvice(facts, first)]),
-		],
+		nextTime: unique([...findCauseRemedies(first, facts), ...listPreventionAdvice(facts, first)]),
 		besides: besidesOf(facts, firstMs).filter(({quote}) => !quoted.has(quote)),
 		timeline: describeLogEntries(
 			facts,

@@ -1,5 +1,6 @@
 /** Describes the warnings that had no effect. They stand beside the answer, and are neither its trouble nor its cause. */
 import {groupBy} from '../../../core/group-by.ts';
+import {unique} from '../../../core/sets.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {LoggedWarning} from '../explanation.types.ts';
 import type {ReconstructedCluster} from '../timeline/onset.ts';
@@ -24,7 +25,7 @@ export function describeLoggedWarnings(
 	const stack = {...log.stack, hasCorosync: false};
 	return [...groupBy(warnings, ({cause}) => cause).values()].map(([first, ...later]) => {
 		const {cause, fromMs: atMs, quote} = first;
-		const others = [...new Set(later.map(({node}) => node))]
+		const others = unique(later.map(({node}) => node))
 			.filter(node => node !== first.node)
 			.sort();
 		const elsewhere =

@@ -2,6 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {intersects, without} from '../../../core/sets.ts';
 import type {InterfaceAddress, Network, Server} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
@@ -33,12 +34,10 @@ const pingsByServer = memoize((network: Network): ReadonlyMap<DeviceId, readonly
 	return new Map(
 		serversWithoutHbas(network).map(server => {
 			const serverAddresses = addressesOf(server).map(({address}) => address);
-			const peers = new Set(
-				groups.filter(group => group.some(address => serverAddresses.includes(address))).flat(),
+			const peers = new Set(groups.filter(group => intersects(group, serverAddresses)).flat());
+			const pings = without([...peers], serverAddresses).flatMap(address =>
+				peerPing(network, server.id, address),
 			);
-			const pings = [...peers]
-				.filter(address => !serverAddresses.includes(address))
-				.flatMap(address => peerPing(network, server.id, address));
 			return [server.id, [...pings, ...virtualGateways(network, server)]];
 		}),
 	);

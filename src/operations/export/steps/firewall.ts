@@ -1,4 +1,5 @@
 /** The ports that the cluster's servers need between each other. */
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import type {FloatingAddress} from '../../../model/network/workload.types.ts';
@@ -58,15 +59,14 @@ const STORAGE_PORTS: StorageAdapters<Network, readonly string[]> = {
 	iscsi: () => ['TCP 3260 (iSCSI)'],
 	nvme: () => ['TCP 4420 and 8009 (NVMe/TCP and its discovery)'],
 	hba: () => [],
-	nas: shares => [
-		...new Set(
+	nas: shares =>
+		unique(
 			shares.map(({initiator}) =>
 				initiator === 'smb'
 					? 'TCP 445 (SMB)'
 					: 'TCP 2049 (NFS), and for version 3 also 111 and mountd’s port',
 			),
 		),
-	],
 	drbd: () => [`TCP from ${FIRST_PORT} upwards, one port for each resource (DRBD)`],
 	// It goes over SSH.
 	replicated: () => [],

@@ -1,5 +1,6 @@
 /** The runbook's step that puts guests under Proxmox VE's HA manager. It uses groups up to version 8, and rules from 9 on. */
 import {groupBy} from '../../../core/group-by.ts';
+import {intersection, unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -116,7 +117,7 @@ function withRules(network: Network): readonly string[] {
  * with a resource affinity.
  */
 function nodeRule(network: Network, guest: Guest): {nodes: string; strict: number} | null {
-	const tiers = guest.tiers.map(tier => memberIds(network).filter(node => tier.includes(node)));
+	const tiers = guest.tiers.map(tier => intersection(memberIds(network), tier));
 	if (guest.nodeRule === 'none') {
 		return null;
 	}
@@ -133,7 +134,7 @@ function affinities(network: Network, refused: ReadonlySet<string>): readonly st
 	const moved = new Set(guestNamesOf(movedGuests(network)));
 	const isPossible = (names: readonly string[]): boolean =>
 		names.length > 1 && names.every(name => moved.has(name) && !refused.has(name));
-	const sets = [...new Set(togetherSets(network).values())].map(guestNamesOf);
+	const sets = unique(togetherSets(network).values()).map(guestNamesOf);
 	const pairs = movedGuests(network).flatMap(({name, apartFrom}) =>
 		apartFrom.filter(other => name < other).map(other => [name, other]),
 	);

@@ -1,6 +1,7 @@
 /** The runbook's steps that configure interfaces and host names. */
 import {hasItsMode} from '../../../model/network/bond-modes.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {without} from '../../../core/sets.ts';
 import type {Network, Port, Server} from '../../../model/network/network.types.ts';
 import {isHba} from '../../../model/network/queries/hbas.ts';
 import {overlayOf, portOf} from '../../../model/network/queries/lookup.ts';
@@ -75,7 +76,7 @@ export function networkStep(context: ExportContext): SetupStep {
 		packages: [
 			// Proxmox VE includes ifupdown2 from version 7 on.
 			{
-				on: proxmoxVersion(network) < 7 ? idsOf(hosts.filter(host => !debian.includes(host))) : [],
+				on: proxmoxVersion(network) < 7 ? idsOf(without(hosts, debian)) : [],
 				names: ['ifupdown2'],
 			},
 			{on: idsOf(hosts.filter(hasOpenVswitchPorts)), names: ['openvswitch-switch']},

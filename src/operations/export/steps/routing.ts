@@ -1,5 +1,6 @@
 /** The runbook's step that enables forwarding, and sets up FRR on servers that route for each other. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network, PortRef, Server} from '../../../model/network/network.types.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import {routesIpv6, routingDaemon} from '../../../model/network/queries/routed-hops.ts';
@@ -115,15 +116,14 @@ const meshCheck = (daemon: Daemon, nodes: readonly DeviceId[]): string =>
 	].join(' ');
 
 /** Returns the servers that forward packets: those that the design marks, and those between guests and their users. */
-const gatewaysOf = (network: Network): readonly DeviceId[] => [
-	...new Set([
+const gatewaysOf = (network: Network): readonly DeviceId[] =>
+	unique([
 		...routedBridges(network).map(({bridge}) => bridge.device),
 		...idsOf(serversWithoutHbas(network).filter(({forwards}) => forwards)),
 		...userRoutes(network).flatMap(({gateway}) =>
 			(gateway?.routers ?? []).map(({inside}) => inside.device),
 		),
-	]),
-];
+	]);
 
 type Routed = {readonly bridge: PortRef; readonly wayOut: PortRef};
 

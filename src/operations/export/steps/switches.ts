@@ -2,6 +2,7 @@
 import {escapeMarkdown} from '../../../core/markdown.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {isSubset, unique} from '../../../core/sets.ts';
 import type {PortVlans} from '../../../model/network/layer2.types.ts';
 import type {
 	Cable,
@@ -14,7 +15,13 @@ import type {
 import {listUserEntryPoints} from '../../../model/network/queries/entry-switches.ts';
 import {plugsBelow} from '../../../model/network/queries/guest-network.ts';
 import {isFabricSwitch} from '../../../model/network/queries/hbas.ts';
-import {deviceOf, lookupOf, portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {
+	deviceOf,
+	lookupOf,
+	portKey,
+	portOf,
+	switchesOf,
+} from '../../../model/network/queries/lookup.ts';
 import {isAggregated, switchGroups} from '../../../model/network/queries/mlag.ts';
 import {DEFAULT_PORT_VLANS, DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {formatNameRanges, when} from '../../procedures/blocks.ts';
@@ -24,9 +31,7 @@ import type {ExportContext, SetupStep, RunbookTable} from '../export.types.ts';
 
 export function switchesStep({network}: ExportContext): SetupStep {
 	const uplinks = network.cables.filter(({kind}) => kind === 'uplink');
-	const switches = network.devices
-		.filter(device => device.kind === 'switch')
-		.filter(({id}) => !isProviders(network, id));
+	const switches = switchesOf(network).filter(({id}) => !isProviders(network, id));
 	return {
 		title: 'Cables and switches',
 		left: [
@@ -219,7 +224,7 @@ function vlansInUse(network: Network, {device, port}: PortRef): PortVlans {
 			}
 			return over?.ports.includes(below) === true ? tagsAbove(name) : [];
 		});
-	return {untagged: DEFAULT_VLAN, tagged: [...new Set(tagsAbove(port))].toSorted((a, b) => a - b)};
+	return {untagged: DEFAULT_VLAN, tagged: unique(tagsAbove(port)).toSorted((a, b) => a - b)};
 }
 
 /** Reads the VLAN from a segment's id, which consists of its first switch and its VLAN there. */
@@ -261,7 +266,7 @@ function gatewayPorts(network: Network): readonly RunbookTable[] {
 		const {ports} = segment;
 		const switches = segment.switches.filter(id => !isProviders(network, id));
 		const gateways = new Set(ports.flatMap(port => portOf(network, port).gateway ?? []));
-		const groups = routerGroups(network).filter(group => group.every(id => switches.includes(id)));
+		const groups = routerGroups(network).filter(group => isSubset(group, switches));
 		const places =
 			groups.length === 0
 				? switches.join(' or ')

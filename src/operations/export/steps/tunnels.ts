@@ -1,5 +1,6 @@
 /** The runbook's step that creates the tunnels' keys and files, and starts them at boot. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {overlayKindOf, findTunnelFlaw, tunnelDaemon} from '../../../model/overlays/index.ts';
 import {forEach, formatNameRanges, runEach, when, WORKSTATION} from '../../procedures/blocks.ts';
@@ -64,9 +65,8 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 export const comesWithNetwork = (overlay: Overlay): boolean =>
 	overlayKindOf(overlay).stanza !== undefined && overlayKindOf(overlay).identity === 'none';
 
-const devicesIn = (overlays: readonly Overlay[]): readonly DeviceId[] => [
-	...new Set(overlays.flatMap(({members}) => members.map(({device}) => device))),
-];
+const devicesIn = (overlays: readonly Overlay[]): readonly DeviceId[] =>
+	unique(overlays.flatMap(({members}) => members.map(({device}) => device)));
 
 function vendorNote({id, kind, members, innerMtuBytes}: Overlay): string {
 	const addresses = members.flatMap(({device, address}) =>

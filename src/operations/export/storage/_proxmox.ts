@@ -1,5 +1,6 @@
 /** Stores as Proxmox VE's storages. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {isSubset, unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {StackEnd, StorageName} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
@@ -24,7 +25,7 @@ export type Clients = {readonly nodes: readonly DeviceId[]; readonly others: rea
 
 /** Nodes of Proxmox VE get a store through pvesm; other servers mount it themselves. */
 export function clientsOf(network: Network, ends: readonly StackEnd[]): Clients {
-	const devices = [...new Set(devicesOfEnds(ends))];
+	const devices = unique(devicesOfEnds(ends));
 	return {
 		nodes: devices.filter(device => isProxmoxNode(network, device)),
 		others: devices.filter(device => !isProxmoxNode(network, device)),
@@ -33,7 +34,7 @@ export function clientsOf(network: Network, ends: readonly StackEnd[]): Clients 
 
 /** Returns the `--nodes` option for a storage. It is empty if all members use the storage. */
 export const nodesFlag = (network: Network, nodes: readonly DeviceId[]): string =>
-	memberIds(network).every(member => nodes.includes(member)) ? '' : ` --nodes ${nodes.join(',')}`;
+	isSubset(memberIds(network), nodes) ? '' : ` --nodes ${nodes.join(',')}`;
 
 /** Mounted now and at every boot. */
 export const mountCommands = (source: string, folder: string, rest: string): readonly string[] => [

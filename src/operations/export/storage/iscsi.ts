@@ -20,6 +20,7 @@ import type {Commands} from '../../procedures/step.types.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {
 	lvmCommands,
 	formatMultipathConf,
@@ -31,7 +32,7 @@ import {
 import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
 
 export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext): SetupStep {
-	const initiators = [...new Set(disks.flatMap(disk => devicesOfEnds(disk.initiators)))];
+	const initiators = unique(disks.flatMap(disk => devicesOfEnds(disk.initiators)));
 	const disksOf = (device: DeviceId): readonly SharedDisk[] =>
 		disks.filter(
 			disk => disk.initiator === 'open-iscsi' && devicesOfEnds(disk.initiators).includes(device),
@@ -85,7 +86,7 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 
 function leftOf(network: Network, disk: SharedDisk): readonly string[] {
 	const {name, initiators} = disk;
-	const portals = [...new Set(pathsOf(disk).map(({target}) => target.address))];
+	const portals = unique(pathsOf(disk).map(({target}) => target.address));
 	return [
 		`On ${formatNameRanges(controllersOf(disk))}, create the LUN ${name} with ` +
 			`${oneOrMany(portals, 'the portal', 'the portals')} ${portals.join(', ')}, for ${formatNameRanges(devicesOfEnds(initiators))}.`,

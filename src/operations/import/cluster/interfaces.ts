@@ -1,6 +1,7 @@
 /** Combines a machine's running and configured interfaces. Where the two differ, the machine will change at its next boot. */
 import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
+import {unique, without} from '../../../core/sets.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import {canonical} from '../addresses.ts';
 import type {MachineFacts, Interface} from '../facts.types.ts';
@@ -70,7 +71,7 @@ function namesWithinLimit(
 	notes: Notes,
 ): readonly string[] {
 	const {interfaces: most} = DESIGN_LIMITS;
-	const names = [...new Set(all.map(({name}) => name))];
+	const names = unique(all.map(({name}) => name));
 	if (names.length <= most) return names;
 	const needed = all
 		.filter(({addresses}) => addresses.length > 0)
@@ -81,7 +82,7 @@ function namesWithinLimit(
 		`${node} has ${names.length} interfaces; a design takes ${most}, those with an address first.`,
 		ANY_FAILURE,
 	);
-	return [...new Set([...needed.map(({name}) => name), ...names])].slice(0, most);
+	return unique([...needed.map(({name}) => name), ...names]).slice(0, most);
 }
 
 /** Adds the NICs and VLANs that a bond, a bridge or FRR names but that have no stanza of their own. */
@@ -233,8 +234,8 @@ function mergeByName(interfaces: readonly Interface[]): readonly Interface[] {
 						...(Object.fromEntries(
 							Object.entries(known).filter(([, value]) => value !== null),
 						) as Partial<Interface>),
-						addresses: [...new Set([...known.addresses, ...iface.addresses])],
-						ports: [...new Set([...known.ports, ...iface.ports])],
+						addresses: unique([...known.addresses, ...iface.addresses]),
+						ports: unique([...known.ports, ...iface.ports]),
 						extraLines: [...known.extraLines, ...iface.extraLines],
 					},
 		);
@@ -248,13 +249,13 @@ function withTunnels(facts: MachineFacts): readonly Interface[] {
 	const bridged = bridgedTunnels(facts);
 	const stanzas = mergeByName(facts.configured).map((iface): Interface => {
 		const tunnel = tunnels.find(({name}) => name === iface.name);
-		const ports = [...new Set([...iface.ports, ...(bridged.get(iface.name) ?? [])])];
+		const ports = unique([...iface.ports, ...(bridged.get(iface.name) ?? [])]);
 		return tunnel === undefined
 			? {...iface, ports}
 			: {
 					...tunnel,
 					from: iface.from,
-					addresses: [...new Set([...iface.addresses, ...tunnel.addresses])],
+					addresses: unique([...iface.addresses, ...tunnel.addresses]),
 					mtu: iface.mtu ?? tunnel.mtu,
 				};
 	});
@@ -267,21 +268,16 @@ function withTunnels(facts: MachineFacts): readonly Interface[] {
  */
 function withoutInnerPorts(all: readonly Interface[]): readonly Interface[] {
 	const inner = all.filter(({kind, of, tag}) => kind === 'vlan' && of !== null && tag === null);
-	return all
-		.filter(iface => !inner.includes(iface))
-		.map(iface => {
-			const innerPorts = inner.filter(({of}) => of === iface.name);
-			return {
-				...iface,
-				ports: iface.ports.filter(
-					name => all.find(other => other.name === name)?.of !== iface.name,
-				),
-				addresses: [...iface.addresses, ...innerPorts.flatMap(({addresses}) => addresses)],
-				unknownAddress:
-					[iface, ...innerPorts].flatMap(part => part.unknownAddress ?? [])[0] ?? null,
-				gateway: iface.gateway ?? innerPorts.find(({gateway}) => gateway !== null)?.gateway ?? null,
-			};
-		});
+	return without(all, inner).map(iface => {
+		const innerPorts = inner.filter(({of}) => of === iface.name);
+		return {
+			...iface,
+			ports: iface.ports.filter(name => all.find(other => other.name === name)?.of !== iface.name),
+			addresses: [...iface.addresses, ...innerPorts.flatMap(({addresses}) => addresses)],
+			unknownAddress: [iface, ...innerPorts].flatMap(part => part.unknownAddress ?? [])[0] ?? null,
+			gateway: iface.gateway ?? innerPorts.find(({gateway}) => gateway !== null)?.gateway ?? null,
+		};
+	});
 }
 
 /** Whether a configured interface is not running. Bonds are exempt, because those of Open vSwitch are not kernel interfaces. */
@@ -353,7 +349,7 @@ function compare(
 			from,
 		);
 	}
-	const absent = written.ports.filter(port => !runs.ports.includes(port));
+	const absent = without(written.ports, runs.ports);
 	if (runs.kind === 'bond' && runs.ports.length > 0 && absent.length > 0) {
 		noteSerious(
 			notes,
@@ -361,7 +357,7 @@ function compare(
 			from,
 		);
 	}
-	const lost = written.addresses.filter(address => !runs.addresses.includes(address));
+	const lost = without(written.addresses, runs.addresses);
 	if (lost.length > 0) {
 		noteSerious(
 			notes,

@@ -5,6 +5,7 @@
  */
 import {usualPrefix} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {withoutPrefixLength, canonical, freeAddress} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
 import {formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
@@ -20,11 +21,9 @@ export function withUnknownAddresses(
 	configured: readonly ConfiguredNode[],
 	notes: Notes,
 ): readonly ImportedNode[] {
-	const names = [
-		...new Set(
-			nodes.flatMap(({interfaces}) => interfaces.filter(lacksAddress).map(({name}) => name)),
-		),
-	];
+	const names = unique(
+		nodes.flatMap(({interfaces}) => interfaces.filter(lacksAddress).map(({name}) => name)),
+	);
 	return nodes.map((node, index) => {
 		const listedThere = configured.find(({name}) => name === node.name)?.addresses.values() ?? [];
 		const unheld = new Set(
@@ -73,7 +72,7 @@ export function inferRingLinks(
 	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): readonly RingLink[] {
-	const numbers = [...new Set(configured.flatMap(({addresses}) => [...addresses.keys()]))].toSorted(
+	const numbers = unique(configured.flatMap(({addresses}) => [...addresses.keys()])).toSorted(
 		(a, b) => a - b,
 	);
 	const onLinks = new Set(configured.flatMap(({addresses}) => [...addresses.values()]));

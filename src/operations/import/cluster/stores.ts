@@ -1,4 +1,5 @@
 /** What each storage of storage.cfg is in a design: local, the cluster's Ceph or Gluster, or a store on a server elsewhere. */
+import {unique} from '../../../core/sets.ts';
 import type {MachineFacts, Origin, Sourced, StorageEntry} from '../facts.types.ts';
 import {noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
 import {plainName, resolved} from './names.ts';
@@ -87,7 +88,7 @@ function storeOf(
 ): ImportedStore {
 	const {type, base} = value;
 	const [name, kind] = [plainName(value.name) || 'shared', KINDS.get(type) ?? 'iscsi'];
-	const hosts = [...new Set(hostsOf(value, facts).map(host => resolved(facts, host)))];
+	const hosts = unique(hostsOf(value, facts).map(host => resolved(facts, host)));
 	const path = ['stack', kind, name];
 	if (hosts.length === 0 || !/^(nfs|cifs|iscsi|iscsidirect|zfs|lvm)$/.test(type)) {
 		const text = `What serves the shared storage ${name} (\`${type}\`)? The files do not show how it is built; one server that all nodes reach stands for it.`;

@@ -3,6 +3,7 @@
  * interface name in a design, so that nodes that call it differently get the commonest.
  */
 import {addressBits} from '../../../core/address-family.ts';
+import {without} from '../../../core/sets.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import type {Interface, TunnelEndConfig, TunnelPeer} from '../facts.types.ts';
 import type {ImportedNode} from './cluster.types.ts';
@@ -60,7 +61,7 @@ function groupsOf(ends: readonly VpnEnd[]): readonly (readonly VpnEnd[])[] {
 	for (const end of ends) {
 		const isNear = (group: readonly VpnEnd[]): boolean => group.some(other => isJoined(end, other));
 		const near = groups.filter(isNear);
-		groups = [...groups.filter(group => !near.includes(group)), [...near.flat(), end]];
+		groups = [...without(groups, near), [...near.flat(), end]];
 	}
 	return groups;
 }

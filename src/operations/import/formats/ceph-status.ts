@@ -1,4 +1,5 @@
 /** Reads the monitors, managers, OSDs and placement groups, and what blocks Ceph, from `ceph status` or `pveceph status`. */
+import {unique} from '../../../core/sets.ts';
 import type {CephService, Excerpt, Format, Origin, Sourced} from '../facts.types.ts';
 import type {CephState} from '../state.types.ts';
 import {sourceLinesOf, sentencesFor, writtenLines} from './_lines.ts';
@@ -115,6 +116,6 @@ function blocksIn(texts: readonly string[]): readonly string[] {
 		.flatMap(text => text.match(/\b(pause|nodown|noup|norecover|full)(?=(rd|wr)?\b)/g) ?? []);
 	return [
 		...texts.flatMap(text => /\d+ (full osd\(s\)|pool\(s\) full)/.exec(text)?.[0] ?? []),
-		...[...new Set(flags)].map(flag => `the flag \`${flag}\``),
+		...unique(flags).map(flag => `the flag \`${flag}\``),
 	];
 }

@@ -1,6 +1,7 @@
 /** Reads the configuration of a virtual machine or container: `/etc/pve/qemu-server/100.conf`, `/etc/pve/lxc/101.conf`. */
 import {canonical} from '../addresses.ts';
 import {groupBy} from '../../../core/group-by.ts';
+import {unique} from '../../../core/sets.ts';
 import type {
 	Excerpt,
 	Format,
@@ -128,7 +129,7 @@ function sizesOf(
 		cpuCores: Number.isInteger(cores) && cores > 0 ? cores : null,
 		memoryMib: memoryMib > 0 ? memoryMib : null,
 		diskGib: disks.reduce((sum, disk) => sum + sizeGib(disk), 0),
-		storages: [...new Set(disks.flatMap(disk => storageOf(disk) ?? []))],
+		storages: unique(disks.flatMap(disk => storageOf(disk) ?? [])),
 	};
 }
 

@@ -1,5 +1,6 @@
 /** Reads interfaces(5), with the extensions of ifupdown2 and Open vSwitch. */
 import {addressBits, isIpv6} from '../../../core/address-family.ts';
+import {unique} from '../../../core/sets.ts';
 import {canonical} from '../addresses.ts';
 import type {Format, Interface, Sourced} from '../facts.types.ts';
 import {applyHooks} from './_hooks.ts';
@@ -131,7 +132,7 @@ function interfaceOf(stanza: Stanza): Interface {
 	return {
 		...emptyInterface(name, from),
 		...shapeOf(name, take),
-		addresses: [...new Set(written.flatMap(text => canonical(text) ?? []))],
+		addresses: unique(written.flatMap(text => canonical(text) ?? [])),
 		unknownAddress: written.find(text => canonical(text) === null) ?? (isDhcp ? 'dhcp' : null),
 		gateway,
 		otherGateway: gateways.find(other => addressBits(other) !== addressBits(gateway ?? '')) ?? null,
@@ -217,11 +218,9 @@ function vlanOf({name, take, ovs}: Shape): Partial<Interface> {
 const tagIn = (text: string): string | undefined => /(?:\btag=|\.|^vlan)(\d+)\b/.exec(text)?.[1];
 
 const names = (text: string | null): readonly string[] =>
-	[
-		...new Set(
-			(text ?? '').replaceAll(/\bglob (\S*?)(\d{1,2})-(\d{1,2})\b/g, globbed).split(/[\s,]+/),
-		),
-	].filter(name => name !== '' && name !== 'none');
+	unique(
+		(text ?? '').replaceAll(/\bglob (\S*?)(\d{1,2})-(\d{1,2})\b/g, globbed).split(/[\s,]+/),
+	).filter(name => name !== '' && name !== 'none');
 
 /** Expands ifupdown2's `glob eno1-4`. */
 const globbed = (...[, stem = '', first, last]: string[]): string =>

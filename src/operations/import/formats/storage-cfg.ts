@@ -1,4 +1,5 @@
 /** Reads Proxmox VE's storage.cfg: where each storage is, and which nodes reach it. */
+import {without} from '../../../core/sets.ts';
 import {hostsIn} from '../addresses.ts';
 import type {Format, StorageEntry} from '../facts.types.ts';
 import {configEntries, isSet, unknownKeys, type ConfigEntry} from './_section-config.ts';
@@ -31,7 +32,7 @@ export const storageCfg: Format = {
 		return {
 			facts: {
 				storages: entries.map(entry => ({value: storageOf(entry), from: entry.from})),
-				disabledStorages: all.filter(entry => !entries.includes(entry)).map(({name}) => name),
+				disabledStorages: without(all, entries).map(({name}) => name),
 				dropped: forGuests
 					.filter(
 						({type, options}) => type === 'nfs' && /\bsoft/.test(options.get('options') ?? ''),

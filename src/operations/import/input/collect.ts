@@ -2,6 +2,7 @@
 import {RingproofError} from '../../../core/errors.ts';
 import {listed} from '../../../core/text.ts';
 import {pushAll} from '../../../core/lists.ts';
+import {unique} from '../../../core/sets.ts';
 import type {MachineFacts, Unread} from '../facts.types.ts';
 import {baseName} from '../formats/_options.ts';
 import {
@@ -74,7 +75,7 @@ export function collect(files: readonly NamedFile[], notes: Notes): Collected {
 		machines,
 		unread,
 		unknownFiles,
-		usedFiles: [...new Set(active.flatMap(({pieces}) => pieces.map(({excerpt}) => excerpt.file)))],
+		usedFiles: unique(active.flatMap(({pieces}) => pieces.map(({excerpt}) => excerpt.file))),
 	};
 }
 
@@ -243,6 +244,6 @@ function factsOf(pieces: readonly InputPiece[], unread: Unread[]): MachineFacts 
 				? []
 				: [{value: host, from: {what, file, line: firstLine}}],
 		);
-	const formats = [...new Set(pieces.map(({format}) => format.name))];
+	const formats = unique(pieces.map(({format}) => format.name));
 	return joinFacts([...readings.map(({facts}) => facts), {hostname, formats}]);
 }

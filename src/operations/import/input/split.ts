@@ -7,6 +7,7 @@
  * 3. Each part gets the format that its heading names, or else the format that it looks like.
  */
 import {IMPORT_LIMITS, readLines, refuseRichText} from '../../../core/input.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Excerpt, Format, Unread} from '../facts.types.ts';
 import {FORMATS} from '../formats/index.ts';
 import {isIrrelevant} from './headings.ts';
@@ -115,7 +116,7 @@ function partStarts(lines: readonly string[], firstFormat: Format | undefined): 
 		const otherMachines = format?.restarts?.(linesOfRun) ?? [];
 		return [start, ...otherMachines.map(offset => start + offset)];
 	});
-	return [...new Set(starts)];
+	return unique(starts);
 }
 
 /** Consecutive lines of one format, or of none. */

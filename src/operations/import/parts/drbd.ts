@@ -1,6 +1,7 @@
 /** DRBD's resources as the design's. */
 import {firstOfEach} from '../../../core/group-by.ts';
 import {listed} from '../../../core/text.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import {canonical} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
@@ -63,11 +64,10 @@ function resourceOf(
 }
 
 const copiesOf = (resource: DrbdSection): readonly string[] =>
-	hostsOf(resource).filter(host => !resource.diskless.includes(host));
+	without(hostsOf(resource), resource.diskless);
 
-const hostsOf = ({addresses, connections}: DrbdSection): readonly string[] => [
-	...new Set([addresses, ...connections].flatMap(hosts => [...hosts.keys()])),
-];
+const hostsOf = ({addresses, connections}: DrbdSection): readonly string[] =>
+	unique([addresses, ...connections].flatMap(hosts => [...hosts.keys()]));
 
 function addressTowards({addresses, connections}: DrbdSection, host: string, peer: string): string {
 	const connection = connections.find(hosts => hosts.has(host) && hosts.has(peer));

@@ -1,5 +1,6 @@
 /** Finds machines that the cluster depends on and that are its own guests: a QDevice, a NAS, a firewall. */
 import {listed} from '../../../core/text.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
 import {addressesOfNode} from '../cluster/stack.ts';
@@ -25,7 +26,7 @@ export function findGuestMachine(
 	const machine = nodes.find(
 		node =>
 			node.role !== 'member' &&
-			(addressesOfNode(node).some(held => addresses.includes(held)) ||
+			(intersects(addressesOfNode(node), addresses) ||
 				(node.role === 'arbiter' && isItsName(sectionValueOf(net, 'host') ?? '-'))),
 	);
 	const what = `guest ${guest.id} (${guest.name}) on ${server}`;
@@ -65,7 +66,7 @@ export function askAboutQdevice({facts, nodes}: ImportedCluster, notes: Notes): 
 			weight: 97,
 			path: ['servers', arbiter.name],
 			text:
-				`Does the QDevice run in the guest ${listed([...new Set(likely.map(({name}) => name))])}? ` +
+				`Does the QDevice run in the guest ${listed(unique(likely.map(({name}) => name)))}? ` +
 				`A server of its own is assumed. If it does, write \`machine: ${arbiter.name}\` at that guest.`,
 		});
 	}

@@ -5,6 +5,7 @@
  */
 import {groupBy} from '../../../core/group-by.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import {noteDropped, type Notes} from '../../../model/draft/import-notes.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
@@ -50,8 +51,8 @@ function findVictims({interfaces}: ImportedNode, {bridge, tag}: GuestNic): reado
 export function reportTagConflicts(conflicts: readonly TagConflict[], notes: Notes): void {
 	for (const same of groupBy(conflicts, ({bridge, victim}) => `${bridge} ${victim}`).values()) {
 		const [{bridge, tag, victim, guest}] = same;
-		const guests = [...new Set(same.map(conflict => conflict.guest.id))];
-		const nodes = listed([...new Set(same.map(({node}) => node))]);
+		const guests = unique(same.map(conflict => conflict.guest.id));
+		const nodes = listed(unique(same.map(({node}) => node)));
 		const newBridge = `${bridge}v${tag ?? ''}`;
 		noteDropped(
 			notes,

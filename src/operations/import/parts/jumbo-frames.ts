@@ -1,4 +1,5 @@
 /** A switch's MTU, which no file states. It is taken to pass what its NICs are set to: if it does not, large packets vanish. */
+import {intersects} from '../../../core/sets.ts';
 import type {SwitchSpec} from '../../../model/design/design.types.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import {withoutPrefixLength} from '../addresses.ts';
@@ -62,9 +63,7 @@ const interfacesOn = (
 ): readonly Interface[] =>
 	nodes.flatMap(({name, interfaces}) => {
 		const nicNames = nics.filter(({node}) => node === name).map(nic => nic.name);
-		return interfaces.filter(iface =>
-			nicNamesBelow(iface, interfaces).some(nic => nicNames.includes(nic)),
-		);
+		return interfaces.filter(iface => intersects(nicNamesBelow(iface, interfaces), nicNames));
 	});
 
 /** Finds an answered ping of the network's largest size. A ping takes one path, so it proves nothing where there are several switches. */

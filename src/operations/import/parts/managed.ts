@@ -1,6 +1,7 @@
 /** Imports a guest's HA settings: whether it is managed, where it may run, and which guests it must avoid. */
 import {listed} from '../../../core/text.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
@@ -94,10 +95,7 @@ const overlappingRules = memoize(({haRules}: MachineFacts): ReadonlySet<Sourced<
 	const rules = haRules.filter(isNodeRule);
 	return new Set(
 		rules.filter(({value: {name, resources}}) =>
-			rules.some(
-				({value: other}) =>
-					other.name !== name && other.resources.some(id => resources.includes(id)),
-			),
+			rules.some(({value: other}) => other.name !== name && intersects(other.resources, resources)),
 		),
 	);
 });
@@ -202,7 +200,7 @@ export function keepApartOrTogether(
 				const earlier = [first, ...others.slice(0, index)];
 				services.set(name, {
 					...service,
-					[key]: [...new Set([...(service[key] ?? []), ...earlier])],
+					[key]: unique([...(service[key] ?? []), ...earlier]),
 				});
 			}
 		});

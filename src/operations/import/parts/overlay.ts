@@ -1,5 +1,6 @@
 /** A VPN as the design's overlay: who is in it, what it runs over, and its daemon's own options. */
 import {isIpv6} from '../../../core/address-family.ts';
+import {intersects} from '../../../core/sets.ts';
 import type {OverlaySpec} from '../../../model/design/design.types.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
@@ -23,9 +24,7 @@ function inOrder(
 ): readonly (readonly [string, OverlaySpec])[] {
 	const devices = overlays.map(([, {device}]) => device);
 	const isOverTunnel = ([, {underlay}]: (typeof overlays)[number]): boolean =>
-		(typeof underlay === 'string' ? [underlay] : Object.values(underlay ?? {})).some(name =>
-			devices.includes(name),
-		);
+		intersects(typeof underlay === 'string' ? [underlay] : Object.values(underlay ?? {}), devices);
 	return [...overlays.filter(overlay => !isOverTunnel(overlay)), ...overlays.filter(isOverTunnel)];
 }
 

@@ -2,6 +2,7 @@
 import {sum} from '../../../core/lists.ts';
 import {withoutEmpty} from '../../../core/merge-patch.ts';
 import {listed} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import type {ServiceSpec, StackSpec} from '../../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
@@ -67,7 +68,7 @@ export function importPacemakerResources(
 			others.filter(other => services.has(other)).map(nameOf);
 		const [togetherWith, apartFrom] = [earlier(beside), earlier(keptApart(resource, cib))];
 		services.set(resource, {
-			title: `Pacemaker: ${listed([...new Set(resource.agents)])}`,
+			title: `Pacemaker: ${listed(unique(resource.agents))}`,
 			...(resource.isManaged && !isFrozen
 				? {...place, highlyAvailable: true, ...withoutEmpty({togetherWith, apartFrom})}
 				: {server: place.server}),
@@ -121,7 +122,7 @@ function reportState(
 		[modes, 'Pacemaker recovers nothing while this is on'],
 		[unmanaged, 'Pacemaker does not manage, and so does not recover'],
 		[cib.standbyNodes, 'In standby or maintenance, and so no place for Pacemaker’s resources'],
-		[[...new Set(strangers)], 'Pacemaker’s constraints name nodes that corosync.conf does not'],
+		[unique(strangers), 'Pacemaker’s constraints name nodes that corosync.conf does not'],
 	] as const;
 	for (const [names, text] of findings)
 		if (names.length > 0) noteSerious(notes, `${text}: ${listed(names)}.`, from);

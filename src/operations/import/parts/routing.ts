@@ -1,5 +1,6 @@
 /** How the servers route for each other, with FRR's timers. */
 import {listed} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import type {ImportedNode, LoopbackRouting} from '../cluster/cluster.types.ts';
 import {findMeshRouters, type MeshRouter} from '../cluster/routing.ts';
@@ -38,7 +39,7 @@ export function importRouting(
 	return {
 		routing: {
 			protocol,
-			over: [...new Set(routers.flatMap(({ports}) => ports))],
+			over: unique(routers.flatMap(({ports}) => ports)),
 			addresses: Object.fromEntries(routers.map(router => [router.node.name, router.address])),
 			...timersOf(first.spoken),
 		},

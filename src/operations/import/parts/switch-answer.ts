@@ -8,6 +8,7 @@
  */
 import {usage} from '../../../core/errors.ts';
 import {suggest} from '../../../core/nearest.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import type {RingLink, ImportedNode} from '../cluster/cluster.types.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
 import {nicNamesBelow, type ImportedNic} from '../cluster/networks.ts';
@@ -52,7 +53,7 @@ export function readSwitchAnswer(answer: string, known: Known): SwitchAnswer {
 	const switchOf = (nic: ImportedNic): number => {
 		// `pve1.eno1` is an exception to `eno1`.
 		const [holders = []] = namesOf(nic, known.nodes)
-			.map(names => groups.filter(({words}) => words.some(word => names.includes(word))))
+			.map(names => groups.filter(({words}) => intersects(words, names)))
 			.filter(found => found.length > 0);
 		if (holders.length > 1)
 			throw usage(
@@ -86,7 +87,7 @@ function namesOf(
 
 function requireKnown(word: string, {nics, nodes}: Known): void {
 	if (nics.some(nic => namesOf(nic, nodes).flat().includes(word))) return;
-	const names = [...new Set(nics.map(({name}) => name))];
+	const names = unique(nics.map(({name}) => name));
 	throw usage(
 		'unknown-name',
 		`\`${word.slice(0, 60)}\` is no NIC of the cluster’s networks.`,

@@ -1,6 +1,7 @@
 /** Builds the design's switches, the cables between them, and the questions about both. */
 import {listed} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import type {CableSpec, SwitchSpec} from '../../../model/design/design.types.ts';
 import {createUnion} from '../../../model/network/compile/union.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
@@ -82,7 +83,7 @@ function mlagPairs(cablings: readonly Cabling[], nodes: readonly ImportedNode[])
 				const works = state && state.hasPartner && state.idle.length === 0;
 				const isUp = interfaces.every(iface => !ports.includes(iface.name) || !iface.isDown);
 				return {
-					names: [...new Set(bondPlugs.map(({to}) => to))].toSorted(),
+					names: unique(bondPlugs.map(({to}) => to)).toSorted(),
 					works: isUp ? works : undefined,
 				};
 			})
@@ -92,7 +93,7 @@ function mlagPairs(cablings: readonly Cabling[], nodes: readonly ImportedNode[])
 	for (const sameSwitchBonds of groupBy(bonds, ({names}) => names.join(' ')).values()) {
 		const [{names}] = sameSwitchBonds;
 		const isProven = sameSwitchBonds.some(({works}) => works === true);
-		const isFree = pairs.every(pair => !pair.names.some(name => names.includes(name)));
+		const isFree = pairs.every(pair => !intersects(pair.names, names));
 		if (isFree && (isProven || sameSwitchBonds.every(({works}) => works === undefined)))
 			pairs.push({names, isProven});
 	}
@@ -167,7 +168,7 @@ function askAboutGuessed(guessed: readonly Cabling[], hasOthers: boolean, notes:
 		...(guessed.length > 1 ? ['shared-risk:one-switch'] : []),
 		...bonded.flatMap(({switches}) => switches.map(name => `switch:${name}`)),
 	];
-	const nics = listed([...new Set(guessed.flatMap(({plugs}) => plugs.map(({nic}) => nic.name)))]);
+	const nics = listed(unique(guessed.flatMap(({plugs}) => plugs.map(({nic}) => nic.name))));
 	const text = hasOthers
 		? `Which switch is at ${nics}? LLDP does not show it; a separate one is assumed. If not, import again with \`--switches\`.`
 		: guessed.length > 1

@@ -5,6 +5,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {isSameJson} from '../../../core/merge-patch.ts';
 import {shellLine} from '../../../core/shell-line.ts';
+import {intersection, without} from '../../../core/sets.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import type {Qdevice} from '../../../model/network/cluster.types.ts';
 import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
@@ -31,7 +32,7 @@ type Versions = {readonly before: ConfigFile; readonly after: ConfigFile};
 
 /** Returns the node on which the file is edited, which is the first one that both versions list. */
 export const editorOf = ({before, after}: Versions): readonly DeviceId[] =>
-	before.nodes.filter(node => after.nodes.includes(node)).slice(0, 1);
+	intersection(before.nodes, after.nodes).slice(0, 1);
 
 export function commandsBetween(versions: Versions): readonly Commands[] {
 	const {before, after} = versions;
@@ -83,7 +84,7 @@ function editEverywhere(versions: Versions): readonly Commands[] {
 	if (tool === 'pvecm') {
 		return editCopy(editor, versions, {source: SHARED_FILE, install: INSTALL_SHARED});
 	}
-	const others = after.nodes.filter(node => !editor.includes(node));
+	const others = without(after.nodes, editor);
 	const spread =
 		tool === 'pcs'
 			? ['pcs cluster sync', 'pcs cluster reload corosync']

@@ -3,6 +3,7 @@ import {allVotes} from '../../../model/network/queries/votes.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {without} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import type {Instruction, PlanStep, ScenarioStep} from '../../procedures/step.types.ts';
@@ -38,7 +39,7 @@ export function editStep(
 	const isNewToken =
 		clusterIn(before).totem.effectiveTokenMs !== clusterIn(after).totem.effectiveTokenMs;
 	const reloadsAgain = isNewToken && (edit.kind === 'timers' || edit.kind === 'add-link');
-	const running = after.nodes.filter(node => !absent.includes(node));
+	const running = without(after.nodes, absent);
 	return {
 		...wordsOf(edit),
 		commands: [

@@ -1,6 +1,7 @@
 /** Lists every difference between two designs, and whether a step of the plan makes it. */
 import {isSameJson} from '../../../core/merge-patch.ts';
 import {isMapping} from '../../../core/ranges.ts';
+import {intersects} from '../../../core/sets.ts';
 import {
 	listDesignDifferences,
 	effectOfKey,
@@ -135,7 +136,7 @@ export const storesServedBy = (
 ): readonly string[] =>
 	sharedStores(network)
 		.filter(({dataHosts, isReplicated, status, voters = isReplicated ? status.nodes : []}) =>
-			[...dataHosts, ...voters].some(host => nodes.includes(host)),
+			intersects([...dataHosts, ...voters], nodes),
 		)
 		.map(({name}) => name);
 

@@ -4,6 +4,7 @@ import {disarmedHa, hasWatchdogs, pausedPacemaker} from '../../procedures/ha.ts'
 import {nested} from '../../procedures/shell.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersection} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 
 export type ChangePhase = {
@@ -30,7 +31,7 @@ export function withHaDisarmedWhereDelicate(
 	for (const phase of phases.filter(({steps}) => steps.length > 0)) {
 		const last = runs.at(-1);
 		if (last?.isDelicate === phase.isDelicate) {
-			const nodes = last.nodes.filter(node => phase.nodes.includes(node));
+			const nodes = intersection(last.nodes, phase.nodes);
 			runs.splice(-1, 1, {...last, nodes, steps: [...last.steps, ...phase.steps]});
 		} else {
 			runs.push(phase);

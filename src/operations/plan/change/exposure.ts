@@ -2,6 +2,7 @@
 import {joined} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {without} from '../../../core/sets.ts';
 import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/index.ts';
 import {failuresText} from '../../../judge/impact/words/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -45,7 +46,7 @@ export function forecastExposure(stage: Network, {file, absent, down}: State): E
 
 /** Names the failures that are fatal now and were not before, such as `server pve1 or pve2 or the switch sw1`. Returns `null` if there are none. */
 export function describeNewlyFatal(stage: Network, now: Exposure, before: Exposure): string | null {
-	const fresh = now.fatal.filter(failure => !before.fatal.includes(failure));
+	const fresh = without(now.fatal, before.fatal);
 	// A node's cables and daemons add nothing to the node itself.
 	const nodes = new Set(fresh.filter(({kind}) => kind === 'server').flatMap(({dead}) => [...dead]));
 	const worthNaming = fresh.filter(

@@ -8,8 +8,9 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {shellLine} from '../../../core/shell-line.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network, Port} from '../../../model/network/network.types.ts';
-import {lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
+import {lookupOf, portKey, serversOf} from '../../../model/network/queries/lookup.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
 import {SCENARIO_LIMITS} from '../../../engines/scenario/limits.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
@@ -52,8 +53,7 @@ export function mtuSteps(
 
 function portChanges({old, next}: ChangeScope): readonly PortChange[] {
 	const {ports} = lookupOf(old.network);
-	return next.network.devices
-		.filter(({kind}) => kind === 'server')
+	return serversOf(next.network)
 		.flatMap(({id: device, ports: serverPorts}) =>
 			serverPorts.map(port => ({
 				device,
@@ -126,7 +126,7 @@ function switchStep(changes: readonly CableChange[]): readonly PlanStep[] {
 	if (first === undefined) {
 		return [];
 	}
-	const names = joined(nameRanges([...new Set(changes.flatMap(({owners}) => owners))]));
+	const names = joined(nameRanges(unique(changes.flatMap(({owners}) => owners))));
 	const verb = first.toBytes < first.fromBytes ? 'Lower' : 'Raise';
 	return [
 		{
@@ -164,7 +164,7 @@ function serverStep({old, next}: ChangeScope, changes: readonly PortChange[]): r
 	const hasStorage = sharedStores(old.network).length > 0;
 	return [
 		{
-			title: `${isLowered ? 'Lower' : 'Raise'} the MTU on ${joined(nameRanges([...new Set(changes.map(({device}) => device))]))}`,
+			title: `${isLowered ? 'Lower' : 'Raise'} the MTU on ${joined(nameRanges(unique(changes.map(({device}) => device))))}`,
 			text:
 				`${
 					isLowered

@@ -5,6 +5,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import {isSameJson} from '../../../core/merge-patch.ts';
+import {intersection, without} from '../../../core/sets.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import {totemSettings, writtenTotemOf} from '../../../model/network/totem-timers.ts';
 import type {ConfigFile} from '../../../engines/scenario/config/config-file.ts';
@@ -61,11 +62,8 @@ export function editsBetween(
 ): readonly CorosyncEdit[] {
 	const sequence: EditSequence = {scope, last, file: first, edits: []};
 	const {added, removed} = scope;
-	const alive = removed.filter(node => !dead.includes(node));
-	removeNodes(
-		sequence,
-		removed.filter(node => dead.includes(node)),
-	);
+	const alive = without(removed, dead);
+	removeNodes(sequence, intersection(removed, dead));
 	const isSlower = newMembershipMs(last) >= newMembershipMs(first);
 	if (isSlower) {
 		setTimers(sequence);
@@ -88,10 +86,7 @@ export function editsBetween(
 	for (const node of added) {
 		editNodes(sequence, {kind: 'add-node', node}, [...sequence.file.nodes, node]);
 	}
-	removeNodes(
-		sequence,
-		alive.filter(node => !goFirst.includes(node)),
-	);
+	removeNodes(sequence, without(alive, goFirst));
 	edit(
 		sequence,
 		{kind: 'add-qdevice'},
@@ -168,7 +163,7 @@ function edit(
 
 function editNodes(sequence: EditSequence, purpose: Purpose, nodes: readonly DeviceId[]): void {
 	edit(sequence, purpose, {
-		nodes: memberDevicesOf(sequence.file.settings).filter(node => nodes.includes(node)),
+		nodes: intersection(memberDevicesOf(sequence.file.settings), nodes),
 	});
 }
 

@@ -5,6 +5,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {isSameJson, keysOf, patchBetween} from '../../../core/merge-patch.ts';
 import type {Mapping} from '../../../core/ranges.ts';
 import {shellLine} from '../../../core/shell-line.ts';
+import {intersection, without} from '../../../core/sets.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import {freezesCluster, isNoticed} from '../../../judge/impact/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -78,7 +79,7 @@ export function planChange(request: ChangeRequest): Plan {
 	const dead = [...scope.kept, ...scope.removed].filter(node =>
 		request.down.some(part => part.dead.has(node)),
 	);
-	const gone = dead.filter(node => scope.removed.includes(node));
+	const gone = intersection(dead, scope.removed);
 	const blank = blankPlan(scope, [
 		...unrecoveredLines(findGuestsOfDeadNodes(scope, gone), dead),
 		...notPlanned(scope, differences),
@@ -224,8 +225,7 @@ function workSteps(
 	const phasesOf = (some: readonly CorosyncEdit[]) =>
 		some.flatMap(edit => phasesOfEdit(change, edit, exposure));
 	const renumbers = addressChanges(scope, differences).some(({before}) => before !== null);
-	const running = ({nodes}: ConfigFile): readonly DeviceId[] =>
-		nodes.filter(node => !dead.includes(node));
+	const running = ({nodes}: ConfigFile): readonly DeviceId[] => without(nodes, dead);
 	// Guests come back as early as they can. Those that go to a new node wait until it has joined.
 	const recovery = (targets: readonly DeviceId[]): readonly PlanStep[] =>
 		recoverySteps(
@@ -371,7 +371,7 @@ function frameOf(
 	{before, steps, isRescue = false}: Work,
 ): ScenarioFrame {
 	const isFrozen = steps.some(({cost}) => cost !== null && freezesCluster(cost));
-	const alive = first.nodes.filter(node => !dead.includes(node));
+	const alive = without(first.nodes, dead);
 	const given: readonly ScenarioStep[] =
 		down.length === 0
 			? []

@@ -16,6 +16,7 @@ import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {type CorosyncEdit, hasNewLinks} from './order.ts';
 import {storageOn} from './stage.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersection} from '../../../core/sets.ts';
 import {whyNotEmptied} from './retire-steps.ts';
 
 export function findChangeRefusal(
@@ -23,7 +24,7 @@ export function findChangeRefusal(
 	dead: readonly DeviceId[],
 ): Pick<Plan, 'answer' | 'reason'> | null {
 	const {old, next, kept, removed} = scope;
-	const off = dead.filter(node => kept.includes(node));
+	const off = intersection(dead, kept);
 	if (off.length > 0) {
 		const reason =
 			`${joined(off)} would miss the change, come back with an old \`config_version\` and exit, ` +

@@ -1,4 +1,5 @@
 /** What becomes of a replicated guest's copies when a node is removed. */
+import {intersects, isSubset, without} from '../../../core/sets.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ChangeScope} from './scope.ts';
@@ -7,16 +8,16 @@ import type {ChangeScope} from './scope.ts';
 export function replicasAfterRemoval({old, next, removed}: ChangeScope, name: string) {
 	const [before, guest] = [old, next].map(({network}) => guestNamed(network, name));
 	const holders = before?.replication ? [before.server, ...before.replication.devices] : [];
-	if (guest === undefined || !holders.some(node => removed.includes(node))) {
+	if (guest === undefined || !intersects(holders, removed)) {
 		return null;
 	}
 	const kept = holders.filter(node => !removed.includes(node) && node !== guest.server);
 	const wanted = guest.replication?.devices ?? [];
 	return {
 		guest,
-		missing: wanted.filter(node => !kept.includes(node)),
+		missing: without(wanted, kept),
 		isOtherwiseSame:
-			kept.every(node => wanted.includes(node)) &&
+			isSubset(kept, wanted) &&
 			(guest.replication === null || guest.replication.everyMs === before?.replication?.everyMs),
 	};
 }

@@ -2,6 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
+import {unique} from '../../../core/sets.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -56,7 +57,7 @@ function creationSteps(
 		[...byNode].flatMap(([node, nodeJobs]) => runOn([node], nodeJobs.map(line)));
 	const step: PlanStep = {
 		...BY_HAND,
-		title: `Replicate ${guestsText(network, [...new Set(jobs.map(({guest}) => guest.name))])} ${where}`,
+		title: `Replicate ${guestsText(network, unique(jobs.map(({guest}) => guest.name)))} ${where}`,
 		text: `${text} That node needs a ZFS pool of the same name, and storage.cfg has to allow it there.`,
 		commands: runForJobs(job => {
 			const schedule = scheduleOf(job.guest.replication?.everyMs ?? 0);

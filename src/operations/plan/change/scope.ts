@@ -1,9 +1,10 @@
 /** What two designs of one cluster differ in, as far as corosync is concerned: its nodes, and the hardware beneath its links. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersection, without} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
-import {deviceOf, portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {deviceOf, portKey, portOf, serverIds} from '../../../model/network/queries/lookup.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
 
 /** One of the two designs. */
@@ -44,9 +45,9 @@ export function scopeOf(old: ChangeSide, next: ChangeSide): ChangeScope {
 	return {
 		old,
 		next,
-		kept: before.filter(node => after.includes(node)),
-		added: after.filter(node => !before.includes(node)),
-		removed: before.filter(node => !after.includes(node)),
+		kept: intersection(before, after),
+		added: without(after, before),
+		removed: without(before, after),
 		coming: hardwareOnlyOf(next, old.cluster),
 		going: hardwareOnlyOf(old, next.cluster),
 	};
@@ -86,7 +87,7 @@ function hardwareOnlyOf({network, cluster}: ChangeSide, other: Cluster): Hardwar
 	const ports = new Set(ends.flatMap(end => withPortsBeneath(network, end)).map(portKey));
 	const isOwn = (end: PortRef): boolean => machines.has(end.device) || ports.has(portKey(end));
 	const attachedCables = network.cables.filter(({a, b}) => isOwn(a) || isOwn(b));
-	const servers = new Set(network.devices.filter(({kind}) => kind === 'server').map(({id}) => id));
+	const servers = new Set(serverIds(network));
 	const forwarders = new Set([
 		...attachedCables
 			.flatMap(({a, b}) => [a.device, b.device])

@@ -5,6 +5,7 @@ import type {Block, Blocks, Document} from '../../../report/document/document.ty
 import type {Commands, PlanStep, WayBack} from '../../procedures/step.types.ts';
 import type {Plan, Section} from '../plan.types.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
+import {without} from '../../../core/sets.ts';
 import {formatPlanAnswer, EXPERIMENTAL, roundedDuration} from './words.ts';
 
 const TONES = {yes: 'pass', no: 'fail', 'cannot-tell': 'unknown'} as const;
@@ -30,7 +31,7 @@ export function planDocument(plan: Plan): Document {
 		meta: `${evidenceLine(plan)} ${EXPERIMENTAL}`,
 		blocks: [
 			{kind: 'answer', tone, word: formatPlanAnswer(plan), text: `${reason}.`},
-			...sections.filter(candidate => !later.includes(candidate)).map(sectionOf),
+			...without(sections, later).map(sectionOf),
 			{
 				...section(
 					STEPS_TITLES[answer],

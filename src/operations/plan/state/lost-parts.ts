@@ -3,7 +3,7 @@ import {joined} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {findFailure} from '../../../judge/impact/catalogue/index.ts';
 import type {Cable, Network, PortRef} from '../../../model/network/network.types.ts';
-import {portKey} from '../../../model/network/queries/lookup.ts';
+import {portKey, switchesOf} from '../../../model/network/queries/lookup.ts';
 import type {Live} from './live.types.ts';
 
 type ReportedState = Omit<Live, 'down'>;
@@ -82,8 +82,7 @@ function deadCablesAndSwitches(
 				: [[cable, `corosync reaches nobody over ${portKey(silent)}`] as const];
 		}),
 	);
-	const switches = design.devices
-		.filter(({kind}) => kind === 'switch')
+	const switches = switchesOf(design)
 		.map(({id}) => ({
 			id,
 			seen: cables.filter(cable => isAt(cable, id) && stateOf(cable).length > 0),

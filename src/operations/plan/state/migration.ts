@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {naturalOrder} from '../../../core/name-ranges.ts';
 import {listed} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
@@ -39,9 +40,8 @@ type Context = ClusterFacts &
 		readonly replicas: readonly DeviceId[];
 	};
 
-const whyOf = (ties: readonly GuestTie[], effect: GuestTie['effect']): readonly string[] => [
-	...new Set(ties.filter(tie => tie.effect === effect).map(({why}) => why)),
-];
+const whyOf = (ties: readonly GuestTie[], effect: GuestTie['effect']): readonly string[] =>
+	unique(ties.filter(tie => tie.effect === effect).map(({why}) => why));
 
 export function migratabilityOf(placed: PlacedGuest, cluster: ClusterFacts): Migratability {
 	const {guest, node: home} = placed;

@@ -2,6 +2,7 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
+import {unique, without} from '../../../core/sets.ts';
 import {removalOfDamage} from '../../../judge/impact/forecast/index.ts';
 import {
 	findRootCause,
@@ -114,9 +115,7 @@ function remedyFor(assessment: StopAssessment): Omit<Objection, 'reason'> {
 		...(down.length > 1 ? down.slice(0, REPAIRS_TRIED_MAX).map(part => [part]) : []),
 		...(down.length > 0 ? [down] : []),
 	];
-	const repair = repairs.find(some =>
-		isAllowed(startOf({...start, down: down.filter(part => !some.includes(part))})),
-	);
+	const repair = repairs.find(some => isAllowed(startOf({...start, down: without(down, some)})));
 	if (repair !== undefined) {
 		return {first: `bring ${formatPartNames(repair)} back first`};
 	}
@@ -179,7 +178,7 @@ function nodesInTheWay(assessment: StopAssessment): readonly DeviceId[] {
 	const homes = assessment.network.workload.services
 		.filter(({name}) => harmed.has(name))
 		.map(({server}) => server);
-	return [...new Set([...homes, ...outvotedWithGuests(assessment)])];
+	return unique([...homes, ...outvotedWithGuests(assessment)]);
 }
 
 function generalAdvice(assessment: StopAssessment): readonly string[] {

@@ -1,6 +1,7 @@
 /** Finds objections to a stop in the states of a running cluster that the forecast does not model. */
 import {joined, oneOrMany} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersection} from '../../../core/sets.ts';
 import {copyLayout, findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
 import {formatNameList, nodesText} from '../../../engines/outcome/words.ts';
@@ -155,7 +156,7 @@ function haNotReady({start, moves, halted}: StopAssessment, {ha}: Live): Objecti
 		};
 	}
 	const homes = [...moves.keys()].filter(guest => guest.highlyAvailable).map(({server}) => server);
-	const withHaGuests = halted.filter(node => homes.includes(node));
+	const withHaGuests = intersection(halted, homes);
 	if (withHaGuests.length > 0 && ha.state === 'disarmed') {
 		return {
 			reason: `HA is disarmed, so it would not move the guests of ${nodesText(start.design, withHaGuests)}`,

@@ -33,6 +33,7 @@ import {listPlannedMigrations} from './guest-doubts.ts';
 import {checkOfMigrations, type PlannedMigration} from '../migrations.ts';
 import {stopCost, tieTexts} from './words.ts';
 import {joined} from '../../../core/text.ts';
+import {intersection, unique} from '../../../core/sets.ts';
 
 type StopOptions = {
 	readonly isReboot: boolean;
@@ -192,11 +193,11 @@ function evacuationSteps(assessment: StopAssessment, node: DeviceId): readonly (
 
 function whyStaying(assessment: StopAssessment, guests: readonly Guest[]): string {
 	const {live} = assessment.start;
-	const copyable = copyableGuests(assessment).filter(guest => guests.includes(guest));
+	const copyable = intersection(copyableGuests(assessment), guests);
 	const others = guests
 		.filter(guest => !copyable.includes(guest) && live?.unmovable.has(guest.name) !== true)
 		.map(({name}) => name);
-	const commands = [...new Set(copyable.map(({kind}) => TOOLS[kind]))].map(
+	const commands = unique(copyable.map(({kind}) => TOOLS[kind])).map(
 		({tool, moving}) => `\`${tool} migrate VMID NODE ${moving.join(' ')}\``,
 	);
 	return [

@@ -5,6 +5,7 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/index.ts';
 import {removalOfDamage} from '../../../judge/impact/forecast/index.ts';
 import {addedLosses, isHarm, isStorageLoss, type Loss} from '../../../judge/impact/index.ts';
@@ -30,14 +31,12 @@ export function unreadThatMatters(assessment: StopAssessment): readonly string[]
 	const {live} = assessment.start;
 	return live === null
 		? []
-		: [
-				...new Set([
-					...unreadStates(assessment, live),
-					...lastCephDaemons(assessment, live),
-					...doubtsAboutGuests(assessment, live),
-					...unreadParts(assessment, live),
-				]),
-			];
+		: unique([
+				...unreadStates(assessment, live),
+				...lastCephDaemons(assessment, live),
+				...doubtsAboutGuests(assessment, live),
+				...unreadParts(assessment, live),
+			]);
 }
 
 const VOTES = 'the votes were not read (`pvecm status` or `corosync-quorumtool -s`)';
@@ -100,7 +99,7 @@ function doubtfulLink(assessment: StopAssessment, {links}: Live): string | null 
 	);
 	const isLikelyUp = (ends: readonly [DeviceId, DeviceId]) => (number: number) =>
 		links.some(link => link.linkNumber === number && link.isConnected && isBetween(link, ends)) ||
-		!broken.some(link => link.linkNumber === number && link.ends.some(end => ends.includes(end)));
+		!broken.some(link => link.linkNumber === number && intersects(link.ends, ends));
 	const pair =
 		broken.length === 0
 			? undefined
@@ -187,13 +186,11 @@ type Doubt = {
 /** Returns a clause for each state that was not read, and the part itself if nothing shows that it works. */
 function gapsOf(doubt: Doubt): readonly (string | Failure)[] {
 	const {design, live, failure, hidden, losesVoter} = doubt;
-	const stores = [
-		...new Set(
-			hidden
-				.filter(loss => loss.cause === 'storage-path' || isStorageLoss(loss))
-				.flatMap(({store, subject}) => store ?? guestNamed(design, subject)?.storage ?? []),
-		),
-	];
+	const stores = unique(
+		hidden
+			.filter(loss => loss.cause === 'storage-path' || isStorageLoss(loss))
+			.flatMap(({store, subject}) => store ?? guestNamed(design, subject)?.storage ?? []),
+	);
 	const isMachine = ['server', 'arbiter', 'daemon'].includes(failure.kind);
 	const isOnlyCorosync = stores.length === 0 && !hidden.some(({cause}) => cause === 'users');
 	const needsLinks = losesVoter && !isMachine && hasSeveralLinks(design);

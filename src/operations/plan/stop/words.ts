@@ -2,6 +2,7 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
+import {intersects, isSubset, unique, without} from '../../../core/sets.ts';
 import {
 	addedLosses,
 	type Consequence,
@@ -38,7 +39,7 @@ export function keptText(assessments: readonly [StopAssessment, ...StopAssessmen
 		...(sharedStores(design).length === 0 ? [] : ['storage']),
 	];
 	const moved = assessments.flatMap(restartedGuestsOf);
-	const outvoted = [...new Set(assessments.flatMap(assessment => assessment.outvoted))];
+	const outvoted = unique(assessments.flatMap(assessment => assessment.outvoted));
 	const stops = [
 		...(outvoted.length === 0 ? [] : [outvotedText(design, outvoted)]),
 		...shutdownTexts(assessments),
@@ -108,8 +109,8 @@ export function costLines(
 ): readonly string[] {
 	const {start, network, moves, stuck, losses} = assessment;
 	const moved = restartedGuestsOf(assessment);
-	const migrated = [...moves.keys()].filter(guest => !moved.includes(guest));
-	const targets = [...new Set(migrated.flatMap(guest => moves.get(guest) ?? []))];
+	const migrated = without([...moves.keys()], moved);
+	const targets = unique(migrated.flatMap(guest => moves.get(guest) ?? []));
 	const delay = migrationDelay(assessment);
 	const texts = [
 		unforeseen,
@@ -162,7 +163,7 @@ function redundancyTexts({
 		return [];
 	}
 	const weakened = sharedStores(start.network).filter(
-		({isReplicated, dataHosts}) => isReplicated && dataHosts.some(host => halted.includes(host)),
+		({isReplicated, dataHosts}) => isReplicated && intersects(dataHosts, halted),
 	);
 	return [
 		...(outvoted.length === 0 ? [] : [outvotedText(network, outvoted)]),
@@ -175,7 +176,7 @@ function redundancyTexts({
 
 function onlyManagerText({start: {live}, halted}: StopAssessment): string | null {
 	const managers = live?.ceph?.managers ?? [];
-	return managers.length > 0 && managers.every(node => halted.includes(node))
+	return managers.length > 0 && isSubset(managers, halted)
 		? `Ceph has no manager other than that on ${joined(managers)}. Disks work without one, but \`ceph status\` shows old figures meanwhile`
 		: null;
 }
@@ -222,7 +223,7 @@ function corosyncTexts({links, votes}: Live): readonly string[] {
 		votes !== null &&
 			votes.total < votes.expected &&
 			`corosync has ${votes.total} of ${votes.expected} expected votes, and needs ${votes.needed}`,
-		...[...new Set(broken.map(({linkNumber}) => linkNumber))].map(number => {
+		...unique(broken.map(({linkNumber}) => linkNumber)).map(number => {
 			const pairs = broken.filter(({linkNumber}) => linkNumber === number);
 			const more = pairs.length > 1 ? `, and for ${pairs.length - 1} more of the pairs` : '';
 			return `corosync’s link ${number} is down between ${joined(pairs[0]?.ends ?? [])}${more}`;
