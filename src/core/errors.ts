@@ -126,3 +126,6 @@ export const ifRefused =
 		}
 		throw error;
 	};
+
+export const messageOf = (error: unknown): string =>
+	error instanceof Error ? error.message : String(error);

@@ -210,3 +210,6 @@ export function stopwatchText(sinceMs: number): string {
 		? `${String(minutes)}:${two(seconds % 60)}`
 		: `${String(hours)}:${two(minutes)}:${two(seconds % 60)}`;
 }
+
+/** Rounds a time to whole microseconds, as histories and probes keep it. */
+export const roundedToUs = (ms: number): number => Math.round(ms * 1000) / 1000;

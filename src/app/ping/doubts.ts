@@ -1,10 +1,10 @@
 /** Finds reasons to doubt that a run of `ping` was between the servers, and over the path, that it is taken for. */
 import type {Network} from '../../model/network/network.types.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
+import {memberIds, serversOf} from '../../model/network/queries/lookup.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
 import type {PingPlace} from '../../operations/pings/paths.ts';
 import {pingTargetOf} from '../../operations/pings/runs.ts';
-import {endNamed, endsWithin, serverDevicesOf} from '../../operations/pings/servers.ts';
+import {endNamed, endsWithin} from '../../operations/pings/servers.ts';
 
 const LOOPBACK = /^(?:127\.[\d.]+|0\.0\.0\.0|::1|(?:ip6-)?localhost(?:\.localdomain)?)$/i;
 
@@ -25,7 +25,7 @@ export function whyNoPair(network: Network, run: PingRun): string | null {
 
 const isGateway = (network: Network, name: string): boolean =>
 	name === GATEWAY_NAME ||
-	serverDevicesOf(network).some(({ports}) => ports.some(({gateway}) => gateway === name));
+	serversOf(network).some(({ports}) => ports.some(({gateway}) => gateway === name));
 
 /** Returns where the design's addresses contradict the stated pair or path (`over`). These are no errors, since the owner may know better. */
 export function doubtsOf(

@@ -1,4 +1,5 @@
 /** Assigns the runs of a text to pairs and paths of a design. It asks where the text allows several, and says what it leaves out. */
+import {serversOf} from '../../model/network/queries/lookup.ts';
 import {invalid} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {suggest} from '../../core/nearest.ts';
@@ -16,13 +17,7 @@ import {
 	unavoidableOverlay,
 } from '../../operations/pings/paths.ts';
 import {pingTargetOf, withoutCopies, withSmallestPackets} from '../../operations/pings/runs.ts';
-import {
-	endNamed,
-	endsWithin,
-	senderOf,
-	serverDevicesOf,
-	standsFor,
-} from '../../operations/pings/servers.ts';
+import {endNamed, endsWithin, senderOf, standsFor} from '../../operations/pings/servers.ts';
 import {doubtsOf, hopDoubts, senderDoubts, whyNoPair} from './doubts.ts';
 
 export type Placing = {
@@ -145,7 +140,7 @@ function runsTo(target: string, all: readonly PingRun[]): readonly PingRun[] {
 }
 
 function pairOf(network: Network, between: readonly string[]): PingPlace['between'] {
-	const [servers, sites] = [serverDevicesOf(network), network.sites].map(all =>
+	const [servers, sites] = [serversOf(network), network.sites].map(all =>
 		all.map(({id}): string => id),
 	);
 	const names = [...(servers ?? []), ...(sites ?? [])];

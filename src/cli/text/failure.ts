@@ -5,6 +5,7 @@ import {
 	formatProblem,
 	type Problem,
 	RingproofError,
+	messageOf,
 } from '../../core/errors.ts';
 import {unfinishedInstallation} from '../../core/files/installation.ts';
 import {withoutSecrets} from '../../core/secrets.ts';
@@ -22,7 +23,7 @@ export function printFailure(error: unknown, terminal: Terminal): ExitCode {
 		printProblems(known.problems, terminal);
 		return known.exitCode;
 	}
-	const message = error instanceof Error ? error.message : String(error);
+	const message = messageOf(error);
 	terminal.err(`internal error: ${visibleText(message)}`);
 	terminal.err(
 		'This is a bug in Ringproof, not a mistake in your design. RINGPROOF_DEBUG=1 shows where it happened.',

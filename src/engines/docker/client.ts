@@ -1,6 +1,6 @@
 /** Connects to the Docker daemon, and explains its errors. */
 import Docker from 'dockerode';
-import {RingproofError, unavailable} from '../../core/errors.ts';
+import {RingproofError, unavailable, messageOf} from '../../core/errors.ts';
 import {limitRequests, type CutStreams, type Limits} from './deadlines.ts';
 import {endpointOptions} from './endpoint.ts';
 import {REMEDY_WITHOUT_LINUX} from './without-linux.ts';
@@ -67,7 +67,7 @@ export function bareErrorMessage(error: unknown): string {
 	if (error instanceof RingproofError) {
 		return error.problems.map(({message}) => message.replace(/\.$/, '')).join('; ');
 	}
-	return error instanceof Error ? error.message : String(error);
+	return messageOf(error);
 }
 
 /** Awaits a request, and ignores that its object is gone (404) or already in that state (304, 409). */

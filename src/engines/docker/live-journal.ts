@@ -1,4 +1,5 @@
 /** Records a live run's history on the lab's clock, and waits for conditions on it. */
+import {roundedToUs} from '../../core/units.ts';
 import type {Condition} from '../interface/engine.types.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import {watchStuckNodes} from '../interface/stuck-nodes.ts';
@@ -46,7 +47,7 @@ export function openLiveJournal(cluster: Cluster | null = null): LiveJournal {
 		}
 	};
 	const record: LiveJournal['record'] = (happening, atMs = nowMs()) => {
-		events.push({seq: events.length, atMs: rounded(atMs), ...happening});
+		events.push({seq: events.length, atMs: roundedToUs(atMs), ...happening});
 		watchStuck(happening);
 		wake();
 	};
@@ -123,6 +124,3 @@ function eventOr(watchers: Set<() => void>, timeMs: number): Promise<void> {
 		watchers.add(done);
 	});
 }
-
-/** Rounds to microseconds, the finest resolution of any timestamp. */
-const rounded = (ms: number): number => Math.round(ms * 1000) / 1000;

@@ -10,22 +10,16 @@ import {
 	resetDueMs,
 	type Watchdog,
 } from '../../model/cluster/ha/watchdog.ts';
-import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {movedGuests, hasWatchdogs} from '../../model/network/queries/moved-guests.ts';
 import {followBeliefs, isQuorate} from '../interface/beliefs.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {effectiveDevice} from '../interface/effective.ts';
 import type {EngineOptions} from '../interface/engine.types.ts';
 import type {Lab} from './lab.ts';
 
-const hasWatchdog = (network: Network): boolean =>
-	network.cluster?.haFencing === true &&
-	haManagerOf(network) === 'pve-ha-manager' &&
-	movedGuests(network).length > 0;
-
 export const resetsNodes = (options: EngineOptions): boolean =>
-	options.resetsNodes === true && hasWatchdog(options.network);
+	options.resetsNodes === true && hasWatchdogs(options.network);
 
 export const WATCHDOG_NOTE =
 	'The lab’s watchdog is emulated: it resets a node with HA guests after a minute without quorum.';
@@ -36,7 +30,7 @@ export const WATCHDOG_NOTE =
  */
 export function followWatchdogs(lab: Lab, onDue: (node: DeviceId) => void): () => boolean {
 	const {network, journal} = lab;
-	const members = hasWatchdog(network) ? memberIds(network) : [];
+	const members = hasWatchdogs(network) ? memberIds(network) : [];
 	const homes = new Set(movedGuests(network).map(({server}) => server));
 	const watchdogs = new Map(members.map(node => [node, createWatchdog()]));
 	const beliefs = followBeliefs(members);

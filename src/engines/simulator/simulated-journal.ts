@@ -1,4 +1,5 @@
 /** The run's history on the simulator's clock. */
+import {roundedToUs} from '../../core/units.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import {watchStuckNodes} from '../interface/stuck-nodes.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
@@ -28,7 +29,7 @@ export function createSimulatedJournal(
 		},
 	});
 	const append = (happening: Happening, atMs: number): void => {
-		events.push({seq: events.length, atMs: rounded(atMs), ...happening});
+		events.push({seq: events.length, atMs: roundedToUs(atMs), ...happening});
 		watch(happening);
 	};
 	return {
@@ -49,9 +50,4 @@ export function createSimulatedJournal(
 		},
 		history: () => events,
 	};
-}
-
-/** Whole microseconds, as the live engine's stamps. */
-function rounded(ms: number): number {
-	return Math.round(ms * 1000) / 1000;
 }

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {bug} from '../../core/errors.ts';
 import {reference} from '../../core/fields.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {unorderedPairs} from '../../core/lists.ts';
 import type {
 	Bridges,
 	NamedMember,
@@ -72,7 +73,7 @@ export function peersFrom(key: string, names: readonly string[]): readonly Named
 
 /** Every pair of members, each once. */
 export function everyPair(members: readonly DeviceId[]): readonly {a: DeviceId; b: DeviceId}[] {
-	return members.flatMap((a, index) => members.slice(index + 1).map(b => ({a, b})));
+	return unorderedPairs(members).map(([a, b]) => ({a, b}));
 }
 
 /** `10.1.0.1/24`, or `null` for a port without address. */

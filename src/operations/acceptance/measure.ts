@@ -1,6 +1,7 @@
 /** The rounds of an acceptance test. Each runs on all nodes at once, and is planned from the answers before it. */
 import {isIpv6} from '../../core/address-family.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {messageOf} from '../../core/errors.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {
 	corosyncPairs,
@@ -118,9 +119,6 @@ export async function measureCluster(network: Network, options: MeasureOptions):
 	const counted = await round('Reads the counters again', () => script(COUNTER_LINES));
 	return {...matched, failures, pairs, pinged, memberProbes, probed, loaded, counted};
 }
-
-const messageOf = (error: unknown): string =>
-	error instanceof Error ? error.message : String(error);
 
 /** A node that does not answer is a result. Only if none does is it an error. */
 async function readMachines({hosts, ask, onRound}: MeasureOptions, failures: Map<string, string>) {

@@ -5,7 +5,8 @@ import type {Network, Server} from '../../model/network/network.types.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
-import {type PingEnd, serverDevicesOf, standsFor} from './servers.ts';
+import {serversOf} from '../../model/network/queries/lookup.ts';
+import {type PingEnd, standsFor} from './servers.ts';
 
 export type PingPlace = {
 	readonly between: readonly [string, string];
@@ -83,10 +84,10 @@ export function overlaysBetween(
 
 /** Any server stands for its site. */
 function endsOf(network: Network, [fromName, toName]: PingPlace['between']) {
-	const from = serverDevicesOf(network).find(server => standsFor(fromName, server));
+	const from = serversOf(network).find(server => standsFor(fromName, server));
 	return {
 		from,
-		to: serverDevicesOf(network).find(server => server !== from && standsFor(toName, server)),
+		to: serversOf(network).find(server => server !== from && standsFor(toName, server)),
 	};
 }
 

@@ -1,6 +1,6 @@
 /** Which servers of a design a ping ran between, as far as its addresses and names tell. */
 import type {Network, Server} from '../../model/network/network.types.ts';
-import {lookupOf} from '../../model/network/queries/lookup.ts';
+import {lookupOf, serversOf} from '../../model/network/queries/lookup.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
 import {parseAddress} from '../../model/network/subnet.ts';
 import type {PingRun} from './output/ping-run.types.ts';
@@ -8,12 +8,9 @@ import type {PingRun} from './output/ping-run.types.ts';
 /** A server, and the address by which it was found. That is `null` if it was found by its name. */
 export type PingEnd = {readonly server: Server; readonly address: string | null};
 
-export const serverDevicesOf = ({devices}: Network): readonly Server[] =>
-	devices.filter(device => device.kind === 'server');
-
 /** Finds a server by one of its addresses, or else by its name, with or without a domain. */
 export function endNamed(network: Network, names: readonly string[]): PingEnd | null {
-	const servers = serverDevicesOf(network);
+	const servers = serversOf(network);
 	for (const name of names) {
 		const address = parseAddress(name.replace(/%.*/, ''), 'host')?.address ?? null;
 		const id =
@@ -33,7 +30,7 @@ export function senderOf(network: Network, run: PingRun, all: readonly PingRun[]
 	const targets =
 		run.program === 'omping' ? all.map(({to: names}) => endNamed(network, names)) : [to];
 	const address = to?.address ?? null;
-	const candidates = serverDevicesOf(network).filter(
+	const candidates = serversOf(network).filter(
 		({id}) =>
 			targets.every(target => target?.server.id !== id) &&
 			(address === null || pathTo(network, {from: id, address}) !== null),
@@ -55,7 +52,7 @@ export function endsWithin(
 	if (to === null || !(standsFor(first, to.server) || standsFor(other, to.server))) return null;
 	const sender = standsFor(other, to.server) ? first : other;
 	const named = endNamed(network, run.from)?.server;
-	const from = (named === undefined ? serverDevicesOf(network) : [named]).find(
+	const from = (named === undefined ? serversOf(network) : [named]).find(
 		server => server !== to.server && standsFor(sender, server),
 	);
 	return from === undefined ? null : {from, to};

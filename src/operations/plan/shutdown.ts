@@ -10,7 +10,7 @@ import {describeWorstLosses} from '../../judge/impact/words/index.ts';
 import {idsOf, proxmoxVersion, serversWithoutHbas} from '../procedures/servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
-import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {haManagerOf, movedGuests, hasWatchdogs} from '../../model/network/queries/moved-guests.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {guestsText} from '../../engines/outcome/words.ts';
@@ -23,7 +23,6 @@ import type {PlanStart} from './state/start.ts';
 import {noout} from '../procedures/ceph.ts';
 import {allGuestsShutDown, runningGuestsNoted} from '../procedures/all-guests.ts';
 import {guestsShutDown} from '../procedures/stop-or-migrate-guests.ts';
-import {hasWatchdogs} from '../procedures/ha.ts';
 import {
 	backAsBefore,
 	DISARMED_BEFORE,

@@ -4,7 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {shellLine} from '../../core/shell-line.ts';
 import {proxmoxVersion} from './servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import type {StepCost} from './step.types.ts';
 import {type Bracket, bracket, faultId, runOn} from './shell.ts';
 
@@ -156,9 +156,3 @@ export function pausedPacemaker({cluster}: Network, nodes: readonly DeviceId[]):
 	const text = `Pacemaker stops, recovers and fences nothing from here on.${hasSbd ? ' sbd’s watchdog can still reset a node that loses quorum.' : ''}`;
 	return bracket({title: 'Disarm HA', text, ...half(true)}, {title: 'Arm HA', ...half(false)});
 }
-
-/** Whether Proxmox VE's watchdogs would reset a node that loses quorum. */
-export const hasWatchdogs = (network: Network): boolean =>
-	network.cluster?.haFencing === true &&
-	haManagerOf(network) === 'pve-ha-manager' &&
-	movedGuests(network).length > 0;

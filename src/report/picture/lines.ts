@@ -1,4 +1,5 @@
 /** Points along the lines of the picture. */
+import {sum} from '../../core/lists.ts';
 import type {Point} from './picture.types.ts';
 
 /** The point after this share of the way. */
@@ -6,7 +7,7 @@ export function pointAlong(points: readonly Point[], share: number): Point {
 	const lengths = points
 		.slice(1)
 		.map((to, index) => Math.hypot(to.x - (points[index]?.x ?? 0), to.y - (points[index]?.y ?? 0)));
-	let rest = share * lengths.reduce((sum, length) => sum + length, 0);
+	let rest = share * sum(lengths);
 	for (const [index, length] of lengths.entries()) {
 		const from = points[index];
 		const to = points[index + 1];

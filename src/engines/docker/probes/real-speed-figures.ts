@@ -3,6 +3,7 @@
  * the lab's own work does. So whatever real speed shows beyond the cables and that work is added to the figures.
  */
 import {maxOf} from '../../../core/lists.ts';
+import {roundedToUs} from '../../../core/units.ts';
 import type {RttPair} from '../../interface/probe.types.ts';
 import {type LabWork, type LateUs, WAITING_PLACES} from './host-pace.ts';
 import {nearestRank, type PairRoundTrips, rttPair} from './round-trips.ts';
@@ -35,14 +36,14 @@ export function withRealSpeed(
 		return pair;
 	}
 	const added = addedMs(cablesUs, real);
-	const raised = (ms: number | null, byMs: number): number => rounded((ms ?? 0) + byMs);
+	const raised = (ms: number | null, byMs: number): number => roundedToUs((ms ?? 0) + byMs);
 	const figures = {
 		p50Ms: raised(pair.p50Ms, added.p50),
 		p95Ms: raised(pair.p95Ms, added.p95),
 		p99Ms: raised(pair.p99Ms, added.p99),
 		maxMs: raised(pair.maxMs, added.p99),
 	};
-	const certainMs = rounded(certainUs(real) / 1000 + slowMotion.tunnelMs);
+	const certainMs = roundedToUs(certainUs(real) / 1000 + slowMotion.tunnelMs);
 	const atLeast = (name: keyof typeof figures): number =>
 		Math.min(figures[name], Math.max(slowMotion.atLeast[name] ?? 0, certainMs));
 	const {from: _from, to: _to, ...realSpeed} = rttPair(real.trips);
@@ -52,7 +53,7 @@ export function withRealSpeed(
 		minMs: raised(pair.minMs, added.min),
 		slowMotion: {
 			...slowMotion,
-			labMs: Math.min(slowMotion.labMs, rounded(real.work.allowedUs / 1000)),
+			labMs: Math.min(slowMotion.labMs, roundedToUs(real.work.allowedUs / 1000)),
 			atLeast: {
 				p50Ms: atLeast('p50Ms'),
 				p95Ms: atLeast('p95Ms'),
@@ -90,7 +91,7 @@ function addedMs(
 	};
 	const upToP50 = [beyondUs(50, 0)];
 	const upToP95 = [...upToP50, beyondUs(75, lateUs.p99), beyondUs(95, lateUs.max)];
-	const most = (us: readonly number[]): number => rounded(maxOf(us, 0) / 1000);
+	const most = (us: readonly number[]): number => roundedToUs(maxOf(us, 0) / 1000);
 	return {
 		min: Math.min(most(upToP50), most([beyondUs(0, 0)])),
 		p50: most(upToP50),
@@ -107,5 +108,3 @@ function certainUs({trips, work, lateUs, isOverloaded}: RealSpeed): number {
 }
 
 const sorted = (samples: readonly number[]): readonly number[] => samples.toSorted((a, b) => a - b);
-
-const rounded = (ms: number): number => Math.round(1000 * ms) / 1000;

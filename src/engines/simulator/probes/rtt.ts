@@ -1,4 +1,5 @@
 /** Measures round trips between every two ends of a path, as many at a time as the live lab asks. */
+import {roundedToUs} from '../../../core/units.ts';
 import {roundTripRounds} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult, RttPair} from '../../interface/probe.types.ts';
 import {quantised} from '../clock.ts';
@@ -129,7 +130,7 @@ function rttPair({from, to, rttsMs}: ProbedPair, sent: number): RttPair {
 	const sorted = Float64Array.from(rttsMs).sort();
 	const rank = (percent: number): number | null => {
 		const value = sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)];
-		return value === undefined ? null : Math.round(value * 1000) / 1000;
+		return value === undefined ? null : roundedToUs(value);
 	};
 	return {
 		from: from.device,

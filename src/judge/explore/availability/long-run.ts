@@ -1,5 +1,6 @@
 /** Cross-checks the formulas of `markov.ts` by a Monte Carlo run: it draws failures and repairs one by one, and counts the time that the system is down. */
 import type {Prng} from '../../../core/prng.ts';
+import {sum} from '../../../core/lists.ts';
 import type {RepairableSystem} from './markov.ts';
 
 export type LongRun = {
@@ -25,7 +26,7 @@ export function simulateLongRun(
 	let losses = 0;
 	let isDown = isStopped([]);
 	while (now < time) {
-		const total = rates.reduce((sum, rate) => sum + rate, 0);
+		const total = sum(rates);
 		const next = total === 0 ? time : Math.min(time, now - Math.log(1 - prng.next()) / total);
 		if (isDown) {
 			addSpan(stopped, {from: now, to: next, batchLength});
@@ -42,8 +43,8 @@ export function simulateLongRun(
 		losses += isDown && !wasDown && now < time ? 1 : 0;
 	}
 	const shares = stopped.map(sum => sum / batchLength);
-	const mean = shares.reduce((sum, share) => sum + share, 0) / BATCHES;
-	const variance = shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / (BATCHES - 1);
+	const mean = sum(shares) / BATCHES;
+	const variance = sum(shares.map(share => (share - mean) ** 2)) / (BATCHES - 1);
 	return {ratio: mean, standardError: Math.sqrt(variance / BATCHES), losses};
 }
 

@@ -8,6 +8,7 @@
  *
  * Source: corosync-qdevice 3.0.3, qdevices/qnetd-algo-ffsplit.c.
  */
+import {isSubset} from '../../../core/sets.ts';
 import {type QnetdClient, type QnetdCluster, type QnetdSink, sendVote} from './qnetd-state.ts';
 import {type QdeviceVote, isSameQuorumRing} from './qdevice.types.ts';
 
@@ -61,9 +62,6 @@ const isStable = (clients: readonly QnetdClient[]): boolean =>
 				);
 			}),
 	);
-
-const isSubset = (part: readonly number[], superset: readonly number[]): boolean =>
-	part.every(nodeid => superset.includes(nodeid));
 
 /** Sends this round's votes, and the next round's where nobody has to confirm any. */
 const handOut = (

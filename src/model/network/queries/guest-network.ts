@@ -15,6 +15,7 @@ import {hearersOf} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {isRoutedBridge} from './routed-bridge.ts';
 import {viewOf} from './view.ts';
+import {forwards} from './address-holders.ts';
 
 /** One way from a guest to its users. */
 export type Attachment = {
@@ -151,9 +152,7 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 	const moving = network.workload.addresses.filter(
 		({address, holders}) =>
 			holders.some(holder => heard.has(portKey(holder))) &&
-			(named === null
-				? holders.every(({device}) => isForwarder(network, device))
-				: address === named),
+			(named === null ? holders.every(({device}) => forwards(network, device)) : address === named),
 	);
 	if (moving.length > 0) {
 		return moving.map(({name}) => ({kind: 'address', address: name}));
@@ -161,7 +160,7 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 	const routers = [...heard.values()]
 		.filter(
 			({port}) =>
-				isForwarder(network, port.device) &&
+				forwards(network, port.device) &&
 				portOf(network, port).addresses.some(({address}) => named === null || address === named),
 		)
 		.map(({port}) => port.device);
@@ -170,15 +169,10 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 
 /** Most designs have neither a gateway nor a provider, and need no search through a broadcast domain for one. */
 const hasForwarder = memoize((network: Network) =>
-	network.devices.some(({id}) => isForwarder(network, id)),
+	network.devices.some(({id}) => forwards(network, id)),
 );
 
 const hasProvider = memoize(({devices}: Network) => devices.some(({kind}) => kind === 'router'));
-
-function isForwarder(network: Network, id: DeviceId): boolean {
-	const device = deviceOf(network, id);
-	return device.kind === 'server' && device.forwards;
-}
 
 export function gatewayRoutersOf({workload}: Network, gateway: GuestGateway): readonly DeviceId[] {
 	return gateway.kind === 'server'

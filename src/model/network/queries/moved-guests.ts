@@ -73,3 +73,9 @@ export function reachableHosts({server, group, storage, replication}: Guest): Gu
 		? [server, ...(replication?.devices.filter(device => group.includes(device)) ?? [])]
 		: group;
 }
+
+/** Whether Proxmox VE's watchdogs would reset a node that loses quorum. */
+export const hasWatchdogs = (network: Network): boolean =>
+	network.cluster?.haFencing === true &&
+	haManagerOf(network) === 'pve-ha-manager' &&
+	movedGuests(network).length > 0;

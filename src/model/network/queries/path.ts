@@ -28,11 +28,8 @@ export function hearersOf(
 }
 
 /** Switches and servers with bridges at which frames go round, because nothing keeps a loop of cables open. */
-export function broadcastLoops(
-	network: Network,
-	removal: Removal = NOTHING_REMOVED,
-): readonly DeviceId[] {
-	const view = viewOf(network, removal);
+export function broadcastLoops(network: Network): readonly DeviceId[] {
+	const view = viewOf(network, NOTHING_REMOVED);
 	const nics = serversOf(network).flatMap(({id, ports}) =>
 		ports.filter(({cable}) => cable !== null).map(({name}) => ({device: id, port: name})),
 	);

@@ -6,13 +6,14 @@ import {formatNameRanges, when} from '../../procedures/blocks.ts';
 import {checkThat, runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
-import {hasWatchdogs, maintenanceCommand} from '../../procedures/ha.ts';
+import {maintenanceCommand} from '../../procedures/ha.ts';
 import {findFailure} from '../../../judge/impact/catalogue/index.ts';
 import {forecastFailures} from '../../../judge/impact/judging.ts';
 import {redundancyCheck} from '../../procedures/health.ts';
 import {nooutCommand} from '../../procedures/ceph.ts';
 import {END_BRICKS} from '../../procedures/power.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {hasWatchdogs} from '../../../model/network/queries/moved-guests.ts';
 
 const TITLE = 'Reboot each node';
 

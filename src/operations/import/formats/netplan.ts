@@ -1,4 +1,5 @@
 /** netplan's YAML (netplan.io, reference): NICs, radios, bonds, bridges and VLANs. Modems and keys are passed over. */
+import {isMapping} from '../../../core/ranges.ts';
 import {parse} from 'yaml';
 import type {Excerpt, Format, Interface, Unread} from '../facts.types.ts';
 import {bondModeName, emptyInterface, monitoringLines} from './_interface.ts';
@@ -74,8 +75,7 @@ function treeOf({lines}: Excerpt): Tree {
 	}
 }
 
-const asTree = (node: unknown): Tree =>
-	typeof node === 'object' && node !== null && !Array.isArray(node) ? (node as Tree) : {};
+const asTree = (node: unknown): Tree => (isMapping(node) ? node : {});
 
 const treeIn = (tree: Tree, key: string): Tree => asTree(tree[key]);
 

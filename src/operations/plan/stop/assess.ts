@@ -13,11 +13,11 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Removal} from '../../../model/network/queries/removal.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
+import {hasWatchdogs} from '../../../model/network/queries/moved-guests.ts';
 import {planEvacuation, type Evacuation} from '../evacuation.ts';
 import {withGuestsAt} from '../../../model/workload/maintenance.ts';
 import {isServer, combineParts} from '../parts.ts';
 import {forecastAll, type PlanStart, underHa} from '../state/start.ts';
-import {hasWatchdogs} from '../../procedures/ha.ts';
 
 export type StopAssessment = Evacuation & {
 	readonly start: PlanStart;
