@@ -138,7 +138,7 @@ export function listUnrepaired(
 				.find(Boolean);
 			const defaultWhy =
 				status === 'fail'
-					? 'None of the known repairs for this fits the design.'
+					? 'None of Ringproof’s repairs for this fits the design.'
 					: 'The check has no answer, so there is nothing to repair.';
 			const pathAdvice =
 				id === 'ring-latency' && status === 'fail' ? slowPathAdvice(design.network) : null;

@@ -34,6 +34,8 @@ export type Repair = {
 	readonly title: string;
 	/** The daemons' options whose removal the title asks for. */
 	readonly namedOptions?: readonly string[];
+	/** The spare port that the title names. Any other that the edit takes is named after the title. */
+	readonly namedPort?: string | undefined;
 	/** The work that it takes, if it buys nothing. */
 	readonly costs?: string;
 	/** What it buys that no design can show, such as the cable to a router that is not drawn. */

@@ -7,13 +7,20 @@ import {poweredDevices} from '../../model/edit/power.ts';
 import {QUALITY_KEYS} from '../../model/edit/prices.ts';
 import {joinsSites, siteOf} from '../../model/edit/routes.ts';
 import {type CableOrUplink, deviceOfEnd, writtenCablesAndUplinks} from '../../model/edit/spec.ts';
+import {serverRateAt, switchRate} from '../../model/edit/speeds.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
 import {groupByMovedAddress, needsPublicSubnet} from '../../model/workload/public-addresses.ts';
 import type {DesignAsWritten, Repair} from './_change.ts';
 import {compileSpecIfValid} from './_edited.ts';
 import {listAsParts, type PartToBuy} from './_purchase.ts';
-import {isPowerRisk, deviceKindInSpec, singlyFed} from './shared-risks/_supplies.ts';
+import {installedGiB} from './guests/_modules.ts';
+import {
+	hasTwoSupplies,
+	isPowerRisk,
+	deviceKindInSpec,
+	singlyFed,
+} from './shared-risks/_supplies.ts';
 
 const GIB = 2 ** 30;
 const GIGABIT_BPS = 1e9;
@@ -87,7 +94,7 @@ const fastestAt = (lines: readonly CableOrUplink[], end: string): number =>
 
 /** The speed at which a switch of this design has to be bought, or 0 if the design states none. */
 export const switchRateBps = (spec: DesignSpec, name: string): number =>
-	fastestAt(listLines(spec), name);
+	parseRateBps(switchRate(spec, [name]) ?? '') ?? 0;
 
 function buyMachines({before, after, newMachines}: Difference): readonly PartToBuy[] {
 	const arrays = Object.entries(after.arrays ?? {});
@@ -98,8 +105,10 @@ function buyMachines({before, after, newMachines}: Difference): readonly PartToB
 			const isPresent = Object.hasOwn(before.servers, name);
 			const {role = 'member', monthlyPriceEur: monthlyEur} = after.servers[name] ?? {};
 			if (role === 'member') {
-				const rent = !isPresent && monthlyEur !== undefined && {monthlyEur};
-				return {...onePiece(isPresent ? 'replacements' : 'servers'), ...rent};
+				// A node that was a guest replaces no machine.
+				const replaces = listMachines(before).includes(name);
+				const rent = !replaces && monthlyEur !== undefined && {monthlyEur};
+				return {...onePiece(replaces ? 'replacements' : 'servers'), ...rent};
 			}
 			return onePiece(
 				!isPresent && deviceKindInSpec(after, name) === 'firewall' ? 'firewalls' : 'smallMachines',
@@ -167,14 +176,19 @@ function buyLines(difference: Difference): readonly PartToBuy[] {
 		needsFasterPorts(difference, oldLines.get(line.name), line),
 	);
 	const ends = [...new Set(upgraded.flatMap(line => line.ends))];
+	// A switch that serves other servers at this speed has such ports.
+	const hasSuchPorts = (end: string): boolean =>
+		(parseRateBps(serverRateAt(before, [end]) ?? '') ?? 0) >= fastestAt(upgraded, end);
 	return [
 		...bought,
-		...ends.map(end =>
-			onePiece(
-				deviceKindInSpec(after, deviceOfEnd(end)) === 'switch' ? 'fasterSwitches' : 'nics',
-				fastestAt(upgraded, end),
+		...ends
+			.filter(end => end.includes('.') || !hasSuchPorts(end))
+			.map(end =>
+				onePiece(
+					deviceKindInSpec(after, deviceOfEnd(end)) === 'switch' ? 'fasterSwitches' : 'nics',
+					fastestAt(upgraded, end),
+				),
 			),
-		),
 	];
 }
 
@@ -241,16 +255,17 @@ function buyCapacity({before, after, keptMachines}: Difference): readonly PartTo
 				Math.max(0, (sizeOf(after, name) ?? 0) - (sizeOf(before, name) ?? Infinity)),
 			),
 		);
-	const memoryBytes = growth(keptMachines, ({servers}, name) =>
-		parseMemoryBytes(servers[name]?.resources?.memory ?? ''),
-	);
+	const memoryGiB = growth(keptMachines, ({servers}, name) => {
+		const bytes = parseMemoryBytes(servers[name]?.resources?.memory ?? '');
+		return bytes === undefined ? undefined : installedGiB(bytes);
+	});
 	const diskBytes = growth(
 		[...keptMachines, ...Object.keys(before.arrays ?? {})],
 		({servers, arrays}, name) =>
 			parseSizeBytes(servers[name]?.resources?.disk ?? arrays?.[name]?.capacity ?? ''),
 	);
 	return listAsParts({
-		memoryGiB: Math.ceil(memoryBytes / GIB),
+		memoryGiB: Math.ceil(memoryGiB),
 		diskGiB: Math.ceil(diskBytes / GIB),
 		osds: growth(Object.keys(after.servers), ({stack}, name) => stack.ceph?.osds?.[name] ?? 0),
 	});
@@ -269,6 +284,7 @@ function buyPower({before, after}: Difference): readonly PartToBuy[] {
 	const dualFed = onOneFeed(before).filter(
 		name =>
 			!stillSingle.has(name) &&
+			!hasTwoSupplies(before, name) &&
 			poweredAfter.has(name) &&
 			poweredAfter.get(name)?.site === poweredBefore.get(name)?.site,
 	);

@@ -4,21 +4,26 @@ import {joined} from '../../core/text.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {withBetterPartsUnpriced, withNewPartsUnowned} from '../../model/edit/prices.ts';
 import {copyOf, unlessRefused} from '../../model/edit/spec.ts';
+import {GIGABIT, withNewCablesAtSpeed} from '../../model/edit/speeds.ts';
 import type {AnyRepair, DesignAsWritten, Proposal} from './_change.ts';
 import {listNewParts} from './_new-parts.ts';
 import {countParts, inListOrder, listAsParts, shoppingList} from './_purchase.ts';
 import {titleOf} from './_repair.ts';
+import {describeSparePorts} from './_spare-ports.ts';
 import {powerNewDevices} from './shared-risks/_supplies.ts';
 import {describeRemovedOptions} from './votes/_removed-options.ts';
 
 /**
  * Returns `null` if the edit does not fit the design. The proposal's `change` does more than the repair's: it also plugs new devices into a power feed,
- * and drops the prices that do not hold for new or upgraded parts.
+ * settles the speed of new cables, and drops the prices that do not hold for new or upgraded parts.
  */
 export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Proposal | null {
+	const newNetworkRate = repair.suffices === 'small-switch' ? GIGABIT : undefined;
+	const change = (draft: DesignSpec): void =>
+		withNewCablesAtSpeed(draft, () => repair.change(draft), newNetworkRate);
 	const edit = (draft: DesignSpec): string | null =>
 		powerNewDevices(draft, () =>
-			withNewPartsUnowned(draft, () => withBetterPartsUnpriced(draft, () => repair.change(draft))),
+			withNewPartsUnowned(draft, () => withBetterPartsUnpriced(draft, () => change(draft))),
 		);
 	return unlessRefused(() => {
 		const after = copyOf(design.spec);
@@ -30,11 +35,12 @@ export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Prop
 		].sort(inListOrder);
 		const purchase = countParts(parts);
 		const rents = parts.flatMap(({monthlyEur}) => monthlyEur ?? []);
+		const portsText = describeSparePorts(design, after, repair.namedPort);
 		return {
 			...repair,
 			repair,
 			madeFor: design.spec,
-			title: [titleOf(repair, after), powerText, optionsText].filter(Boolean).join(' '),
+			title: [titleOf(repair, after), portsText, powerText, optionsText].filter(Boolean).join(' '),
 			parts,
 			purchase,
 			costs:

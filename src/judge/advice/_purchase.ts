@@ -135,8 +135,9 @@ const PURCHASE_ITEMS = {
 		tier: COST_TIERS.purchase,
 	},
 	diskGiB: {
-		one: 'GiB of disk space',
-		many: 'GiB of disk space',
+		// Disks are counted in GiB, and listed in the unit in which they are sold.
+		one: 'of disk space',
+		many: 'of disk space in total',
 		weight: 1 / 2000,
 		tier: COST_TIERS.purchase,
 	},
@@ -150,7 +151,7 @@ export type Purchase = Readonly<Partial<Record<PurchaseItem, number>>>;
 export type PartToBuy = {
 	readonly kind: PurchaseItem;
 	readonly count: number;
-	/** The speed of a cable or port, or of a switch's fastest port. It is left out if the design states none. */
+	/** The speed of a cable or port, or of a switch's ports for servers. It is left out if the design states none. */
 	readonly rateBps?: number;
 	readonly ends?: readonly string[];
 	/** The rent of a server. */
@@ -201,10 +202,13 @@ export function buysAll(larger: Purchase, smaller: Purchase): boolean {
 	return ITEM_KINDS.every(name => (larger[name] ?? 0) >= (smaller[name] ?? 0));
 }
 
+export const formatTerabytes = (bytes: number): string =>
+	`${Math.max(0.01, Number((bytes / 1e12).toFixed(2)))} TB`;
+
 /** Lists a purchase in words, such as `1 switch` and `3 cables`. */
 export function shoppingList(purchase: Purchase): readonly string[] {
 	return listAsParts(purchase).map(
 		({kind, count}) =>
-			`${count} ${oneOrMany(count, PURCHASE_ITEMS[kind].one, PURCHASE_ITEMS[kind].many)}`,
+			`${kind === 'diskGiB' ? formatTerabytes(count * 2 ** 30) : count} ${oneOrMany(count, PURCHASE_ITEMS[kind].one, PURCHASE_ITEMS[kind].many)}`,
 	);
 }

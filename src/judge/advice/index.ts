@@ -189,7 +189,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
 	'disk-access': ANOTHER_HOST,
 	'not-restarted': ANOTHER_HOST,
 	affinity: [haRules, guestDisks, ...SPLIT_RISK, anotherNode],
-	memory: [spreadReplicas, moreMemory, anotherNode],
+	memory: [spreadReplicas, haRules, moreMemory, anotherNode],
 	subnet: [failoverAddress],
 	users: [failoverAddress, ...ANOTHER_WAY_IN],
 	address: ANOTHER_WAY_IN,

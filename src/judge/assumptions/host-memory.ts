@@ -137,6 +137,15 @@ function lastFitting(
 		: bisectThreshold(guess, worst, holds);
 }
 
+/** How much more than the guess each host may keep for itself. A host that states its share is left out. */
+export const hostMemoryMargins = (network: Network): ReadonlyMap<DeviceId, number> =>
+	new Map(
+		guessedHosts(network).map(host => [
+			host.id,
+			highestBytes(network, host) - typicalHostBytes(network, host.id),
+		]),
+	);
+
 /** The most that this host plausibly keeps for itself. A host that replicates guests is taken to have ZFS and its cache. */
 function highestBytes(network: Network, {id, resources}: Server): number {
 	const {workload} = network;

@@ -20,6 +20,7 @@ import {
 	refuseEdit,
 	applySetting,
 } from './spec.ts';
+import {findSlowCables} from './speeds.ts';
 
 /** Adds a cable between two devices, and returns its name. */
 export function addCable(spec: DesignSpec, [from, to]: readonly [string, string]): string {
@@ -37,8 +38,11 @@ export function addCable(spec: DesignSpec, [from, to]: readonly [string, string]
 export function addCableLike(
 	spec: DesignSpec,
 	ends: readonly [string, string],
-	{rate, oneWayDelay, length, medium, mtu, vlans}: Partial<CableSpec> = {},
+	like: Partial<CableSpec> = {},
 ): CableSpec {
+	const {oneWayDelay, length, medium, mtu, vlans, lag} = like;
+	// The copy of a trunk may join no LAG, and then has no peers to show that its model is slow.
+	const rate = (lag === undefined ? undefined : findSlowCables(spec).get(like)) ?? like.rate;
 	const route = {oneWayDelay, length, ...(joinsSites(spec, ends) && {medium})};
 	const name = writeLine(spec, {ends, settings: copyOf({rate, ...route, mtu, vlans})});
 	return entryOf(spec.cables, name);

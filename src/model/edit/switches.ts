@@ -1,11 +1,11 @@
 /** Edits that add switches, pair them, or add a corosync link on dedicated switches. */
-import {parseRateBps} from '../../core/units.ts';
 import type {Network} from '../network/network.types.ts';
 import type {DesignSpec, InterfaceSpec, SwitchSpec} from '../design/design.types.ts';
 import {memberIds} from '../network/queries/lookup.ts';
 import {freshSubnet} from './addresses.ts';
 import {freeInterface, freeLag, spareNics, writeLine} from './cables.ts';
 import {routeBetween} from './routes.ts';
+import {switchRate} from './speeds.ts';
 import {
 	copyOf,
 	writtenDevices,
@@ -58,15 +58,13 @@ export function unpair(spec: DesignSpec, id: string): void {
 	}
 }
 
-/** Joins two switches with a LAG of two cables, at the highest rate that `first` has. Does nothing if a cable already joins them. */
+/** Joins two switches with a LAG of two cables, at the speed of the servers' ports on `first`. Does nothing if a cable already joins them. */
 export function joinSwitches(spec: DesignSpec, first: string, second: string): string {
 	if (linesAt(spec, first).some(line => endsFrom(line, first)[1] === second)) {
 		return '';
 	}
 	const lag = freeLag(spec, 'peer');
-	const [rate] = linesAt(spec, first)
-		.flatMap(({name}) => spec.cables?.[name]?.rate ?? [])
-		.toSorted((a, b) => (parseRateBps(b) ?? 0) - (parseRateBps(a) ?? 0));
+	const rate = switchRate(spec, [first]);
 	for (const number of [1, 2]) {
 		writeLine(spec, {
 			ends: [first, second],

@@ -25,6 +25,7 @@ import {
 	writtenNodes,
 	applySetting,
 } from './spec.ts';
+import {GIGABIT} from './speeds.ts';
 
 export type WitnessNeeds = {
 	/** The networks over which the voters may reach the witness, the best first. Each lists the voters' interfaces or their overlay. */
@@ -63,7 +64,6 @@ export const LINKS_MUST_DROP = 'The bond fails over only if the line to a failed
 
 /** A vote takes a few kilobits a second. Ceph's monitor also copies its store of some hundred megabytes when it joins. */
 const WITNESS_LINE_RATE = '100Mbit';
-const GIGABIT = '1Gbit';
 /** Lines up to this length stay on the owner's premises, where nobody lays less than a gigabit. */
 const PREMISES_KM_MAX = 1;
 

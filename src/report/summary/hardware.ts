@@ -4,11 +4,19 @@ import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import {type Price, sumsOf} from '../../core/money.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
-import type {Cable, Device, Network, Server, Switch} from '../../model/network/network.types.ts';
+import type {
+	Cable,
+	Device,
+	Network,
+	Port,
+	Server,
+	Switch,
+} from '../../model/network/network.types.ts';
 import {arrayOf, arraysOf} from '../../model/network/queries/arrays.ts';
+import {isNic} from '../../model/network/queries/nics.ts';
 import {feedsOf} from '../../model/network/queries/power.ts';
 import type {StorageArray} from '../../model/network/workload.types.ts';
-import {deviceOf, portOf} from '../../model/network/queries/lookup.ts';
+import {deviceOf, namesBelow, portOf} from '../../model/network/queries/lookup.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {formatStorageSize} from '../sizes.ts';
 import {rateOf, speedText} from '../picture/links.ts';
@@ -105,10 +113,15 @@ function piecesOf(network: Network): readonly Piece[] {
 		({device}) => device,
 	);
 	const portsOf = (devices: readonly Device['id'][]): string =>
-		speedsText(
-			network,
-			devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable),
-		);
+		[
+			speedsText(
+				network,
+				devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable),
+			),
+			sparePortsText(network, devices),
+		]
+			.filter(Boolean)
+			.join(', ');
 	const devicesOf = (kind: 'server' | 'switch'): readonly Piece[] =>
 		network.devices.flatMap(device =>
 			device.kind === 'router' ||
@@ -310,4 +323,18 @@ function speedsText(network: Network, cables: readonly Cable[]): string {
 	return [...groupBy(cables.toSorted(slowestFirst), cable => portText(network, cable))]
 		.map(([port, {length}]) => `${length} × ${port}`)
 		.join(', ');
+}
+
+/** Counts the NICs without a cable, such as `2 spare`. A step may take them, so they have to be ordered too. */
+function sparePortsText(network: Network, devices: readonly Device['id'][]): string {
+	const {length} = devices
+		.map(id => deviceOf(network, id))
+		.flatMap(({kind, ports}) => {
+			const hasVlanUplink = ({name}: Port): boolean =>
+				ports.some(({over, cable}) => cable !== null && namesBelow(over).includes(name));
+			return ports.filter(
+				port => kind === 'server' && isNic(port) && port.cable === null && !hasVlanUplink(port),
+			);
+		});
+	return length === 0 ? '' : `${length} spare`;
 }

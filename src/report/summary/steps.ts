@@ -90,7 +90,9 @@ export function shownSteps(result: Result): ShownSteps {
 		needed: shown.filter((_, index) => steps[index]?.need === 'needed'),
 		outcome: [
 			...(blockersLeft.length > 0
-				? blockersLeft.map(finding => `No repair is known for this: ${mainText(finding, result)}`)
+				? blockersLeft.map(
+						finding => `Ringproof knows no repair for this: ${mainText(finding, result)}`,
+					)
 				: [
 						...outcomeOf(result),
 						...describeOutagesLeft(

@@ -23,6 +23,7 @@ import {addServer} from '../../model/edit/servers.ts';
 import {addQdevice} from './qdevice.ts';
 import {copyOf, dropEmptySections, refuseEdit, applySetting} from '../../model/edit/spec.ts';
 import {addBackupServer, addIscsiArray, removeStorage} from './storage.ts';
+import {withNewCablesAtSpeed} from '../../model/edit/speeds.ts';
 import {addLink, addSwitch, pair} from '../../model/edit/switches.ts';
 import {connectServerToSwitch} from './connect.ts';
 import {applyNamedRepair} from './repair.ts';
@@ -98,7 +99,8 @@ export function applyEdit(design: Design, edit: StudioEdit): Edited {
 	let note = '';
 	const text = editDesignData(before, spec => {
 		const unedited = copyOf(spec);
-		const run = (): string => withNewPartsUnowned(spec, () => editor(spec, edit, design));
+		const change = (): string => withNewCablesAtSpeed(spec, () => editor(spec, edit, design));
+		const run = (): string => withNewPartsUnowned(spec, change);
 		note = WIRING_EDITS.has(edit.kind) ? withControllersAsServers(spec, run) : run();
 		dropEmptySections(spec);
 		recountTitle(spec, unedited);

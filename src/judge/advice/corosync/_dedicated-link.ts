@@ -54,6 +54,7 @@ export function proposeDedicatedLinks(
 		return defineRepair({
 			id: `second-ring-link:${id}`,
 			title: `Add a ${nth} corosync link over ${words}, on ${ports}${hasKnet(spec) ? ', and let corosync prefer it' : ''}.`,
+			namedPort: spare,
 			suffices: 'small-switch',
 			change,
 		});

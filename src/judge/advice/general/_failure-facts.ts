@@ -1,6 +1,7 @@
 /** The facts about a finding's failures that general advice starts from. */
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
+import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Cause, Row} from '../../impact/index.ts';
@@ -29,6 +30,12 @@ export function gatherFailureFacts(network: Network, rows: readonly Row[]): Fail
 	const [worst] = rows;
 	const losses = findCausedLosses(network, rows, worst?.status === 'violated');
 	const lost = new Set(losses.filter(({id}) => id === worst?.id).flatMap(listLostDevices));
+	// A server that is a guest stops with its host, unless HA restarts it.
+	const stopped = new Set<string>(
+		guestMachines(network).flatMap(({server, machine, highlyAvailable}) =>
+			lost.has(server) && !highlyAvailable ? machine : [],
+		),
+	);
 	const kind = worst === undefined ? 'part' : failureKind(worst);
 	const hasSeveralOfKind = rows.filter(row => failureKind(row) === kind).length > 1;
 	const isUnnamed =
@@ -37,7 +44,7 @@ export function gatherFailureFacts(network: Network, rows: readonly Row[]): Fail
 		network,
 		rows,
 		part: isUnnamed ? `any one ${kind}` : partsText(rows.slice(0, 1), rows),
-		isLost: device => lost.has(device),
+		isLost: device => lost.has(device) || stopped.has(device),
 		guests: unique(losses.flatMap(({guests}) => guests)),
 		stores:
 			formatNamesBriefly(losses.flatMap(({store}) => store ?? []).map(storeText)) || 'the storage',

@@ -3,7 +3,7 @@
  * them, and asks for nothing that the design already has. Where no way is known it is `null`, and does not merely restate the goal.
  */
 import {maxOf} from '../../../core/lists.ts';
-import {joined, oneOrMany} from '../../../core/text.ts';
+import {asName, joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {FAILOVER_IP_MOVES_MS} from '../../../model/design/presets/providers.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -31,7 +31,7 @@ const DEFAULT_TOKEN_MS = 3000;
 
 const ADVICE: Readonly<Record<Cause, (facts: FailureFacts) => string | null>> = {
 	...STORAGE_ADVICE,
-	votes: votesAdvice,
+	votes: facts => nestedNodeAdvice(facts) ?? votesAdvice(facts),
 	'split-brain': splitBrainAdvice,
 	partition: () => null,
 	'qdevice-path': qdevicePathAdvice,
@@ -101,6 +101,16 @@ export function describeManualTakeover(network: Network, rows: readonly Row[]) {
 
 const namesOf = (guests: readonly Guest[]): string =>
 	formatNamesBriefly(guests.map(({name}) => name)) || 'the guests';
+
+function nestedNodeAdvice({network, isLost}: FailureFacts): string | null {
+	const nested = guestMachines(network).find(
+		({machine, server}) =>
+			memberIds(network).includes(machine) && isLost(machine) && isLost(server),
+	);
+	return nested === undefined
+		? null
+		: `Run ${asName(nested.machine)} on hardware of its own, not as a guest of ${asName(nested.server)}.`;
+}
 
 function votesAdvice({network: {cluster}, rows, part, isLost}: FailureFacts): string {
 	const {members = [], qdevice = null} = cluster ?? {};

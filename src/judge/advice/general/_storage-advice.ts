@@ -56,7 +56,7 @@ function monitorsAdvice({network, part, isLost}: FailureFacts): string {
 		: `Place the monitors so that a majority survives the loss of ${part}.${lost.length > 0 ? ` It now takes ${formatNamesBriefly(lost)}.` : ''}`;
 }
 
-function storageHostAdvice({network, rows, part, stores}: FailureFacts): string | null {
+function storageHostAdvice({network, part, stores}: FailureFacts): string | null {
 	const hosts = sharedStores(network).flatMap(({dataHosts}) => dataHosts);
 	const onNodes = localStorageText(network);
 	const guest = guestMachines(network).find(({machine}) => hosts.includes(machine));
@@ -70,17 +70,14 @@ function storageHostAdvice({network, rows, part, stores}: FailureFacts): string 
 	if (arrays.some(({mirror}) => mirror !== null)) {
 		return null;
 	}
-	// Every array has one chassis. Only an owner who demands that its loss is survived gets advice.
 	if (arrays.some(({controllers}) => controllers.length > 1)) {
-		return rows[0]?.status === 'violated'
-			? `Mirror the array to a second one, or keep the guests’ disks on Ceph or on ${onNodes}. ${DATA_MOVES}`
-			: null;
+		return `Mirror the array to a second one, or keep the guests’ disks on Ceph or on ${onNodes}. ${DATA_MOVES}`;
 	}
 	const redundant = isRented(network)
 		? 'the provider’s redundant storage'
 		: 'an array with two controllers';
 	return network.workload.sharedDisks.length > 0
-		? `Keep the guests’ disks on ${onNodes}, or use ${redundant}. ${DATA_MOVES}`
+		? `Keep the guests’ disks on Ceph or on ${onNodes}, or use ${redundant}. ${DATA_MOVES}`
 		: `Keep a copy of ${stores}, and a majority of its votes, on servers that survive the loss of ${part}.`;
 }
 

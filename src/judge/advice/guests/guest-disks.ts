@@ -1,6 +1,8 @@
-import {oneOrMany} from '../../../core/text.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {asName, oneOrMany} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenStores} from '../../../model/design/storage.ts';
-import {writtenNodes} from '../../../model/edit/spec.ts';
+import {entryOf, writtenNodes} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type ServerMemory, serverMemory} from '../../../model/workload/capacity.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -29,6 +31,7 @@ export const guestDisks: RepairKind = {
 		const canReplicate =
 			isProxmox(design.network) || local.every(({replication}) => replication !== null);
 		return [
+			...proposeReplicaAsOfSiblings(design, local),
 			...proposeAccess(design, guests),
 			...proposeSharedStorage(design, local),
 			...(canReplicate
@@ -37,6 +40,48 @@ export const guestDisks: RepairKind = {
 		];
 	},
 };
+
+/** A guest's replica and its node rule may name different nodes. The replica is the slip if another guest of its node has that rule, and replicas to match. */
+function proposeReplicaAsOfSiblings(
+	{network}: DesignAsWritten,
+	guests: readonly Guest[],
+): readonly Repair[] {
+	const nodesOf = (server: string, nodes: readonly string[] = []): readonly string[] =>
+		nodes.filter(node => node !== server).toSorted();
+	const slips = guests.flatMap(guest => {
+		const {server, group, replication} = guest;
+		const [to, present] = [nodesOf(server, group), nodesOf(server, replication?.devices)];
+		const isModel = (other: Guest): boolean =>
+			other.server === server &&
+			[other.group, other.replication?.devices].every(
+				nodes => String(nodesOf(server, nodes)) === String(to),
+			);
+		const isAstray = to.length === present.length && String(to) !== String(present);
+		const model = isAstray ? network.workload.services.find(isModel) : undefined;
+		return model === undefined ? [] : {guest, to, present, model};
+	});
+	const sentences = [...groupBy(slips, ({to, present}) => String([to, present])).values()].map(
+		same => {
+			const [{to, present, model}] = same;
+			const names = formatNamesBriefly(same.map(({guest}) => guest.name));
+			return `Replicate ${names} to ${formatNamesBriefly(to)} instead of ${formatNamesBriefly(present)}, like ${asName(model.name)}.`;
+		},
+	);
+	const change = (draft: DesignSpec): void =>
+		slips.forEach(({guest, to}) =>
+			Object.assign(entryOf(draft.services, guest.name).replication ?? {}, {to: [...to]}),
+		);
+	return slips.length === 0
+		? []
+		: [
+				defineRepair({
+					id: 'guest-disks:like-siblings',
+					title: sentences.join(' '),
+					correctsMisconfiguration: true,
+					change,
+				}),
+			];
+}
 
 function proposeAccess(
 	{spec, network}: DesignAsWritten,

@@ -1,12 +1,14 @@
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {writtenNodes} from '../../../model/edit/spec.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {memoryAfterFailures} from './_loads.ts';
 
-/** Removes node rules that leave a guest no node to restart on, and resolves affinity rules that the HA manager refuses. */
+/** Removes node rules that leave a guest no node to restart on or none with room, and resolves affinity rules that the HA manager refuses. */
 export const haRules: RepairKind = {
 	id: 'ha-rules',
 	propose: (design, problem) =>
@@ -30,14 +32,30 @@ const editEachGuest =
 
 const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
 
-function proposeAnyNode(
+/** Lists the guests that a node rule sends to an overfilled node. If most guests have such a rule, it is the owner's plan, and none is listed. */
+function listOddlyRuled(
 	{spec, network}: DesignAsWritten,
 	{losses}: ProblemToRepair,
-): readonly Repair[] {
+): readonly Guest[] {
+	const guests = network.workload.services.filter(
+		({highlyAvailable, storage}) => highlyAvailable && storage !== 'local',
+	);
+	const ruled = guests.filter(({name}) => spec.services?.[name]?.group !== undefined);
+	return ruled.length === 0 || 2 * ruled.length >= guests.length
+		? []
+		: memoryAfterFailures(network, losses)
+				.flatMap(loads => [...loads.values()])
+				.flatMap(({freeBytes, arrived}) => (freeBytes < 0 ? arrived : []))
+				.filter(guest => ruled.includes(guest));
+}
+
+function proposeAnyNode(design: DesignAsWritten, problem: ProblemToRepair): readonly Repair[] {
+	const {spec, network} = design;
 	const members = writtenNodes(spec);
-	const affected = losses
-		.flatMap(({guests}) => guests)
-		.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])]);
+	const isForMemory = problem.cause === 'memory';
+	const affected = (
+		isForMemory ? listOddlyRuled(design, problem) : problem.losses.flatMap(({guests}) => guests)
+	).flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])]);
 	const names = unique(affected)
 		.filter(({storage, tiers}) => storage !== 'local' && (tiers[0]?.length ?? 0) < members.length)
 		.map(({name}) => name)

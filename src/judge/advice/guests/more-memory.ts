@@ -1,27 +1,22 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {oneOrMany} from '../../../core/text.ts';
-import {fatesAfter} from '../../impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {
 	formatGiB,
-	type MemoryLoad,
 	memoryLoads,
 	type ServerMemory,
 	serverMemory,
 } from '../../../model/workload/capacity.ts';
-import {loadsAfter} from '../../../model/workload/placement.ts';
-import type {CausedLoss} from '../_caused-losses.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {type Loads, memoryAfterFailures} from './_loads.ts';
+import {installedGiB, orderableGiB} from './_modules.ts';
 import {setGroup} from './_replica-groups.ts';
 import {type Overflow, steerGuests, withoutPilingRules} from './_steered-guests.ts';
 
 const GIB = 2 ** 30;
-const SURPLUS_BYTES = 2 ** 50;
-const MODULE_GIB = 32;
-const HEADROOM = 1.1;
 
 /** Gives each node enough memory for its own guests and for those that a failover may bring to it. */
 export const moreMemory: RepairKind = {
@@ -45,8 +40,6 @@ export const moreMemory: RepairKind = {
 		return [withoutPilingRules(design, {...whole, listLeaner})];
 	},
 };
-
-type Loads = ReadonlyMap<DeviceId, MemoryLoad>;
 
 const memoryOf = (network: Network, server: DeviceId): number =>
 	serverMemory(network).get(server)?.totalBytes ?? Infinity;
@@ -83,9 +76,8 @@ function buyMemory(network: Network, situations: readonly Loads[]): Repair | und
 		);
 		const needGiB = Math.ceil(Math.max(0, ...needs) / GIB);
 		const guestCount = network.workload.services.filter(guest => guest.server === server).length;
-		return needGiB === 0
-			? []
-			: {server, totalBytes, guestBytes, guestCount, needGiB, sizeGiB: orderableGiB(needGiB)};
+		const sizeGiB = orderableGiB(Math.max(needGiB, installedGiB(totalBytes) + 1));
+		return needGiB === 0 ? [] : {server, totalBytes, guestBytes, guestCount, needGiB, sizeGiB};
 	});
 	const guests = unique(overloads.flatMap(([, {arrived}]) => arrived));
 	return short.length === 0 ? undefined : raiseMemory(short, guests);
@@ -110,7 +102,7 @@ function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): Repa
 	const sentences = [...groupBy(short, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
 		const [{totalBytes}] = same;
 		const isAlike = same.every(other => other.totalBytes === totalBytes);
-		const from = isAlike ? `from ${formatGiB(totalBytes)} ` : '';
+		const from = isAlike ? `from ${formatGiB(installedGiB(totalBytes) * GIB)} ` : '';
 		const needGiB = Math.max(...same.map(other => other.needGiB));
 		const need =
 			sizeGiB > needGiB ? `; ${oneOrMany(same, 'it', 'a node')} needs ${needGiB} GiB` : '';
@@ -159,25 +151,4 @@ function listSingleTarget(short: readonly Shortage[], guests: readonly Guest[]):
 			},
 		},
 	];
-}
-
-/** Returns the memory that each node needs after each failure. All nodes get the same surplus, so that guests go where they would, and always fit. */
-function memoryAfterFailures(network: Network, losses: readonly CausedLoss[]): readonly Loads[] {
-	const devices = network.devices.map(device => {
-		const resources = device.kind === 'server' ? device.resources : null;
-		return typeof resources?.memoryBytes === 'number'
-			? {...device, resources: {...resources, memoryBytes: resources.memoryBytes + SURPLUS_BYTES}}
-			: device;
-	});
-	const unlimited = {...network, devices};
-	return losses
-		.flatMap(({after}) => after ?? [])
-		.map(after => loadsAfter(network, fatesAfter(unlimited, after)));
-}
-
-/** Rounds up to a usual size (2, 3, 4, 6, 8, 12, 16, 24, 32, 48 … GiB), or to a multiple of 32 GiB with 10 % to spare if that is less. */
-function orderableGiB(needGiB: number): number {
-	const power = 2 ** Math.max(1, Math.floor(Math.log2(Math.max(1, needGiB))));
-	const usualGiB = [power, 1.5 * power].find(size => size >= needGiB) ?? 2 * power;
-	return Math.min(usualGiB, MODULE_GIB * Math.ceil((HEADROOM * needGiB) / MODULE_GIB));
 }

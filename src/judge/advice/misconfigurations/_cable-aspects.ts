@@ -1,9 +1,11 @@
 /** The aspects in which one server's cables can differ from those of a model, a server that is taken to be correct. A "plug" is a NIC with its cable. */
+import {memoize} from '../../../core/memoize.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {asName, capital, joined} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
 import {addCableLike} from '../../../model/edit/cables.ts';
 import {copyOf, entryOf, applySetting} from '../../../model/edit/spec.ts';
+import {findSlowCables} from '../../../model/edit/speeds.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {isNic} from '../../../model/network/queries/nics.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
@@ -164,22 +166,27 @@ function fixByBonding(endpoint: Endpoint, like: CabledNic): Fix | undefined {
 
 const GIGABIT_BPS = 1e9;
 
-const rateOf = ({cable}: CabledNic): number => parseRateBps(cable.rate ?? '') ?? Infinity;
+const slowCablesOf = memoize(findSlowCables);
 
-/** A port below 1 Gbit/s among faster ones has a bad cable, which the empty value marks as broken. Any other difference in speed is one of hardware. */
+/** A port that is slower than its peers is broken, which the empty value marks. Below 1 Gbit/s a bad cable is likely, and otherwise a slower NIC. */
 export const rateAspect: EndpointAspect = {
 	id: 'rate',
-	valueOf: ({plugs}) => (plugs.some(plug => rateOf(plug) < GIGABIT_BPS) ? '' : 'fast'),
-	fix(endpoint, {plugs: [like]}) {
-		const [slow] = endpoint.plugs.filter(
-			plug => rateOf(plug) < GIGABIT_BPS && plug.cable.medium === undefined,
-		);
-		return slow === undefined || like?.cable.rate === undefined
-			? undefined
-			: {
-					words: `Replace the cable or NIC of ${describeEndpointPorts(endpoint, [slow.nic])}, so that it runs at ${formatRateBps(rateOf(like))}`,
-					ports: [slow.nic],
-					change: draft => void (entryOf(draft.cables, slow.name).rate = like.cable.rate),
-				};
+	valueOf: ({design, plugs}) =>
+		plugs.some(({cable}) => slowCablesOf(design.spec).has(cable)) ? '' : 'fast',
+	fix(endpoint) {
+		const slowCables = slowCablesOf(endpoint.design.spec);
+		const slow = endpoint.plugs.find(({cable}) => slowCables.has(cable));
+		const rate = slow && slowCables.get(slow.cable);
+		if (slow === undefined || rate === undefined) {
+			return undefined;
+		}
+		const needsNic = (parseRateBps(slow.cable.rate ?? '') ?? 0) >= GIGABIT_BPS;
+		const parts = needsNic ? 'NIC and cable' : 'cable or NIC';
+		return {
+			words: `Replace the ${parts} of ${describeEndpointPorts(endpoint, [slow.nic])}, so that it runs at ${formatRateBps(parseRateBps(rate) ?? 0)}`,
+			ports: [slow.nic],
+			needsNic,
+			change: draft => void (entryOf(draft.cables, slow.name).rate = rate),
+		};
 	},
 };

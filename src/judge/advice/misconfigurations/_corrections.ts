@@ -147,7 +147,7 @@ function findCorrectionsInAspect(
 			const proposal = defineRepair({
 				id: `${aspect.id}:${ports.toSorted().join('+')}`,
 				title: `${unique(fixes.map(({words}) => words)).join('. ')}, as on ${model}.`,
-				suffices: 'cable',
+				...(!fixes.some(({needsNic}) => needsNic === true) && {suffices: 'cable'}),
 				change,
 			});
 			return {setting: aspect.id, odd: fixes.map(({endpoint}) => endpoint), models, proposal};

@@ -43,6 +43,8 @@ export type Fix = {
 	/** A sentence without its full stop. */
 	readonly words: string;
 	readonly ports: readonly string[];
+	/** Whether a faster cable needs a new NIC too. */
+	readonly needsNic?: boolean;
 	readonly change: (draft: DesignSpec) => void;
 };
 

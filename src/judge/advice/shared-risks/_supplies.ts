@@ -1,6 +1,6 @@
 /** What is plugged into which power feed, and where the devices that a repair adds are plugged in. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {poweredDevices, setSupplies} from '../../../model/edit/power.ts';
+import {poweredDevices, setSupplies, suppliesOf} from '../../../model/edit/power.ts';
 import {drop} from '../../../model/edit/spec.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
 import {unique} from '../_repair.ts';
@@ -16,7 +16,9 @@ export const isPowerRisk = ({sharedRisks = {}}: DesignSpec, name: string): boole
 export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string[]> {
 	const devices = Object.entries(poweredDevicesByName(spec));
 	const on = (feed: string): readonly string[] =>
-		devices.filter(([, {power}]) => String(power) === feed).map(([name]) => name);
+		devices
+			.filter(([, device]) => String(unique(suppliesOf(device))) === feed)
+			.map(([name]) => name);
 	return new Map([
 		...Object.keys(spec.power ?? {}).map(feed => [feed, on(feed)] as const),
 		...Object.entries(spec.sharedRisks ?? {})
@@ -24,6 +26,9 @@ export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string
 			.map(([name, risk]) => [name, risk.devices ?? []] as const),
 	]);
 }
+
+export const hasTwoSupplies = (spec: DesignSpec, device: string): boolean =>
+	suppliesOf(poweredDevices(spec).get(device) ?? {}).length > 1;
 
 /** The feeds that supply this site, and those that supply nothing yet. */
 export function feedsAt(spec: DesignSpec, site: string | undefined): readonly string[] {

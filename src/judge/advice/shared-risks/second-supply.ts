@@ -1,15 +1,16 @@
 import {groupBy} from '../../../core/group-by.ts';
+import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
 import {copyOf, deviceOfEnd, nextName} from '../../../model/edit/spec.ts';
 import type {DesignAsWritten, RepairKind, Repair} from '../_change.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
-import {feedsAt, deviceKindInSpec, plugInto, singlyFed} from './_supplies.ts';
+import {feedsAt, deviceKindInSpec, hasTwoSupplies, plugInto, singlyFed} from './_supplies.ts';
 
 /**
  * Repairs a power feed whose loss stops too much. One device of each pair moves to another feed, and a device without a standby
- * gets a supply on both.
+ * gets a supply on both. One that has both plugs in that feed only moves a plug.
  */
 export const secondSupply: RepairKind = {
 	id: 'second-supply',
@@ -24,23 +25,29 @@ export const secondSupply: RepairKind = {
 
 function listPlans(spec: DesignSpec, lost: string): readonly Plan[] {
 	const single = singlyFed(spec);
-	const devices = single.get(lost) ?? [];
-	const {site} = poweredDevices(spec).get(devices[0] ?? '') ?? {};
+	const onLost = single.get(lost) ?? [];
+	const replugged = onLost.filter(device => hasTwoSupplies(spec, device));
+	const devices = onLost.filter(device => !replugged.includes(device));
+	const {site} = poweredDevices(spec).get(onLost[0] ?? '') ?? {};
 	const isDeclared = (feed: string): boolean => Object.hasOwn(spec.power ?? {}, feed);
 	const nodesOn = (feed: string): readonly string[] =>
-		(single.get(feed) ?? []).filter(device => deviceKindInSpec(spec, device) === 'member');
+		(single.get(feed) ?? []).filter(
+			device => deviceKindInSpec(spec, device) === 'member' && !hasTwoSupplies(spec, device),
+		);
 	const present = feedsAt(spec, site)
 		.filter(feed => feed !== lost && isDeclared(feed) === isDeclared(lost))
 		.sort((a, b) => nodesOn(a).length - nodesOn(b).length);
 	const [other = nextName(lost, Object.keys({...spec.power, ...spec.sharedRisks}))] = present;
-	const sides = {devices, onOther: single.get(other) ?? []};
+	const onOther = (single.get(other) ?? []).filter(device => !hasTwoSupplies(spec, device));
+	const sides = {devices, onOther};
 	const moved = pickDevicesToMove(spec, sides);
-	const plan = {lost, other, isNew: present.length === 0, moved, dual: []};
+	const plan = {lost, other, isNew: present.length === 0, replugged, moved, dual: []};
 	// Over three feeds, nodes can be spread so that none takes the majority.
 	const surplus = Math.floor((nodesOn(lost).length - nodesOn(other).length) / 2);
 	const spread = present.length > 1 && surplus > 0 ? nodesOn(lost).slice(-surplus) : [];
 	const dual = pickDevicesForTwoSupplies(spec, sides, moved);
 	return [
+		replugged.length > 0 && {...plan, moved: []},
 		moved.length > 0 && plan,
 		spread.length > 0 && {...plan, moved: [...moved, ...spread]},
 		dual.length > 0 && {...plan, dual},
@@ -112,6 +119,8 @@ type Plan = {
 	readonly lost: string;
 	readonly other: string;
 	readonly isNew: boolean;
+	/** The devices that have both their plugs in the lost feed. */
+	readonly replugged: readonly string[];
 	readonly moved: readonly string[];
 	readonly dual: readonly string[];
 };
@@ -130,9 +139,14 @@ function listLeanerPlans({spec, network}: DesignAsWritten, plan: Plan): readonly
 
 function rewire(design: DesignAsWritten, plan: Plan): Repair {
 	const {spec} = design;
-	const {lost, other, isNew, moved, dual} = plan;
+	const {lost, other, isNew, replugged, moved, dual} = plan;
 	const sentences = [
 		...(isNew ? [`Add a second power feed, ${other}, beside ${lost}.`] : []),
+		...(replugged.length > 0
+			? [
+					`Move one plug of ${oneOrMany(replugged, '', 'each of ')}${formatNamesBriefly(replugged)} to ${other}: both are in ${lost}.`,
+				]
+			: []),
 		...(dual.length > 0
 			? [`Give ${formatNamesBriefly(dual)} two power supplies, one on ${lost} and one on ${other}.`]
 			: []),
@@ -141,7 +155,7 @@ function rewire(design: DesignAsWritten, plan: Plan): Repair {
 			: []),
 	];
 	return defineRepair({
-		id: `second-supply:${dual[0] ?? `move-${moved.join('+')}`}`,
+		id: `second-supply:${dual[0] ?? `move-${[...replugged, ...moved].join('+')}`}`,
 		title: sentences.join(' '),
 		listLeaner: () =>
 			listLeanerPlans(design, plan).map(lean => ({...rewire(design, lean), mustDoAsWell: true})),
@@ -158,7 +172,7 @@ function rewire(design: DesignAsWritten, plan: Plan): Repair {
 				(draft.sharedRisks ??= {})[other] ??= copyOf({title: `second ${title}`, reliability});
 			}
 			moved.forEach(device => plugInto(draft, device, [other]));
-			dual.forEach(device => plugInto(draft, device, [lost, other]));
+			[...replugged, ...dual].forEach(device => plugInto(draft, device, [lost, other]));
 		},
 	});
 }

@@ -15,10 +15,12 @@ import {capacityWithOneNodeDown} from '../../checks/storage/capacity-with-one-no
 import {type RepairKind, type DesignAsWritten, isHome, type AnyRepair} from '../_change.ts';
 import {applyEditToDesign} from '../_edited.ts';
 import {type ProblemToRepair, NO_PROBLEM} from '../_problems.ts';
+import {formatTerabytes} from '../_purchase.ts';
 import {formatNamesBriefly, defineRepair, titleOf, unique} from '../_repair.ts';
 
 const GIB = 2 ** 30;
-const STEP_GIB = 500;
+const TB = 1e12;
+const ID_STEP_GIB = 500;
 /** The highest fill level to plan for. ZFS slows down above it, and Ceph warns at 85 %. */
 const FILL_RATIO = 0.8;
 
@@ -32,24 +34,29 @@ export const moreDisk = {
 				return typeof bytes === 'number' ? [[device.id, bytes] as const] : [];
 			}),
 		);
-		const small = (NEEDS[cause] ?? sizeForCeph)(network, disks)
-			.filter(({server, sizeGiB}) => (disks.get(server) ?? Infinity) < sizeGiB * GIB)
+		const small = (NEEDS[cause] ?? sizeForCeph)(network, disks).flatMap(({server, ...size}) => {
+			const oldBytes = disks.get(server) ?? Infinity;
 			// The controllers of an array have one capacity.
-			.map(({server, sizeGiB}) => ({name: arrayWithController(spec, server) ?? server, sizeGiB}));
-		const sentences = [...groupBy(small, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
+			const name = arrayWithController(spec, server) ?? server;
+			return oldBytes < size.bytes ? {...size, name, oldBytes} : [];
+		});
+		const sentences = [...groupBy(small, ({bytes}) => bytes)].map(([bytes, same]) => {
 			const names = unique(same.map(({name}) => name));
-			return `Raise the disk space to ${sizeGiB} GiB on ${oneOrMany(names, '', 'each of ')}${formatNamesBriefly(names)}.`;
+			const [old, ...otherSizes] = unique(same.map(({oldBytes}) => formatTerabytes(oldBytes)));
+			const from = otherSizes.length === 0 ? `from ${old ?? ''} ` : '';
+			return `Raise the disk space ${from}to ${formatTerabytes(bytes)} on ${oneOrMany(names, '', 'each of ')}${formatNamesBriefly(names)}.`;
 		});
 		return small.length === 0
 			? []
 			: [
 					defineRepair({
-						id: `more-disk:${Math.max(...small.map(({sizeGiB}) => sizeGiB))}GiB`,
+						id: `more-disk:${Math.max(...small.map(({idGiB}) => idGiB))}GiB`,
 						title: sentences.join(' '),
 						change(draft) {
-							for (const {name, sizeGiB} of small) {
-								Object.assign(draft.servers[name]?.resources ?? {}, {disk: `${sizeGiB}GiB`});
-								Object.assign(draft.arrays?.[name] ?? {}, {capacity: `${sizeGiB}GiB`});
+							for (const {name, bytes} of small) {
+								const size = `${bytes / TB}TB`;
+								Object.assign(draft.servers[name]?.resources ?? {}, {disk: size});
+								Object.assign(draft.arrays?.[name] ?? {}, {capacity: size});
 							}
 						},
 					}),
@@ -81,10 +88,18 @@ export function withRoomForCopies(design: DesignAsWritten, proposal: AnyRepair):
 			};
 }
 
-type Need = {readonly server: DeviceId; readonly sizeGiB: number};
+/** `idGiB` is the size in the repair's id, which programs may look for. */
+type Need = {readonly server: DeviceId; readonly bytes: number; readonly idGiB: number};
 
-const roundedUp = (bytes: number): number =>
-	Math.ceil(bytes / FILL_RATIO / GIB / STEP_GIB) * STEP_GIB;
+/** Rounds up to whole TB, or to half a TB if that is enough. */
+function sizeToHold(dataBytes: number): Omit<Need, 'server'> {
+	const needBytes = dataBytes / FILL_RATIO;
+	const stepBytes = needBytes > TB ? TB : TB / 2;
+	return {
+		bytes: Math.ceil(needBytes / stepBytes) * stepBytes,
+		idGiB: Math.ceil(needBytes / GIB / ID_STEP_GIB) * ID_STEP_GIB,
+	};
+}
 
 const NEEDS: Readonly<Partial<Record<ProblemToRepair['cause'], typeof sizeForCeph>>> = {
 	'disks-fit': sizeForFullDisks,
@@ -97,14 +112,14 @@ function sizeForEqualSites(network: Network): readonly Need[] {
 		(a, b) => (a.diskBytes ?? 0) - (b.diskBytes ?? 0),
 	);
 	const servers = sites[0]?.hosts ?? [];
-	const sizeGiB = Math.round((sites[1]?.diskBytes ?? 0) / servers.length / GIB);
-	return servers.map(server => ({server, sizeGiB}));
+	const bytes = Math.round((sites[1]?.diskBytes ?? 0) / servers.length / 1e6) * 1e6;
+	return servers.map(server => ({server, bytes, idGiB: Math.round(bytes / GIB)}));
 }
 
 function sizeForFullDisks(network: Network): readonly Need[] {
 	return diskUsage(network).flatMap(({server, totalBytes, localBytes, copyBytes}) => {
 		const bytes = localBytes + copyBytes;
-		return bytes > (totalBytes ?? Infinity) ? {server, sizeGiB: roundedUp(bytes)} : [];
+		return bytes > (totalBytes ?? Infinity) ? {server, ...sizeToHold(bytes)} : [];
 	});
 }
 
@@ -123,5 +138,5 @@ function sizeForCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): re
 		const leftBytes = Math.min(usableBytes(group, ofOneGiB), withoutOsdBytes);
 		return (GIB * group.copies * dataBytes) / Math.max(1, leftBytes);
 	});
-	return servers.map(server => ({server, sizeGiB: roundedUp(Math.max(0, ...sizes))}));
+	return servers.map(server => ({server, ...sizeToHold(Math.max(0, ...sizes))}));
 }

@@ -1,9 +1,12 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {writtenPlugsBeneath} from '../../../model/edit/plugs.ts';
+import {fastestOf} from '../../../model/edit/speeds.ts';
 import {writtenDevices, freeName} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import type {RepairKind} from '../_change.ts';
+import type {DesignAsWritten, RepairKind} from '../_change.ts';
+import type {ProblemToRepair} from '../_problems.ts';
 import {type MovableStores, storesToMove} from './_movable-stores.ts';
 
 /** Gives storage its own switch, so that its traffic no longer delays corosync's token. Rented servers get a private network instead. */
@@ -15,22 +18,40 @@ export const storageNetwork: RepairKind = {
 		if (servers.length === 0 || isRented(design.network, servers)) {
 			return [];
 		}
+		const rate = rateFor(design, moved, problem);
 		return [
 			{
 				id: 'storage-network',
 				title: `Give ${stores.map(storeText).join(' and ')} a network of its own, with a NIC in each of ${servers.length} servers.`,
 				weakens: null,
-				change: draft => addStorageNetwork(draft, moved),
+				change: draft => addStorageNetwork(draft, moved, rate),
 			},
 		];
 	},
 };
 
-function addStorageNetwork(draft: DesignSpec, {stores, servers}: MovableStores): void {
+/** The storage keeps the speed of its present ports, unless that is the problem. */
+function rateFor(
+	{spec}: DesignAsWritten,
+	{stores, servers}: MovableStores,
+	{cause}: ProblemToRepair,
+) {
+	const ends = stores
+		.map(store => spec.stack[store]?.over)
+		.flatMap(port => (typeof port === 'string' ? servers.map(device => ({device, port})) : []));
+	const rates = ends.flatMap(end => writtenPlugsBeneath(spec, end)).map(({cable}) => cable.rate);
+	return fastestOf(cause === 'storage-rate' ? [...rates, '10Gbit'] : rates);
+}
+
+function addStorageNetwork(
+	draft: DesignSpec,
+	{stores, servers}: MovableStores,
+	rate: string | undefined,
+): void {
 	const name = freeName('storage', writtenDevices(draft));
 	// A switch without a site would survive the loss of every site.
 	const [site] = servers.map(server => draft.servers[server]?.site);
 	(draft.switches ??= {})[name] = {site, title: 'Storage, separate from corosync'};
-	const over = addNetwork(draft, {servers, nic: 'store', to: () => name});
+	const over = addNetwork(draft, {servers, nic: 'store', to: () => name, settings: {rate}});
 	stores.forEach(store => Object.assign(draft.stack[store] ?? {}, {over}));
 }

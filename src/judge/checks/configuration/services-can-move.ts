@@ -119,12 +119,23 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 				}
 			: null,
 	(network, haGuests) => {
-		const pinned = movedGuests(network).filter(isPinned);
+		const pinned = movedGuests(network).filter(guest => isPinned(guest) && !hasStrayReplica(guest));
 		return haGuests.length > 0 && pinned.length > 0
 			? {
 					reason: `Because of a local disk or a \`group\` of one, ${namesOf(network, pinned)} can run on one node only.`,
 				}
 			: null;
+	},
+	network => {
+		const stray = movedGuests(network).filter(hasStrayReplica);
+		const [first] = stray;
+		return first === undefined
+			? null
+			: {
+					reason:
+						`The replica of ${first.name} is on ${listed(listReplicaNodes(first))}, but its \`group\` is ${listed(first.group)}.` +
+						describeOtherGuests(network, stray),
+				};
 	},
 	network => {
 		const lost = movedGuests(network).filter(guest => mayMissDisk(network, guest));
@@ -247,6 +258,13 @@ function listGuestsByCpuFit(network: Network, fit: ReturnType<typeof cpuFit>) {
 }
 
 const isPinned = (guest: Guest): boolean => reachableHosts(guest).length < 2;
+
+const listReplicaNodes = ({server, replication}: Guest): readonly DeviceId[] =>
+	replication?.devices.filter(node => node !== server) ?? [];
+
+/** Whether the guest has a replica, but on no node of its group. */
+const hasStrayReplica = (guest: Guest): boolean =>
+	isPinned(guest) && listReplicaNodes(guest).length > 0;
 
 const mayMissDisk = (network: Network, guest: Guest): boolean =>
 	guest.replication === null && hostsWithoutDisk(network, guest).length > relocationsOf(guest);

@@ -57,7 +57,7 @@ export function brokenLaws(text: string): readonly string[] {
 	);
 	const screen = terminalSummary(result, {width: 80, colour: false, reportPath: null});
 	const admits =
-		/No repair is known|That is not enough|That may not be enough/.test(screen) ||
+		/knows no repair|That is not enough|That may not be enough/.test(screen) ||
 		nextSteps.some(({need, kind}) => need === 'needed' && kind !== 'repair');
 	const isSpare = (proposal: Proposal): boolean => {
 		const without = after(needed.filter(other => other !== proposal));

@@ -38,7 +38,8 @@ test('Ceph gets the disks on which its copies fit with one node down', t => {
 	// Three copies of four disks lie on the three nodes that are left, which are filled to at most 80 %.
 	const neededGiB = (3 * 4 * 500) / 3 / 0.8;
 	t.true(sizeGiB >= neededGiB && sizeGiB < 1.5 * neededGiB, String(sizeGiB));
-	t.is(proposal?.purchase.diskGiB, 4 * (sizeGiB - 1000));
+	t.is(proposal?.title, 'Raise the disk space from 1.07 TB to 3 TB on each of pve1 to pve4.');
+	t.is(proposal?.costs, '7.71 TB of disk space in total.');
 });
 
 const withBackup = (network: string, limit = ''): string =>

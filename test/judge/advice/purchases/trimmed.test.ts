@@ -64,7 +64,7 @@ test('no node rule is offered under which a rolling reboot overfills a node', t 
 test('one heavy guest grows one node, and a firewall’s second line is not free (long)', t => {
 	t.deepEqual(
 		neededIn(readDesign('heavy-guest')).flatMap(({toBuy}) => toBuy),
-		['64 GiB of memory in total', '1 line to a provider'],
+		['128 GiB of memory in total', '1 line to a provider'],
 	);
 });
 
@@ -77,7 +77,8 @@ test('a replica goes to a node that has the memory for its guest', t => {
 test('each full disk grows by what it lacks', t => {
 	const text = cluster('a: {server: pve1, disk: 1100GiB}, b: {server: pve2, disk: 3900GiB}');
 	const {toBuy} = check(text).result.findings.find(({id}) => id === 'disks-fit') ?? {};
-	t.deepEqual(toBuy, [`${500 + 4000} GiB of disk space`]);
+	// Disks of 1.07 TB grow to 2 and 6 TB.
+	t.deepEqual(toBuy, ['5.85 TB of disk space in total']);
 });
 
 test('a node rule stands in for memory in every node that one heavy guest could go to', t => {

@@ -1,0 +1,28 @@
+/** The memory that the nodes need after the failures of a problem. */
+import type {DeviceId} from '../../../core/ids.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {MemoryLoad} from '../../../model/workload/capacity.ts';
+import {loadsAfter} from '../../../model/workload/placement.ts';
+import {fatesAfter} from '../../impact/judging.ts';
+import type {CausedLoss} from '../_caused-losses.ts';
+
+const SURPLUS_BYTES = 2 ** 50;
+
+export type Loads = ReadonlyMap<DeviceId, MemoryLoad>;
+
+/** Returns the memory that each node needs after each failure. All nodes get the same surplus, so that guests go where they would, and always fit. */
+export function memoryAfterFailures(
+	network: Network,
+	losses: readonly CausedLoss[],
+): readonly Loads[] {
+	const devices = network.devices.map(device => {
+		const resources = device.kind === 'server' ? device.resources : null;
+		return typeof resources?.memoryBytes === 'number'
+			? {...device, resources: {...resources, memoryBytes: resources.memoryBytes + SURPLUS_BYTES}}
+			: device;
+	});
+	const unlimited = {...network, devices};
+	return losses
+		.flatMap(({after}) => after ?? [])
+		.map(after => loadsAfter(network, fatesAfter(unlimited, after)));
+}
