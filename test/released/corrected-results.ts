@@ -7,6 +7,19 @@ import type {Correction} from './_support/replay/corrections.ts';
 export const CORRECTED_RESULTS: readonly Correction[] = [
 	{
 		version: '0.13.0',
+		changelog: "New switches, ports and cables get the speed of the servers' ports",
+		paths: ['*.parts[*].rateBps'],
+	},
+	{
+		version: '0.13.0',
+		changelog: 'A single array gets untried remedies.',
+		paths: [
+			'checks[single-points-of-failure].remedy',
+			'findings[failures:to-decide:storage-host].remedy',
+		],
+	},
+	{
+		version: '0.13.0',
 		changelog: "A failover by Proxmox VE's HA manager counts 205 s",
 		paths: [
 			'answers.guests.restartWithinS',
