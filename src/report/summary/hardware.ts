@@ -4,14 +4,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import {type Price, sumsOf} from '../../core/money.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
-import type {
-	Cable,
-	Device,
-	Network,
-	Port,
-	Server,
-	Switch,
-} from '../../model/network/network.types.ts';
+import type {Cable, Device, Network, Server, Switch} from '../../model/network/network.types.ts';
 import {arrayOf, arraysOf} from '../../model/network/queries/arrays.ts';
 import {isNic} from '../../model/network/queries/nics.ts';
 import {feedsOf} from '../../model/network/queries/power.ts';
@@ -325,15 +318,19 @@ function speedsText(network: Network, cables: readonly Cable[]): string {
 		.join(', ');
 }
 
-/** Counts the NICs without a cable, such as `2 spare`. A step may take them, so they have to be ordered too. */
+/** Counts the NICs that have no cable, address or other use, such as `2 spare`. A step may take them, so they have to be ordered too. */
 function sparePortsText(network: Network, devices: readonly Device['id'][]): string {
 	const {length} = devices
 		.map(id => deviceOf(network, id))
-		.flatMap(({kind, ports}) => {
-			const hasVlanUplink = ({name}: Port): boolean =>
-				ports.some(({over, cable}) => cable !== null && namesBelow(over).includes(name));
+		.filter(({kind}) => kind === 'server')
+		.flatMap(({ports}) => {
+			const used = ports.flatMap(({over}) => namesBelow(over));
 			return ports.filter(
-				port => kind === 'server' && isNic(port) && port.cable === null && !hasVlanUplink(port),
+				port =>
+					isNic(port) &&
+					port.cable === null &&
+					port.addresses.length === 0 &&
+					!used.includes(port.name),
 			);
 		});
 	return length === 0 ? '' : `${length} spare`;

@@ -1,3 +1,4 @@
+import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenPlugsBeneath} from '../../../model/edit/plugs.ts';
 import {fastestOf} from '../../../model/edit/speeds.ts';
@@ -30,7 +31,7 @@ export const storageNetwork: RepairKind = {
 	},
 };
 
-/** The storage keeps the speed of its present ports, unless that is the problem. */
+/** The storage keeps the speed that most of its ports have, unless that is the problem. */
 function rateFor(
 	{spec}: DesignAsWritten,
 	{stores, servers}: MovableStores,
@@ -40,7 +41,10 @@ function rateFor(
 		.map(store => spec.stack[store]?.over)
 		.flatMap(port => (typeof port === 'string' ? servers.map(device => ({device, port})) : []));
 	const rates = ends.flatMap(end => writtenPlugsBeneath(spec, end)).map(({cable}) => cable.rate);
-	return fastestOf(cause === 'storage-rate' ? [...rates, '10Gbit'] : rates);
+	const [[usual] = []] = [...groupBy(rates, rate => rate).values()].sort(
+		(a, b) => b.length - a.length,
+	);
+	return cause === 'storage-rate' ? fastestOf([usual, '10Gbit']) : usual;
 }
 
 function addStorageNetwork(
