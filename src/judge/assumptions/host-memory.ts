@@ -2,13 +2,13 @@
 import {formatBytes} from '../../core/quantity-text.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
-import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../../model/network/assumptions.ts';
+import {ASSUMPTIONS} from '../../model/network/assumptions.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Network, Server} from '../../model/network/network.types.ts';
 import {
 	formatGiB,
 	freeMemoryBytes,
-	hasCephMonitor,
+	highestHostBytes,
 	serverMemory,
 	typicalHostBytes,
 } from '../../model/workload/capacity.ts';
@@ -19,10 +19,7 @@ import {buildImpactTable, combineEvidence, forecastFailures, judgeRow} from '../
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {bisectThreshold} from './threshold.ts';
 
-const {typical, range} = ASSUMPTIONS['host-memory'];
-
-/** Ceph's hardware recommendations ask for this much memory above `osd_memory_target`. */
-const OSD_OVERSHOOT_RATIO = 0.2;
+const {typical} = ASSUMPTIONS['host-memory'];
 
 const GIB = 2 ** 30;
 
@@ -40,7 +37,7 @@ export function guessedHosts({devices, workload}: Network): readonly Server[] {
 /** Finds the most memory that a host may keep for itself without harm. Each host's share is tried between its own typical and highest value. */
 export function findHostMemoryThreshold(network: Network): AssumptionThreshold | null {
 	const highest = new Map(
-		guessedHosts(network).map(host => [host.id, highestBytes(network, host)]),
+		guessedHosts(network).map(host => [host.id, highestHostBytes(network, host)]),
 	);
 	if (highest.size === 0) {
 		return null;
@@ -135,29 +132,6 @@ function lastFitting(
 	return holds(worst) || !isWorse(networkWith(worst), network)
 		? null
 		: bisectThreshold(guess, worst, holds);
-}
-
-/** How much more than the guess each host may keep for itself. A host that states its share is left out. */
-export const hostMemoryMargins = (network: Network): ReadonlyMap<DeviceId, number> =>
-	new Map(
-		guessedHosts(network).map(host => [
-			host.id,
-			highestBytes(network, host) - typicalHostBytes(network, host.id),
-		]),
-	);
-
-/** The most that this host plausibly keeps for itself. A host that replicates guests is taken to have ZFS and its cache. */
-function highestBytes(network: Network, {id, resources}: Server): number {
-	const {workload} = network;
-	const hasZfs = workload.services.some(
-		({server, replication}) =>
-			replication !== null && [server, ...replication.devices].includes(id),
-	);
-	const cacheBytes = zfsCacheBytes(resources?.memoryBytes ?? 0);
-	const monitorBytes = hasCephMonitor(network, id) ? MONITOR_MEMORY_BYTES.highest : 0;
-	const osds = workload.ceph?.osdHosts.find(({device}) => device === id)?.osds ?? 0;
-	const overshootBytes = OSD_OVERSHOOT_RATIO * osds * (workload.ceph?.osdMemoryBytes ?? 0);
-	return range[1] + (hasZfs ? cacheBytes : 0) + monitorBytes + overshootBytes;
 }
 
 /**

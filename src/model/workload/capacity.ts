@@ -6,8 +6,8 @@ import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
-import {ASSUMPTIONS, MONITOR_MEMORY_BYTES} from '../network/assumptions.ts';
-import type {Network} from '../network/network.types.ts';
+import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../network/assumptions.ts';
+import type {Network, Server} from '../network/network.types.ts';
 import type {Guest} from '../network/workload.types.ts';
 import {serversOf} from '../network/queries/lookup.ts';
 import {fullCopiesOf, sharedStores} from './storage/index.ts';
@@ -46,6 +46,25 @@ export const hasCephMonitor = ({workload}: Network, server: DeviceId): boolean =
 export const typicalHostBytes = (network: Network, server: DeviceId): number =>
 	ASSUMPTIONS['host-memory'].typical +
 	(hasCephMonitor(network, server) ? MONITOR_MEMORY_BYTES.typical : 0);
+
+/** Ceph's hardware recommendations ask for this much memory above `osd_memory_target`. */
+const OSD_OVERSHOOT_RATIO = 0.2;
+
+/** The most that this host plausibly keeps for itself. A host that replicates guests is taken to have ZFS and its cache. */
+export function highestHostBytes(network: Network, {id, resources}: Server): number {
+	const {workload} = network;
+	const hasZfs = workload.services.some(
+		({server, replication}) =>
+			replication !== null && [server, ...replication.devices].includes(id),
+	);
+	const cacheBytes = zfsCacheBytes(resources?.memoryBytes ?? 0);
+	const monitorBytes = hasCephMonitor(network, id) ? MONITOR_MEMORY_BYTES.highest : 0;
+	const osds = workload.ceph?.osdHosts.find(({device}) => device === id)?.osds ?? 0;
+	const overshootBytes = OSD_OVERSHOOT_RATIO * osds * (workload.ceph?.osdMemoryBytes ?? 0);
+	return (
+		ASSUMPTIONS['host-memory'].range[1] + (hasZfs ? cacheBytes : 0) + monitorBytes + overshootBytes
+	);
+}
 
 /** The free memory before any failure. It is negative if overcommitted, and infinite if no limit is known. */
 export function freeMemoryBytes(network: Network, server: DeviceId): number {

@@ -4,9 +4,8 @@ import {sum} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {diskUsage} from '../../../model/workload/capacity.ts';
+import {diskUsage, highestHostBytes, typicalHostBytes} from '../../../model/workload/capacity.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
-import {hostMemoryMargins} from '../../assumptions/host-memory.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
 import {type Loads, memoryAfterFailures} from './_loads.ts';
 import {listAntiAffinityNodes} from './_replica-groups.ts';
@@ -28,6 +27,15 @@ export function chooseFewReplicas(
 	const roomy = makeRoom(network, movable, {overflows, margins: hostMemoryMargins(network)});
 	return roomy.size > 0 ? roomy : makeRoom(network, movable, {overflows, margins: new Map()});
 }
+
+/** How much more than the guess each host may keep for itself. A host that states its share is left out. */
+const hostMemoryMargins = (network: Network): ReadonlyMap<DeviceId, number> =>
+	new Map(
+		network.devices
+			.filter(device => device.kind === 'server')
+			.filter(({resources}) => resources?.hostMemoryBytes === null)
+			.map(host => [host.id, highestHostBytes(network, host) - typicalHostBytes(network, host.id)]),
+	);
 
 type Demand = {
 	readonly overflows: readonly {readonly loads: Loads; readonly dead: ReadonlySet<DeviceId>}[];
@@ -52,11 +60,16 @@ function makeRoom(network: Network, movable: readonly Guest[], {overflows, margi
 			),
 		);
 	const nodes = workerNodes(network);
+	const movedTo = (node: DeviceId) =>
+		[...targets.keys()].filter(guest => targets.get(guest) === node);
 	const findTarget = (guest: Guest): DeviceId | undefined =>
 		nodes
 			.filter(node => roomOn(node, guest) >= guest.memoryBytes)
 			.sort((a, b) => roomOn(b, guest) - roomOn(a, guest))
-			.find(node => mayHold(network, guest, {node, targets}));
+			.find(
+				node =>
+					isSafeOn(network, guest, node) && fitsDisk(network, [guest, ...movedTo(node)], node),
+			);
 	for (const {overfilled, freeBytes} of failures) {
 		for (const [full, {arrived}] of overfilled) {
 			const lackingBytes = (): number => -(freeBytes.get(full) ?? 0);
@@ -87,16 +100,8 @@ function makeRoom(network: Network, movable: readonly Guest[], {overflows, margi
 const add = (amounts: Map<DeviceId, number>, node: DeviceId, bytes: number) =>
 	amounts.set(node, (amounts.get(node) ?? 0) + bytes);
 
-type Place = {readonly node: DeviceId; readonly targets: ReadonlyMap<Guest, DeviceId>};
-
-/** Whether a node is as safe for the guest as its present target, the affinity rules allow it, and its disk fits there beside the replicas that have moved already. */
-function mayHold(network: Network, guest: Guest, {node, targets}: Place): boolean {
-	const usage = diskUsage(network).find(({server}) => server === node);
-	const device = deviceOf(network, node);
-	const totalBytes = (device.kind === 'server' ? device.resources?.diskBytes : null) ?? Infinity;
-	const movedBytes = sum(
-		[...targets].map(([{diskBytes}, target]) => (target === node ? diskBytes : 0)),
-	);
+/** Whether the affinity rules allow the guest on a node, and that node fails with its own no more than the present target does. */
+function isSafeOn(network: Network, guest: Guest, node: DeviceId): boolean {
 	const failsWithHome = (other: DeviceId): boolean =>
 		network.failureDomains.some(
 			({devices}) => devices.includes(guest.server) && devices.includes(other),
@@ -104,7 +109,14 @@ function mayHold(network: Network, guest: Guest, {node, targets}: Place): boolea
 	return (
 		(!failsWithHome(node) || (guest.replication?.devices ?? []).every(failsWithHome)) &&
 		(togetherSets(network).get(guest.name) ?? []).every(other => other === guest) &&
-		!listAntiAffinityNodes(network, guest).includes(node) &&
-		(usage?.localBytes ?? 0) + (usage?.copyBytes ?? 0) + movedBytes + guest.diskBytes <= totalBytes
+		!listAntiAffinityNodes(network, guest).includes(node)
 	);
+}
+
+function fitsDisk(network: Network, guests: readonly Guest[], node: DeviceId): boolean {
+	const {localBytes = 0, copyBytes = 0} =
+		diskUsage(network).find(({server}) => server === node) ?? {};
+	const device = deviceOf(network, node);
+	const totalBytes = (device.kind === 'server' ? device.resources?.diskBytes : null) ?? Infinity;
+	return localBytes + copyBytes + sum(guests.map(({diskBytes}) => diskBytes)) <= totalBytes;
 }
