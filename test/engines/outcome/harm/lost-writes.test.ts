@@ -227,3 +227,10 @@ test('a node that crashed and is back before the failover ends does not restore 
 	t.deepEqual(lostMs('killed'), [60_000]);
 	t.deepEqual(lostMs('stopped'), []);
 });
+
+test('a container that restarts to migrate loses no writes', async t => {
+	const design = ZFS.replace('memory: 8GiB', 'memory: 8GiB\n    kind: container');
+	const steps = [{fault: 'node-maintenance', target: 'node:n1'}, {wait: '5min'}];
+	t.like(await limited(design, steps, '0s'), {status: 'pass', measured: 0});
+	t.like(await judged(design, steps, {downtimeMax: '0s'}), {status: 'fail'});
+});

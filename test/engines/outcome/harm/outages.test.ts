@@ -267,3 +267,12 @@ test('a store without users would serve only if enough of its own servers run', 
 	t.false(serves('ceph', 'ceph', 'n1', 'n2'));
 	t.false(serves('ceph', 'unknown'));
 });
+
+test('a node that is exactly full lacks nothing', t => {
+	const lackingBytes = (guestBytes: number) =>
+		worstMemoryShortage(withGuests(5, `${guestBytes}B`), moved(['vm1', 2000, 3000]), STEPS)
+			?.lackingBytes;
+	const tooMuch = 60 * 2 ** 30;
+	const fitting = tooMuch - (lackingBytes(tooMuch) ?? NaN);
+	t.deepEqual([fitting, fitting + 2 ** 20].map(lackingBytes), [undefined, 2 ** 20]);
+});
