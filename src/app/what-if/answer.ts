@@ -7,11 +7,15 @@ import {faultLinesOf} from '../../engines/outcome/faults/fault-lines.ts';
 import {stepIdOf} from '../../engines/outcome/faults/fault-words.ts';
 import {listReturnTimes} from '../../engines/outcome/harm/return-times.ts';
 import {isReset} from '../../engines/outcome/harm/incidents.ts';
-import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
+import {
+	SPLIT_BRAIN_KEY,
+	splitBrainFailure,
+	splitBrainsIn,
+} from '../../engines/outcome/harm/split-brains.ts';
 import {keyEvents} from '../../engines/outcome/story/key-events.ts';
 import {describeQuorum} from '../../engines/outcome/story/story.ts';
 import {listGuestEffects, readEffect} from '../../judge/impact/index.ts';
-import {briefCell, FORMS, quorumCell, workloadCell} from '../../judge/impact/words/index.ts';
+import {briefCell, FORMS, quorumCell, serviceCell} from '../../judge/impact/words/index.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {identityOf} from '../design/identity.ts';
@@ -27,42 +31,36 @@ export function answerOf(asked: Asked): Omit<WhatIf, 'seed' | 'test'> {
 	const steps = {fromMs: faults[0]?.fromMs ?? 0, toMs: repairMs};
 	const sinceFault = (atMs: number): number => Math.round(atMs - steps.fromMs);
 	// A fault with a rhythm starts many times.
-	const starts = faults.filter(
-		fault => faults.find(other => stepIdOf(other) === stepIdOf(fault)) === fault,
-	);
+	const starts = [...groupBy(faults, stepIdOf).values()].map(([first]) => sinceFault(first.fromMs));
 	const {assumptions: _, ...identity} = identityOf(design);
 	const {limits, mayHideHarm, mayHideQuorum} = findLimits(asked);
-	const effect = readEffect(row);
-	const guests = groupGuests(asked);
+	const {quorum, stops, ...services} = readEffect(row);
+	const guests = groupGuests(asked, mayHideHarm);
 	const total = network.workload.services.length;
 	const count = total - guests.flatMap(({names}) => names).length;
 	const serviceOf = (aspect: 'storage' | 'addresses'): WhatIf['storage'] => {
-		const service = effect[aspect];
-		const [text = ''] = workloadCell([{...row, status: 'survived', stops: []}], {
-			aspect,
-			title: '',
-			guests: total,
-		}).slice(-1);
-		return (
-			service && unlessHidden({state: service.state, text}, mayHideHarm && service.state === 'up')
-		);
+		const state = services[aspect]?.state;
+		return state === undefined
+			? null
+			: stated(
+					state,
+					serviceCell(row, aspect),
+					mayHideHarm && (state === 'up' || state === 'paused'),
+				);
 	};
-	const quorumText = `${quorumCell([row]).join('; ')}: ${describeQuorum(network, run, steps).join('; ')}`;
+	const story = describeQuorum(network, run, steps);
 	const timeline = keyEvents(network, run, {untilMs: repairMs, failed: []});
-	const leadMs = timeline[0]?.atMs ?? 0;
 	return {
 		schemaVersion: 1,
 		design: identity,
 		evidence: run.evidence,
-		faults: faultLinesOf(network, run).map((line, index) => ({
-			...line,
-			atMs: sinceFault(starts[index]?.fromMs ?? steps.fromMs),
-		})),
+		faults: faultLinesOf(network, run).map((line, index) => ({...line, atMs: starts[index] ?? 0})),
 		quorum:
-			effect.quorum &&
-			unlessHidden(
-				{state: effect.quorum.state, text: quorumText},
-				mayHideQuorum && effect.quorum.state === 'holds',
+			quorum &&
+			stated(
+				quorum.state,
+				[...quorumCell([row]), ...story],
+				mayHideQuorum && quorum.state === 'holds',
 			),
 		splitBrain: readSplitBrain(network, runs),
 		resets: run.events
@@ -71,45 +69,52 @@ export function answerOf(asked: Asked): Omit<WhatIf, 'seed' | 'test'> {
 			.map(({node, atMs}) => ({node, atMs: sinceFault(atMs)})),
 		guests,
 		otherGuests:
-			count === 0
-				? null
-				: {
-						count,
-						...unlessHidden(
-							{state: 'running', text: briefCell(row, total).join('; ')},
-							mayHideHarm,
-						),
-					},
+			count === 0 ? null : {count, ...stated('running', briefCell(row, total), mayHideHarm)},
 		storage: serviceOf('storage'),
 		addresses: serviceOf('addresses'),
-		stops: effect.stops.map(({what, isPartly}) => FORMS.effect(isPartly ? `some-${what}` : what)),
-		timeline: timeline.map(({atMs, text}) => ({atMs: Math.round(atMs - leadMs), text})),
+		stops: stops.map(({what, isPartly}) => FORMS.effect(isPartly ? `some-${what}` : what)),
+		timeline: timeline.map(({atMs, text}) => ({
+			atMs: Math.round(atMs - (timeline[0]?.atMs ?? 0)),
+			text,
+		})),
 		limits,
 	};
 }
 
-/** What a run did not see is no all-clear. */
-const unlessHidden = <State extends string>(
-	seen: {readonly state: State; readonly text: string},
-	isHidden: boolean,
-) => (isHidden ? {state: 'unknown' as const, text: 'unknown: no harm was seen'} : seen);
+/** What a run may not have seen is no all-clear. */
+function stated<State extends string>(
+	state: State,
+	words: readonly string[],
+	mayHideHarm: boolean,
+) {
+	const text = words.join('; ');
+	return mayHideHarm
+		? {state: 'unknown' as const, text: `unknown (in this run: ${text})`}
+		: {state, text};
+}
 
 function readSplitBrain(network: Network, runs: Asked['runs']): WhatIf['splitBrain'] {
+	for (const run of runs) {
+		const fromMs = runTimeline(network, run).faults[0]?.fromMs ?? 0;
+		const splits = splitBrainsIn(network, run, {fromMs, toMs: Infinity});
+		if (splits.length > 0) {
+			const {found, failedAtMs} = splitBrainFailure(splits);
+			return {state: 'found', text: found, atMs: Math.round(failedAtMs - fromMs)};
+		}
+	}
 	const rows = runs
 		.flatMap(run => assessRun(network, run).rows)
 		.filter(({key}) => key === SPLIT_BRAIN_KEY);
-	const [failed, passed] = ['fail', 'pass'].map(wanted =>
-		rows.find(({status}) => status === wanted),
-	);
-	if (failed !== undefined) {
-		return {state: 'found', text: failed.found};
+	if (rows.some(({status}) => status === 'pass')) {
+		return {state: 'none', text: 'none'};
 	}
-	return passed === undefined
-		? {state: 'unknown', text: `unknown: ${rows[0]?.found ?? ''}`}
-		: {state: 'none', text: 'none'};
+	return {state: 'unknown', text: `unknown (${rows[0]?.found ?? ''})`};
 }
 
-function groupGuests({design: {network}, runs, row}: Asked): readonly WhatIfGuests[] {
+function groupGuests(
+	{design: {network}, runs, row}: Asked,
+	mayHideHarm: boolean,
+): readonly WhatIfGuests[] {
 	const returns = new Map(runs.map(run => [run.evidence, listReturnTimes(network, run)]));
 	const each = listGuestEffects(row).map(({name, lastsMs, restarts: _, unknown, ...facts}) => ({
 		name: name ?? '',
@@ -119,7 +124,9 @@ function groupGuests({design: {network}, runs, row}: Asked): readonly WhatIfGues
 			// Guests whose times differ by less than a second belong together.
 			outageMs: lastsMs === null ? null : 1000 * Math.ceil(lastsMs / 1000),
 			...(lastsMs !== null &&
-				(unknown === true || facts.evidence === 'static') && {isLowerBound: true as const}),
+				(unknown === true ||
+					facts.evidence === 'static' ||
+					(mayHideHarm && facts.outcome === 'paused')) && {isLowerBound: true as const}),
 		},
 	}));
 	return [...groupBy(each, ({facts}) => JSON.stringify(facts)).values()].map(group => {

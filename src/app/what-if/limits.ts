@@ -1,10 +1,13 @@
 /** Collects what the engines cannot see of a what-if's faults, and the doubts that a test would have. */
-import {capital, joined} from '../../core/text.ts';
+import {capital} from '../../core/text.ts';
 import {FAULTS} from '../../engines/faults/index.ts';
 import {listUnseen} from '../../engines/faults/_unseen.ts';
 import {stallOf} from '../../engines/interface/busyness.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
+import type {Effect} from '../../engines/interface/effect.types.ts';
+import {isSlight} from '../../engines/outcome/doubts/crippled.ts';
+import {listRunMigrations} from '../../engines/outcome/migrations.ts';
 import {findUnwatchedHarm} from '../../engines/outcome/doubts/unwatched-harm.ts';
 import {loadDoubts} from '../../judge/checks/latency/_resetting-load.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
@@ -16,34 +19,66 @@ export function findLimits({design: {network}, runs, row}: Asked) {
 	const unseen = runs.map(each => listUnseenIn(network, each));
 	const [ofEngine = []] = unseen;
 	const stall = stallOf(network, run);
-	const differs = row.status === 'unclear' ? [`${capital(row.reason ?? '')}.`] : [];
-	const unwatched = runs.flatMap(each => assessRun(network, each).unwatched ?? []);
-	const isInLab = run.evidence === 'measured';
+	const doubts = [
+		...(row.status === 'unclear' ? [`${capital(row.reason ?? '')}.`] : []),
+		...describeChance(network, run),
+	];
+	const engine = run.evidence === 'measured' ? 'lab' : 'simulator';
 	const mayHideQuorum =
-		differs.length > 0 || loadDoubts(network, run).some(({affects}) => affects('quorate'));
+		doubts.length > 0 || loadDoubts(network, run).some(({affects}) => affects('quorate'));
+	// What one engine cannot see, the other may have seen. That storage returns a little later hides no harm.
+	const isHidden = ({id}: BlindSpot): boolean =>
+		id !== 'late-storage' && unseen.every(spots => spots.some(spot => spot.id === id));
 	return {
 		limits: [
-			...(ofEngine.length === 0
-				? []
-				: [`The ${isInLab ? 'lab' : 'simulator'} cannot see ${joined(ofEngine, 'or')}.`]),
-			...new Set(unwatched),
-			...differs,
+			...ofEngine.map(({text}) => `The ${engine} cannot see ${text}.`),
+			...new Set(runs.flatMap(each => assessRun(network, each).unwatched ?? [])),
+			...doubts,
 			...(run.test?.disagreements ?? []),
 			...(stall === null ? [] : [`The host was overloaded (${stall}).`]),
 		],
 		mayHideQuorum,
-		// What one engine cannot see, the other may have seen.
 		mayHideHarm:
 			mayHideQuorum ||
-			runs.every(each => findUnwatchedHarm(network, each, []).length > 0) ||
-			ofEngine.some(text => unseen.every(texts => texts.includes(text))),
+			ofEngine.some(isHidden) ||
+			runs.every(each => findUnwatchedHarm(network, each, []).length > 0),
 	};
 }
 
-function listUnseenIn(network: Network, run: ScenarioRun): readonly string[] {
+type BlindSpot = ReturnType<typeof listUnseen>[number];
+
+function listUnseenIn(network: Network, run: ScenarioRun): readonly BlindSpot[] {
 	const engine = run.evidence === 'measured' ? 'docker' : 'simulator';
-	const spots = runTimeline(network, run).faults.flatMap(({fault, effects}) =>
+	const {faults} = runTimeline(network, run);
+	const spots = faults.flatMap(({fault, effects}) =>
 		listUnseen(network, {...FAULTS.find(({kind}) => kind === fault), effects}, engine),
 	);
-	return [...new Set(spots.map(({text}) => text))];
+	const migratesOnBadPath =
+		listRunMigrations(network, run).length > 0 &&
+		faults.some(({effects}) => effects.some(({kind}) => kind === 'impair'));
+	return [...new Map(spots.map(spot => [spot.id, spot])).values()].filter(
+		({id}) => id !== 'migration-data' || migratesOnBadPath,
+	);
+}
+
+/** A cluster that loses packets at random can look settled, and fall apart a minute later. */
+function describeChance(network: Network, run: ScenarioRun): readonly string[] {
+	const {faults, repairMs} = runTimeline(network, run);
+	const isRandom = (effect: Effect): boolean => {
+		const {
+			lossRatio = 0,
+			corruptRatio = 0,
+			burstLoss = null,
+		} = effect.kind === 'impair' ? effect.settings : {};
+		return (
+			(burstLoss !== null || (lossRatio + corruptRatio > 0 && lossRatio < 1)) &&
+			!isSlight({effects: [effect]})
+		);
+	};
+	const isSampled = faults.some(({effects, toMs}) => toMs >= repairMs && effects.some(isRandom));
+	return isSampled
+		? [
+				'Packets are lost at random, so a quiet moment proves little. Give that fault a time, such as `for=30min`.',
+			]
+		: [];
 }

@@ -60,7 +60,10 @@ export function testOfFaults(
 		throw error instanceof RingproofError
 			? new RingproofError(
 					error.exitCode,
-					error.problems.map(({place: _, ...problem}) => problem),
+					error.problems.map(({place: _, message, ...problem}) => ({
+						...problem,
+						message: message.replace(/^what-if, steps\[\d+]: /, ''),
+					})),
 				)
 			: error;
 	}

@@ -32,8 +32,7 @@ export async function runWhatIf(
 	if (!run || !row) {
 		const message =
 			run?.reason ?? engine.notes.at(-1) ?? 'The cluster was not healthy before the first fault.';
-		const remedy = '`ringproof check` shows what is wrong with a design before anything fails.';
-		throw new RingproofError(EXIT.inconclusive, [{code: 'no-answer', message, remedy}]);
+		throw new RingproofError(EXIT.inconclusive, [{code: 'no-answer', message}]);
 	}
 	const answer: WhatIf = {...answerOf({design, runs: [run, ...others], row}), seed, test: text};
 	return {...ran, answer};

@@ -50,7 +50,7 @@ export type WhatIf = {
 	}[];
 	/** `null` if the design has no corosync. */
 	readonly quorum: Stated<'holds' | 'lost' | 'split' | 'awaits-fence' | 'unknown'> | null;
-	readonly splitBrain: Stated<'none' | 'found' | 'unknown'>;
+	readonly splitBrain: Stated<'none' | 'found' | 'unknown'> & {readonly atMs?: number};
 	readonly resets: readonly {readonly node: string; readonly atMs: number}[];
 	/** The guests that were touched, the gravest outcome first. Those with the same facts share an entry. */
 	readonly guests: readonly WhatIfGuests[];

@@ -54,7 +54,12 @@ function clusterFacts({
 	const others = otherGuests === null ? '' : guests.length === 0 ? otherGuests.text : '';
 	return facts([
 		{label: 'Quorum', text: quorum?.text ?? 'the design has no corosync'},
-		{label: 'Split brain', text: splitBrain.text},
+		{
+			label: 'Split brain',
+			text:
+				(splitBrain.atMs === undefined ? '' : `from ${testTimeText(splitBrain.atMs)}: `) +
+				splitBrain.text,
+		},
 		{label: 'Resets', text: describeResets(resets)},
 		{label: 'Storage', text: storage?.text ?? ''},
 		{label: 'Addresses', text: addresses?.text ?? ''},
@@ -108,7 +113,7 @@ function guestTable({guests, otherGuests, evidence}: WhatIf): Block {
 		const ranges = nameRanges(names);
 		const who =
 			ranges.length > NAMES_MAX
-				? `${names.length}: ${ranges.slice(0, NAMES_MAX).join(', ')}, …`
+				? `${ranges.slice(0, NAMES_MAX / 2).join(', ')}, … (${names.length} in all)`
 				: ranges.join(', ');
 		const back = times.length === 0 ? '' : testTimeText(Math.max(...times));
 		return [who, words.outcome, words.cause, back, words.outage, words.dataLost];

@@ -165,7 +165,7 @@ test('a story counts guests by host, and a node that was reset did not keep quor
 	});
 	t.regex(
 		result.scenarios[0]?.happened ?? '',
-		/^4 of 5 nodes kept quorum; .*node1 reset by watchdog; the 4 guests of node1 back after [^;]+; ceph and 16 of 20 guests stalled/,
+		/^4 of 5 nodes kept quorum; .*node1 reset by watchdog; the 4 guests of node1 back [^;]+ after the fault; ceph and 16 of 20 guests stalled/,
 	);
 });
 

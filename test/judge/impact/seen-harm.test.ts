@@ -91,9 +91,9 @@ test('a story gives no time for a pause of OSDs that no engine ran', async t => 
 });
 
 test('a story does not call guests back on a node that lacks their memory', async t => {
-	t.regex(await storyOf(CEPH_CLUSTER), /back after/);
+	t.regex(await storyOf(CEPH_CLUSTER), /back [^;]+ after the fault/);
 	const story = await storyOf(CEPH_CLUSTER.replace('2GiB', '13GiB'));
-	t.notRegex(story, /back after/);
+	t.notRegex(story, /back [^;]+ after the fault/);
 	t.regex(story, /lacks .* of memory/);
 });
 

@@ -3,11 +3,11 @@ import {joined} from '../../../core/text.ts';
 import {maxOf, minOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import type {Span} from '../../interface/timeline.ts';
+import {runTimeline, type Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 import {clip, lengthOf} from '../../interface/spans.ts';
-import {bootAfterMs, downSpans, downtimeOf, type GuestInRun, outageWithin} from './downtime.ts';
+import {bootAfterMs, downSpans, downtimeOf, outageWithin} from './downtime.ts';
 import {guestsText} from '../words.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {hasUnseenPause} from '../ceph/blind-spots.ts';
@@ -44,10 +44,11 @@ export function describeRunOutages(
 	const back = stopped.filter(({isOpen}) => !isOpen);
 	const resumed = stalled.filter(({isOpen}) => !isOpen);
 	const shortage = worstMemoryShortage(network, run, steps);
-	const backWords = (): string =>
-		shortage === undefined
-			? `back after ${lengthText(back)}`
-			: `placed after ${lengthText(back)}, but ${shortage.text}`;
+	const backWords = (): string => {
+		const hasFaults = runTimeline(network, run).faults.length > 0;
+		const when = hasFaults ? `${lengthText(back)} after the fault` : `after ${lengthText(back)}`;
+		return shortage === undefined ? `back ${when}` : `placed ${when}, but ${shortage.text}`;
+	};
 	return [
 		...phrase(twice, () => 'on several servers at once'),
 		...peakWords(network, run, steps),
@@ -60,7 +61,7 @@ export function describeRunOutages(
 	];
 }
 
-/** Puts each subject that the steps harmed into one group. */
+/** Puts each subject that the steps harmed into one group. Those that stopped are timed from the last fault before that. */
 function sortedOutages(network: Network, run: ScenarioRun, steps: Span) {
 	const {guests: all, addresses, stores} = downtimeOf(network, run);
 	const failed = readOnlyGuests(network, run, steps.toMs);
@@ -69,16 +70,28 @@ function sortedOutages(network: Network, run: ScenarioRun, steps: Span) {
 		const outage = outageWithin(spans, steps);
 		return outage.longestMs < HARM_MS.outage ? [] : [{name, ...outage}];
 	};
-	const withBoot = (guest: GuestInRun): readonly Outage[] => {
-		const spans = clip(downSpans(network, run, guest), steps);
-		return noticed(guest.name, spans).map(outage => ({
+	const {faults} = runTimeline(network, run);
+	// A guest on a node that is cut off runs on until the reset, so its users have waited since the fault.
+	const sinceFault = ({fromMs, toMs}: Span): number =>
+		toMs - (faults.findLast(fault => fault.fromMs <= fromMs)?.fromMs ?? fromMs);
+	const untilBack = (
+		name: string,
+		all: readonly Span[],
+		extraMs: (span: Span) => number,
+	): readonly Outage[] => {
+		const spans = clip(all, steps).filter(span => lengthOf(span) >= HARM_MS.outage);
+		return noticed(name, all).map(outage => ({
 			...outage,
-			longestMs: maxOf(spans.map(span => lengthOf(span) + bootAfterMs(network, guest, span))),
+			longestMs: maxOf(spans.map(span => sinceFault(span) + extraMs(span))),
 		}));
 	};
 	const stopped = [
-		...guests.flatMap(withBoot),
-		...addresses.flatMap(({name, away}) => noticed(name, away)),
+		...guests.flatMap(guest =>
+			untilBack(guest.name, downSpans(network, run, guest), span =>
+				bootAfterMs(network, guest, span),
+			),
+		),
+		...addresses.flatMap(({name, away}) => untilBack(name, away, () => 0)),
 	];
 	const stoppedNames = new Set(stopped.map(({name}) => name));
 	const running = guests.filter(({name}) => !stoppedNames.has(name));

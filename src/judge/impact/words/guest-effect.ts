@@ -6,21 +6,27 @@ import {dataLostText} from './amounts.ts';
 import {CAUSES} from './form-values.ts';
 import {statedMs} from './interruption.ts';
 
-/** A short cell leaves the further causes to its other columns. */
+/** A short cell leaves the further causes to its other columns. Two causes add nothing to the outcome. */
 const ALL_CAUSES: Readonly<Record<string, string>> = {
 	...CAUSES,
+	'runs-twice': '',
+	unknown: '',
 	'no-quorum': 'no quorum',
 	users: 'no path from its users',
 } satisfies Partial<Record<FirstCause, string>>;
 
 /** A fact that does not apply is an empty text. */
 export function describeGuestEffect(effect: Omit<GuestEffect, 'name'>) {
-	const {outcome, cause, lastsMs, unknown, evidence} = effect;
-	const time = lastsMs === null ? '' : formatDurationMs(statedMs(effect));
+	const {cause, lastsMs, unknown, evidence} = effect;
 	const isLeast = unknown === true || evidence === 'static';
 	return {
-		cause: outcome === 'runs-twice' || cause === null ? '' : (ALL_CAUSES[cause] ?? cause),
-		outage: time === '' ? '' : isLeast ? `${time} or more` : `up to ${time}`,
+		cause: cause === null ? '' : (ALL_CAUSES[cause] ?? cause),
+		outage:
+			lastsMs === null
+				? ''
+				: isLeast
+					? `${formatDurationMs(lastsMs)} or more`
+					: `up to ${formatDurationMs(statedMs(effect))}`,
 		dataLost: dataLostText(effect)?.replace(/ of data$/, '') ?? '',
 	};
 }

@@ -35,6 +35,7 @@ export {
 	listFurtherStops,
 	listStoppedWork,
 	quorumCell,
+	serviceCell,
 	type ShortCell,
 	workloadCell,
 } from './short-cells.ts';

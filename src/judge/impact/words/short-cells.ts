@@ -225,6 +225,14 @@ function listBriefEffects(
 export const briefCell = (row: Row, total: number): ShortCell =>
 	listBriefEffects(combineEffects([row], total), 'guests', []);
 
+/** The cell for the shared stores or addresses alone. */
+export function serviceCell(row: Row, aspect: 'storage' | 'addresses'): ShortCell {
+	const {state} = readEffect(row)[aspect] ?? {};
+	return state === 'down' || state === 'damaged'
+		? [FORMS.quoted({text: findCell(row, aspect)?.text ?? ''})]
+		: listBriefEffects(combineEffects([row], 0), aspect, []);
+}
+
 const BRIEF_EFFECTS = {
 	guests: ['running', 'may-pause', 'pause'],
 	service: ['up', 'service-may-pause', 'pauses'],

@@ -115,7 +115,7 @@ export const LAWS_BY_HISTORY: Readonly<Record<string, Law>> = {
 	),
 
 	'a guest that is back runs on some node': storyLaw(
-		/^(\S+) back after/g,
+		/^(\S+) back (?:up to |after )?\d/g,
 		(events, guest) =>
 			!events.some(event => event.kind === 'holder' && event.of === `service:${guest}`) ||
 			findHost(splitHistory(events).untilRepair, guest) !== undefined,
