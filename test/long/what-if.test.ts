@@ -62,6 +62,20 @@ function listDifferences(row: Row, answer: WhatIf, isSameRun: boolean): readonly
 	].map(text => `${row.id} (${row.runs.join()}): ${text}`);
 }
 
+/** The proof has the worst of its forecast and its runs for a hung switch. */
+function listMilderHangs({id, silent}: Row, answer: WhatIf): readonly string[] {
+	const lost = guestsOf(answer).filter(({outageMs}) => outageMs === null).length;
+	const {stopped = 0, unreachable = 0} = silent?.guests ?? {};
+	const isMilder =
+		lost < stopped + unreachable ||
+		(silent?.quorum !== 'holds' && answer.quorum?.state === 'holds');
+	return isMilder && answer.limits.length === 0
+		? [
+				`${id} hangs: ${lost} lost, ${answer.quorum?.text}; not ${JSON.stringify({...silent, members: null, remedies: null})}`,
+			]
+		: [];
+}
+
 const KINDS: readonly WhatIfFault[] = [
 	{fault: 'node-kill', target: 'any-one-node'},
 	{fault: 'node-freeze', target: 'any-one-node'},
@@ -85,17 +99,20 @@ function drawFaults(name: string, index: number): readonly WhatIfFault[] {
 	}));
 }
 
-/** Runs the saved test with the expectations that the answer implies, and lists those that do not hold. */
-async function listFalseAllClears(design: Design, answer: WhatIf): Promise<readonly string[]> {
-	const lost = guestsOf(answer).flatMap(({name, outageMs}) => (outageMs === null ? name : []));
+function impliedBy({guests, otherGuests, limits}: WhatIf): object {
+	const hasGuests = guests.length > 0 || otherGuests !== null;
 	const isAllBack =
-		lost.length === 0 && design.network.workload.services.length > 0 && answer.limits.length === 0;
-	const expected = {
+		hasGuests && limits.length === 0 && guests.every(({outageMs}) => outageMs !== null);
+	return {
 		splitBrain: 'none',
 		...(isAllBack && {services: 'running'}),
-		...(isAllBack && answer.guests.length === 0 && {downtimeMax: '0s'}),
+		...(isAllBack && guests.length === 0 && {downtimeMax: '0s'}),
 	};
-	const scenario = answer.test.replace('{splitBrain: none}', JSON.stringify(expected));
+}
+
+/** Runs the saved test with the expectations that the answer implies, and lists those that do not hold. */
+async function listFalseAllClears(design: Design, answer: WhatIf): Promise<readonly string[]> {
+	const scenario = answer.test.replace('{splitBrain: none}', JSON.stringify(impliedBy(answer)));
 	const {result} = await proveWithoutAdvice(design, {scenario, seed: answer.seed});
 	const {claims = [], harm = []} = result.tests?.[0] ?? {};
 	const failed = claims.filter(
@@ -130,6 +147,11 @@ for (const [name, text] of DESIGNS) {
 		for (const row of rows) {
 			differences.push(
 				...listDifferences(row, await whatIf(design, faultsOf(design, row)), row.runs.length === 1),
+			);
+		}
+		for (const row of result.consequences.filter(({silent}) => silent?.way === 'hung-switch')) {
+			differences.push(
+				...listMilderHangs(row, await whatIf(design, [{fault: 'switch-hang', target: row.id}])),
 			);
 		}
 		t.log(`${rows.length} failures`);
