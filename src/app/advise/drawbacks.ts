@@ -12,31 +12,44 @@ import {isFree} from './effort.ts';
 import {resolvesFinding} from './planned-repair.ts';
 import {listStillLost, describeStillLost} from './still-lost.ts';
 
-/** Returns the drawbacks of one change of a repair step. The harm of the step as a whole is reported with its last change. */
+/**
+ * Returns the drawbacks of one change of a repair step. A failover that is given up, and a failure that still takes guests, belong to
+ * the change after which the forecast first shows them. The other harm of the step is reported with its last change.
+ */
 export function describeStepDrawbacks(
 	proposal: Proposal,
 	repairStep: RepairStep,
 	plan: RepairPlan,
 ): Pick<NextStep, 'drawback' | 'briefDrawback' | 'stillLost' | 'newRisks'> {
+	const {proposals, before, between} = repairStep;
 	const {weakens} = proposal;
-	if (proposal !== repairStep.proposals.at(-1)) {
-		return {drawback: weakens};
-	}
+	const isFirstWith = (shows: (change: BeforeAndAfter) => boolean): boolean =>
+		proposal === proposals.at(between.findIndex(after => after && shows({before, after})));
 	const isNeeded = plan.needed.includes(repairStep);
 	const end = isNeeded ? plan.unblocked : repairStep.after;
-	const lost = findLostFailoverIn(repairStep, end);
-	const {text: harm, newRisks} = isNeeded ? neededHarm(repairStep, plan) : harmIn(repairStep);
-	const rows = (isNeeded ? neededStillLost(repairStep, plan) : stillLostIn(repairStep)).filter(
-		row => isClaimed(row, repairStep),
-	);
+	const lostByStep = findLostFailoverIn(repairStep, end);
+	const lost =
+		lostByStep && isFirstWith(change => findLostFailoverIn(change) !== null) ? lostByStep : null;
+	const rows = (isNeeded ? neededStillLost(repairStep, plan) : stillLostIn(repairStep))
+		.filter(row => isClaimed(row, repairStep))
+		.filter(row => isFirstWith(change => stillLostIn(change).some(({id}) => id === row.id)));
 	const left = describeStillLost(rows, end.judgement);
-	const downtime = addsDowntime(repairStep, plan) ? describeDowntimeRise(repairStep) : null;
+	const {text: harm = null, newRisks = []} =
+		proposal === proposals.at(-1) ? describeOtherHarm(repairStep, plan) : {};
 	return {
-		drawback: joinSentences(weakens, left, lost?.text, harm, downtime),
-		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm, downtime)}),
+		drawback: joinSentences(weakens, left, lost?.text, harm),
+		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm)}),
 		...(newRisks.length > 0 && {newRisks}),
 		...(rows.length > 0 && {stillLost: rows.map(({id}) => id)}),
 	};
+}
+
+function describeOtherHarm(repairStep: RepairStep, plan: RepairPlan) {
+	const {text, newRisks} = plan.needed.includes(repairStep)
+		? neededHarm(repairStep, plan)
+		: harmIn(repairStep);
+	const downtime = addsDowntime(repairStep, plan) ? describeDowntimeRise(repairStep) : null;
+	return {text: joinSentences(text, downtime), newRisks};
 }
 
 /** Whether a purchase raises the downtime, and no other needed step makes up for that. */

@@ -5,6 +5,7 @@
 import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {budgetFor} from './budget.ts';
+import {bringsHarmBack} from './harm-left.ts';
 import {hasToSplit, findNeededSteps} from './needed-steps.ts';
 import {blockersBy, planAfter, type RepairPlan} from './plan-repairs.ts';
 import {isVariantReady, type Prover} from './proofs.ts';
@@ -64,12 +65,16 @@ function mayBeReady(work: Work, steps: Steps): boolean {
 		.every(({id}) => overruled.some(finding => finding.id === id));
 }
 
-/** Yields the lists with one change less that may still be ready. The steps of a cluster that has to be split all stay. */
+/** Yields the lists with one change less that may still be ready, and spare the same guests. The steps of a cluster that has to be split all stay. */
 function* shorterLists(work: Work, steps: Steps): Generator<Steps> {
 	const changes = hasToSplit(work.search.base) ? [] : steps.flatMap(({proposals}) => proposals);
 	for (const change of changes.length > 1 ? changes.toReversed() : []) {
 		const shorter = withoutChange(work.search, steps, change);
-		if (shorter !== undefined && mayBeReady(work, shorter)) {
+		if (
+			shorter !== undefined &&
+			mayBeReady(work, shorter) &&
+			!bringsHarmBack(steps, {whole: designAfter(work, steps), smaller: designAfter(work, shorter)})
+		) {
 			yield shorter;
 		}
 	}

@@ -17,6 +17,7 @@ import {scoreGain} from '../../judge/scoring/score.ts';
 import {improvesAnswer, listNewBlockers, listWorsenedAnswers} from './answer-changes.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
 import {losesQuorum, type Row} from '../../judge/impact/index.ts';
+import {removesHarm} from './harm-left.ts';
 import {countGuestsLost} from './lost-guests.ts';
 
 /** The same finding in another judgement of the design, such as the forecast for a proof's finding. */
@@ -109,6 +110,7 @@ export function listSideEffects(before: Judgement, after: Judgement): readonly F
 /** Whether the finding is gone, its answer is better, and nothing else is worse. */
 export const isRepaired = (finding: Finding, before: Judgement, after: Judgement): boolean =>
 	listRemainingFindings(finding, after).length === 0 &&
+	removesHarm(finding, before, after) &&
 	!isOnlyAccepted(finding, before, after) &&
 	!hasMoved(finding, before, after) &&
 	!isHiddenByGap(finding, before, after) &&
@@ -146,9 +148,11 @@ export function isGoodEnough(finding: Finding, before: Judgement, after: Judgeme
 	);
 }
 
-/** Whether a finding no longer blocks and nothing new does, and no answer is worse, whatever other risks that brings. */
+/** Whether a finding no longer blocks, no guest keeps its harm, nothing new blocks and no answer is worse, whatever other risks that brings. */
 export const isUnblocked = (finding: Finding, before: Judgement, after: Judgement): boolean =>
-	!listRemainingFindings(finding, after).some(isFatal) && doesNoHarm(before, after);
+	!listRemainingFindings(finding, after).some(isFatal) &&
+	removesHarm(finding, before, after) &&
+	doesNoHarm(before, after);
 
 /**
  * Whether the finding no longer blocks, but something else is left to decide: other harm of its failures, a guess, or a lesser

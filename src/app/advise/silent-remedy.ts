@@ -3,18 +3,22 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
 import {deriveProposal, listPurchases} from '../../judge/advice/_proposal.ts';
-import {listWrittenBonds} from '../../judge/advice/cabling/_bond.ts';
+import {listWrittenBonds, type WrittenBonds} from '../../judge/advice/cabling/_bond.ts';
+import {leadsAt} from '../../judge/advice/cabling/_cabling.ts';
+import {networksByNic} from '../../judge/advice/cabling/_nic-networks.ts';
 import {setBondMode} from '../../judge/advice/cabling/bond-mode.ts';
-import {lacpFast} from '../../judge/advice/cabling/lacp-fast.ts';
+import {proposeFastRate} from '../../judge/advice/cabling/lacp-fast.ts';
 import {mlagPair} from '../../judge/advice/cabling/mlag-pair.ts';
 import {proposalsOf} from '../../judge/advice/index.ts';
+import {failuresOf, listSilentCables} from '../../judge/impact/catalogue/index.ts';
 import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {lacpModeOf} from '../../model/network/bond-modes.ts';
+import {lookupOf} from '../../model/network/queries/lookup.ts';
 import {listChanges} from '../compare/changes.ts';
 import {describeRepairDrawback} from './drawbacks.ts';
-import {applyChanges, type RepairSearch, withChanges} from './search.ts';
+import {applyChanges, type RepairSearch, type Variant, withChanges} from './search.ts';
 
 /** Whether nothing blocks, and a bond or LAG is slow to notice a silent failure, or never does. */
 export const wantsSilentRemedy = (judgement: Judgement): boolean =>
@@ -57,24 +61,61 @@ export function trySilentRemedy(
 
 /** Turns on LACP in the bonds that notice nothing, pairs the separate switches that those are cabled to, and speeds up the LACP that is there. */
 export function proposeFastLacp(search: RepairSearch): readonly Proposal[] {
-	const {design, judgement} = search.base;
-	const names = listRemedies(judgement).flatMap(({kind, bonds}) =>
-		kind === 'fast-lacp' ? [] : bonds,
-	);
-	const bonds = listWrittenBonds(design.spec).filter(({nic}) => names.includes(nic));
-	const modes = [...groupBy(bonds, lacpModeOf)].flatMap(
+	const {design} = search.base;
+	const wanted = listBondsThatFailOver(search.base);
+	const withoutLacp = wanted.filter(({server, nic}) => {
+		const over = lookupOf(design.network).ports.get(`${server}.${nic}`)?.over;
+		return over?.kind === 'bond' && over.lacpRate === null;
+	});
+	const modes = [...groupBy(withoutLacp, lacpModeOf)].flatMap(
 		([mode, same]) => deriveProposal(design, setBondMode(design.network, same, mode)) ?? [],
 	);
-	return withSwitchSettings(search, modes);
+	return withSwitchSettings(search, modes, wanted);
 }
 
-function withSwitchSettings(search: RepairSearch, made: readonly Proposal[]): readonly Proposal[] {
+/**
+ * Lists the bonds that a silent failure with a cost leaves another cable, and those of the same network on like servers. A bond whose
+ * cables all end at a hung switch gains nothing from noticing it.
+ */
+function listBondsThatFailOver({design, judgement}: Variant): WrittenBonds {
+	const {spec, network} = design;
+	const ids = listSilentIds(judgement);
+	const silentCables = failuresOf(network)
+		.filter(({id}) => ids.includes(id))
+		.map((failure): readonly string[] => listSilentCables(network, failure));
+	const names = listRemedies(judgement).flatMap(({bonds}) => bonds);
+	const bonds = listWrittenBonds(spec).map(bond => {
+		const nics = (spec.servers[bond.server]?.interfaces[bond.nic]?.ports ?? []).map(
+			nic => `${bond.server}.${nic}`,
+		);
+		const cables = nics.flatMap(nic => leadsAt(spec, nic)).map(({name}) => name);
+		const failsOver = silentCables.some(
+			silent => cables.some(id => silent.includes(id)) && cables.some(id => !silent.includes(id)),
+		);
+		return {
+			...bond,
+			failsOver: failsOver && names.includes(bond.nic),
+			key: networksByNic(design).get(nics[0] ?? '') ?? String(nics),
+		};
+	});
+	const keys = new Set(bonds.flatMap(({failsOver, key}) => (failsOver ? key : [])));
+	return bonds.filter(({key}) => keys.has(key));
+}
+
+function withSwitchSettings(
+	search: RepairSearch,
+	made: readonly Proposal[],
+	bonds: WrittenBonds,
+): readonly Proposal[] {
 	const design = applyChanges(search, made)?.design;
 	if (design === undefined) {
 		return [];
 	}
 	const [pair] = proposalsOf(mlagPair, design, {...NO_PROBLEM, cause: 'bonds-meet-one-switch'});
 	return pair === undefined
-		? [...made, ...proposalsOf(lacpFast, design, NO_PROBLEM)]
-		: withSwitchSettings(search, [...made, pair]);
+		? [
+				...made,
+				...proposeFastRate(design, bonds).flatMap(repair => deriveProposal(design, repair) ?? []),
+			]
+		: withSwitchSettings(search, [...made, pair], bonds);
 }

@@ -9,10 +9,12 @@ import {failuresOf} from '../../judge/impact/catalogue/index.ts';
 import {losesQuorum, type Row} from '../../judge/impact/index.ts';
 import {isOnlySite} from '../../judge/impact/judging.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
+import {isUnformed} from '../../judge/scoring/answers/state-and-mark.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {ChangedRow} from './harm.ts';
+import {keepsViolatingHarm} from './harm-left.ts';
 import {countGuestsLost, countGuestsStopped} from './lost-guests.ts';
 import type {Variant} from './search.ts';
 
@@ -26,10 +28,14 @@ const cutsUsersOff = (row: Row): boolean =>
 	isOfSharedPart(row) && countGuestsLost(row) > countGuestsStopped(row);
 
 /**
- * Returns the failures that the repairs have improved, but in which users lose as many guests as before, or a shared part cuts them off from running
- * guests. A failed node is left out, because the result's answer on guests already says whether that node's guests restart.
+ * Returns the failures that the repairs have improved, but in which users lose as many guests as before, a guest keeps its harm, or a shared part
+ * cuts users off from running guests. A failed node is left out, because the result's answer on guests already says whether that node's guests restart.
  */
 export function listStillLost(before: Judgement, after: Judgement): readonly ChangedRow[] {
+	// In a cluster that does not form, no failure has a cost of its own that a repair could improve.
+	if (isUnformed(before)) {
+		return [];
+	}
 	const rowsWithLostGuests = new Map(
 		before.consequences.flatMap(row =>
 			row.part !== 'node' && countGuestsLost(row) > 0 ? [[row.id, row] as const] : [],
@@ -40,7 +46,11 @@ export function listStillLost(before: Judgement, after: Judgement): readonly Cha
 			const old = rowsWithLostGuests.get(row.id);
 			return old === undefined ? [] : {...row, old};
 		})
-		.filter(row => isImproved(row) && (losesAsManyGuests(row) || cutsUsersOff(row)));
+		.filter(
+			row =>
+				isImproved(row) &&
+				(losesAsManyGuests(row) || cutsUsersOff(row) || keepsViolatingHarm(row.old, row)),
+		);
 }
 
 /** Whether the requirements allow the failure now, and it violated them before, or it now keeps quorum or stops fewer guests. */

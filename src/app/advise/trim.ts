@@ -9,6 +9,7 @@ import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.
 import {listChanges} from '../compare/changes.ts';
 import {budgetFor} from './budget.ts';
 import {isFree} from './effort.ts';
+import {bringsHarmBack} from './harm-left.ts';
 import {isRepaired, listRemainingFindings} from './repair-outcome.ts';
 import {
 	type ListBlockers,
@@ -190,7 +191,7 @@ function isHarmless(offer: Offer, saving: Saving): boolean {
 	);
 }
 
-/** Forecasts other pieces in place of the offer's. Returns `undefined` if they do not fit, or bring back a blocker that the `whole` offer is rid of. */
+/** Forecasts other pieces in place of the offer's. Returns `undefined` if they do not fit, or bring back a blocker or a guest's harm that the `whole` offer is rid of. */
 function forecastWithoutBlockers(
 	{search, pieces, blockersOf}: Offer,
 	others: readonly Piece[],
@@ -205,7 +206,11 @@ function forecastWithoutBlockers(
 		leavesProblem(search, proposals, piece);
 	const other = pieces.some(isBack) ? undefined : withChanges(search, proposals);
 	const blockers = other === undefined ? [] : blockersOf(other).flatMap(keysOf);
-	return blockers.every(key => left.has(key)) ? other : undefined;
+	const isEnough =
+		other !== undefined &&
+		blockers.every(key => left.has(key)) &&
+		!bringsHarmBack(pieces, {whole, smaller: other});
+	return isEnough ? other : undefined;
 }
 
 const isAsGood = (smaller: Variant, whole: Variant): boolean =>

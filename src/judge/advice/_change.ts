@@ -1,7 +1,8 @@
 /** The types of advice: a `RepairKind` proposes `Repair`s for a design, and each becomes a `Proposal` once its words and parts are derived. */
+import type {DeviceId} from '../../core/ids.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
+import {type CommonNetwork, listCommonNetworks} from '../../model/workload/common-networks.ts';
 import type {ProblemToRepair} from './_problems.ts';
 import type {PartToBuy, Purchase, CostTier} from './_purchase.ts';
 
@@ -87,16 +88,14 @@ export function corosyncOf({spec}: DesignAsWritten): CorosyncSpec {
 	return spec.stack.corosync ?? {};
 }
 
-/** Returns the names of the interfaces that have an address on each of these servers, by default on each member of the cluster. */
-export function commonPorts(
+/** The networks on written interfaces of these servers, by default of the nodes. That leaves out tunnels and a routed mesh. */
+export const listWrittenNetworks = (
 	{spec, network}: DesignAsWritten,
-	servers: readonly string[] = memberIds(network),
-): readonly string[] {
-	const all = servers.map(server => spec.servers[server]?.interfaces ?? {});
-	return Object.keys(all[0] ?? {}).filter(port =>
-		all.every(interfaces => interfaces[port]?.address !== undefined),
+	servers?: readonly DeviceId[],
+): readonly CommonNetwork[] =>
+	listCommonNetworks(network, servers).filter(({ends}) =>
+		ends.every(({device, port}) => spec.servers[device]?.interfaces[port]?.address !== undefined),
 	);
-}
 
 /** The field `formerIds` of a step, a finding or an advised change. It is left out if no id has changed. */
 export function formerIdsOf(proposals: readonly Proposal[]): Pick<Proposal, 'formerIds'> {

@@ -3,9 +3,11 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {writtenNodes} from '../../model/edit/spec.ts';
 import {HBA_KINDS, writtenStores} from '../../model/design/storage.ts';
-
-/** One interface name for all servers, such as `eth1`, or a name for each, such as `{node1: 'eth1', node2: 'eno2'}`. */
-export type InterfaceChoice = string | Record<string, string>;
+import {
+	chooseInterfaces,
+	type InterfaceChoice,
+	portOn,
+} from '../../model/network/interface-choice.ts';
 
 /** Returns the new value of one key. `users` are the servers for which it has to name an interface. */
 type Rewrite = (over: InterfaceChoice, users: readonly string[]) => InterfaceChoice;
@@ -85,9 +87,6 @@ export function rewriteStorageOvers(
 	}
 }
 
-export const portOn = (over: InterfaceChoice, server: string): string | undefined =>
-	typeof over === 'string' ? over : over[server];
-
 /** Returns `over` with other interfaces for some servers. It is a single name if all servers use the same one. */
 export function withInterfaces(
 	over: InterfaceChoice,
@@ -98,12 +97,10 @@ export function withInterfaces(
 	if ([...servers].every(server => portOf(server, portOn(over, server)) === portOn(over, server))) {
 		return over;
 	}
-	const pairs = [...servers].flatMap(server => {
-		const port = portOf(server, portOn(over, server));
-		return port === undefined ? [] : [[server, port] as const];
-	});
-	const [first] = pairs;
-	return first !== undefined && pairs.every(([, port]) => port === first[1])
-		? first[1]
-		: Object.fromEntries(pairs);
+	return chooseInterfaces(
+		[...servers].flatMap(device => {
+			const port = portOf(device, portOn(over, device));
+			return port === undefined ? [] : {device, port};
+		}),
+	);
 }

@@ -1,5 +1,6 @@
 /** Edits that add storage arrays and their controllers, or replace storage servers with an array. */
 import type {ArraySpec, DesignSpec, ServerSpec} from '../design/design.types.ts';
+import type {InterfaceChoice} from '../network/interface-choice.ts';
 import {type WrittenDisk, WRITTEN_KINDS, writtenDisks, writtenStores} from '../design/storage.ts';
 import {freshSubnet} from './addresses.ts';
 import {freeInterface, writeLine} from './cables.ts';
@@ -166,8 +167,8 @@ function attachController(
 }
 
 /** Adds a path to a disk, and removes `replacement_timeout` because multipathd sets it. */
-export function addDiskPath(disk: WrittenDisk['disk'], port: string): void {
-	disk.over = [disk.over, port].flat();
+export function addDiskPath(disk: WrittenDisk['disk'], over: InterfaceChoice): void {
+	disk.over = [disk.over, over].flat();
 	drop(disk, 'replacement_timeout');
 }
 

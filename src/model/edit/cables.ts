@@ -80,7 +80,7 @@ export function removeCable(spec: DesignSpec, cable: string): string {
 }
 
 /** Takes a cable out of its LAG, and dissolves the LAG if only one cable is left. */
-function leaveLag({cables = {}}: DesignSpec, cable: string): void {
+export function leaveLag({cables = {}}: DesignSpec, cable: string): void {
 	const {lag} = cables[cable] ?? {};
 	drop(cables[cable], 'lag');
 	drop(cables[cable], 'lacpRate');

@@ -1,5 +1,6 @@
 /** Edits of a design's shared storage. */
 import type {DesignSpec} from '../design/design.types.ts';
+import type {InterfaceChoice} from '../network/interface-choice.ts';
 import {WRITTEN_KINDS, writtenStores} from '../design/storage.ts';
 import {drop, applySetting} from './spec.ts';
 
@@ -18,7 +19,7 @@ export function dropStore(spec: DesignSpec, store: string): void {
 }
 
 /** Adds Ceph with the same number of OSDs on each of these nodes, and with three or five monitors. */
-export function addCeph(spec: DesignSpec, nodes: readonly string[], over: string): void {
+export function addCeph(spec: DesignSpec, nodes: readonly string[], over: InterfaceChoice): void {
 	const monitors = nodes.slice(0, nodes.length >= 5 ? 5 : 3);
 	const osds = Object.fromEntries(nodes.map(node => [node, ADDED_OSDS_PER_NODE]));
 	spec.stack.ceph = {monitors, over, osds};

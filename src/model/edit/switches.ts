@@ -1,4 +1,10 @@
 /** Edits that add switches, pair them, or add a corosync link on dedicated switches. */
+import {
+	chooseInterfaces,
+	type InterfaceChoice,
+	interfaceNames,
+	portOn,
+} from '../network/interface-choice.ts';
 import type {Network} from '../network/network.types.ts';
 import type {DesignSpec, InterfaceSpec, SwitchSpec} from '../design/design.types.ts';
 import {memberIds} from '../network/queries/lookup.ts';
@@ -86,35 +92,50 @@ type NewNetwork = {
 	readonly like?: Pick<InterfaceSpec, 'kind' | 'mtu'>;
 };
 
-/** Adds a new subnet, on a NIC that all the servers have spare or on a new one. Returns the NIC's name. */
-export function addNetwork(spec: DesignSpec, wanted: NewNetwork): string {
+/** Adds a new subnet, on spare NICs if all the servers have one, or else on new ones. Returns their names. */
+export function addNetwork(spec: DesignSpec, wanted: NewNetwork): InterfaceChoice {
 	const {servers, to, settings = {}, like = {}} = wanted;
-	const nic = nicFor(spec, wanted);
+	const over = nicFor(spec, wanted);
+	const nicOn = (name = ''): string => portOn(over, name) ?? '';
 	const subnet = freshSubnet(spec);
 	for (const [index, name] of servers.entries()) {
 		const {interfaces} = entryOf(spec.servers, name);
+		const nic = nicOn(name);
 		interfaces[nic] = {
 			...interfaces[nic],
 			...like,
 			...(like.kind !== 'hba' && {address: `${subnet}.${index + 1}/24`}),
 		};
-		const far = to?.(name) ?? (index === 0 ? `${servers[1] ?? ''}.${nic}` : undefined);
+		const far =
+			to?.(name) ?? (index === 0 ? `${servers[1] ?? ''}.${nicOn(servers[1])}` : undefined);
 		if (far !== undefined) {
 			writeLine(spec, {ends: [`${name}.${nic}`, far], settings: copyOf(settings)});
 		}
 	}
-	return nic;
+	return over;
 }
 
-function nicFor(spec: DesignSpec, {servers, nic, like}: NewNetwork): string {
+function nicFor(spec: DesignSpec, {servers, nic, like}: NewNetwork): InterfaceChoice {
 	const taken = servers.flatMap(name => Object.keys(entryOf(spec.servers, name).interfaces));
 	const spare = like?.kind === 'hba' ? undefined : commonSpareNic(spec, servers);
 	return spare ?? freeName(nic, [...taken, ...Object.keys(spec.overlays ?? {})]);
 }
 
-export function commonSpareNic(spec: DesignSpec, servers: readonly string[]): string | undefined {
+/** Returns a spare NIC of each server, with one name if there is such, or `undefined` if a server has none. */
+export function commonSpareNic(
+	spec: DesignSpec,
+	servers: readonly string[],
+): InterfaceChoice | undefined {
 	const [first = [], ...others] = servers.map(name => spareNics(spec, name));
-	return first.find(nic => others.every(spare => spare.includes(nic)));
+	const ends = servers.flatMap(device =>
+		spareNics(spec, device)
+			.slice(0, 1)
+			.map(port => ({device, port})),
+	);
+	return (
+		first.find(nic => others.every(spare => spare.includes(nic))) ??
+		(ends.length === servers.length ? chooseInterfaces(ends) : undefined)
+	);
 }
 
 /** Adds a corosync link with a new switch at each site. The lines between them take the routes of those that are there. */
@@ -138,7 +159,7 @@ export function addLink(spec: DesignSpec, network: Network): string {
 		writeLine(spec, {ends: [first, other], settings: routeBetween(spec, [first, other])});
 	}
 	editableLinks(spec, network).push({over: nic});
-	return `Added a corosync link over ${nic} and ${[first, ...others].join(', ')}.`;
+	return `Added a corosync link over ${interfaceNames(nic)} and ${[first, ...others].join(', ')}.`;
 }
 
 type Links = NonNullable<NonNullable<DesignSpec['stack']['corosync']>['links']>;

@@ -2,6 +2,7 @@
 import {memoize} from '../../core/memoize.ts';
 import {asName} from '../../core/text.ts';
 import type {NamedKind} from '../design/storage.ts';
+import {type InterfaceChoice, interfaceNames, portOn} from '../network/interface-choice.ts';
 import type {Network, PortRef} from '../network/network.types.ts';
 import {guestPortsOf} from '../network/queries/guest-network.ts';
 import {deviceOf, lookupOf, memberIds, portKey} from '../network/queries/lookup.ts';
@@ -27,8 +28,15 @@ export function portRole(network: Network, port: PortRef): string | null {
 }
 
 /** Names the network on an interface of these servers, by default the nodes: `the iSCSI network (ens1f0)`, or `the network on eno2`. */
-export function networkText(network: Network, port: string, servers = memberIds(network)): string {
-	const [role = null] = servers.flatMap(device => portRole(network, {device, port}) ?? []);
+export function networkText(
+	network: Network,
+	over: InterfaceChoice,
+	servers = memberIds(network),
+): string {
+	const port = interfaceNames(over);
+	const [role = null] = servers.flatMap(
+		device => portRole(network, {device, port: portOn(over, device) ?? ''}) ?? [],
+	);
 	if (role === null) {
 		return `the network on ${asName(port)}`;
 	}

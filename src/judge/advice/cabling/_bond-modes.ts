@@ -1,9 +1,21 @@
 /** Chooses the bond mode that suits the switches which a bond is cabled to. */
-import type {DesignSpec} from '../../../model/design/design.types.ts';
+import type {DesignSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
 import {deviceOfEnd} from '../../../model/edit/spec.ts';
 import {lacpModeOf} from '../../../model/network/bond-modes.ts';
 import type {listWrittenBonds} from './_bond.ts';
 import {unique} from '../_repair.ts';
+
+export const ONE_NIC_CARRIES = 'Only one NIC of each bond carries traffic.';
+
+/** Whether a bond in this mode needs one switch, or several that act as one. */
+export const isAggregate = (mode = 'active-backup'): boolean =>
+	['802.3ad', 'balance-xor', 'balance-rr', 'balance-tcp'].includes(mode);
+
+export function makeActiveBackup(bond: InterfaceSpec): void {
+	bond.mode = 'active-backup';
+	delete bond.lacpRate;
+	delete bond.switchLacpRate;
+}
 
 /** Returns LACP if the switches are managed and act as one, and otherwise active-backup. Returns `null` if the present mode will do. */
 export function findBetterBondMode(

@@ -113,6 +113,8 @@ export const listWrittenBonds = (spec: DesignSpec) =>
 			}),
 	);
 
+export type WrittenBonds = Readonly<ReturnType<typeof listWrittenBonds>>;
+
 /** Returns the cables that move to the leg's switch in place of a new one: half of a bond's cables, if it has several and none leads there. */
 export function cablesToMove(
 	spec: DesignSpec,

@@ -12,7 +12,7 @@ import {
 } from '../../../model/edit/spec.ts';
 import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import {type Lead, leadsAt, siteOf, switchIslands, corosyncSwitches} from './_cabling.ts';
-import type {DesignAsWritten} from '../_change.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import {COST_TIERS} from '../_purchase.ts';
 import {switchText} from '../_names.ts';
 
@@ -98,7 +98,9 @@ export function replug(draft: DesignSpec, {name, far}: Lead, to: string): void {
  * Returns the cost tier and drawback of a repair that needs MLAG. A design that already has an MLAG pair is likely to have such switches, and
  * gets neither.
  */
-export const mlagCondition = ({switches = {}}: DesignSpec) =>
+export const mlagCondition = ({
+	switches = {},
+}: DesignSpec): Partial<Pick<Repair, 'costTierMin' | 'weakens'>> =>
 	Object.values(switches).some(({mlag}) => mlag !== undefined)
 		? {}
 		: {costTierMin: COST_TIERS.feature, weakens: 'This needs switches that support MLAG.'};

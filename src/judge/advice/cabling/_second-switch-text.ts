@@ -24,6 +24,10 @@ export type NewPartnerSwitch = {
 type SecondSwitchWork = {
 	readonly newSwitches: readonly NewPartnerSwitch[];
 	readonly legs: readonly SecondLeg[];
+	/** The aggregating bonds that become active-backup. */
+	readonly splitBonds: readonly {readonly server: string; readonly nic: string}[];
+	/** The switches at which the design has users, who then have to be at the new one too. */
+	readonly userSwitches: readonly string[];
 	/** The pairs of switches between which no new line is laid. */
 	readonly sparedLines: readonly (readonly [string, string])[];
 	/** Whether users come in over a cable that the design does not show, and need a second one. */
@@ -38,7 +42,7 @@ const JOINS = {
 
 export function secondSwitchText(
 	design: DesignAsWritten,
-	{newSwitches, legs, sparedLines, hasUserCable}: SecondSwitchWork,
+	{newSwitches, legs, splitBonds, sparedLines, userSwitches, hasUserCable}: SecondSwitchWork,
 	after: DesignSpec,
 ): string {
 	const {spec, network} = design;
@@ -50,7 +54,7 @@ export function secondSwitchText(
 			const target = targetOf(leg);
 			const cable = `with a second cable${target === '' ? '' : ` to ${target}`}`;
 			const isToNewSwitch = target === '' && !leg.to.includes('.');
-			return `${isToNewSwitch ? 'across both' : cable} (${modeOf(spec, leg)})`;
+			return `${isToNewSwitch ? 'across both' : cable} (${modeOf(after, leg)})`;
 		},
 	);
 	const moves = legs.flatMap(leg =>
@@ -63,15 +67,24 @@ export function secondSwitchText(
 	return [
 		...(newSwitches.length === 0 ? [] : [describeNewSwitches(after, newSwitches)]),
 		...describeSparedLines(spec, sparedLines),
+		...(splitBonds.length === 0 ? [] : [`Run ${portsText(network, splitBonds)} as active-backup.`]),
 		...(moves.length === 0 ? [] : [movesText(network, moves)]),
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
 		...[...portals].map(([target, portalLegs]) => {
 			const servers = portalLegs.map(({server}) => server);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each' : `a second port, on ${target}`}.`;
 		}),
-		...(hasUserCable ? ['Connect the users’ uplink to both switches.'] : []),
+		...(hasUserCable || userSwitches.length > 0 ? [describeUsersUplink(userSwitches)] : []),
 	].join(' ');
 }
+
+function describeUsersUplink(switches: readonly string[]): string {
+	const move = `, and move users who are plugged into ${formatNamesBriefly(switches)} behind it`;
+	return `Connect the users’ uplink to both switches${switches.length > 0 ? move : ''}.`;
+}
+
+export const describeUsersLeft = (switches: readonly string[]): string =>
+	`Users who stay plugged into ${formatNamesBriefly(switches)} still lose every guest if ${oneOrMany(switches, 'it', 'their switch')} fails.`;
 
 function describeSparedLines(
 	spec: DesignSpec,

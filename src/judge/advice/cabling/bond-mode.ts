@@ -1,10 +1,10 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {findBetterBondMode} from './_bond-modes.ts';
+import {findBetterBondMode, makeActiveBackup, ONE_NIC_CARRIES} from './_bond-modes.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {portsText} from '../_names.ts';
 import {defineRepair} from '../_repair.ts';
-import {listWrittenBonds} from './_bond.ts';
+import {listWrittenBonds, type WrittenBonds} from './_bond.ts';
 
 /** Sets bonds to LACP where their switches act as one, and to active-backup where they do not. */
 export const bondModeRepair: RepairKind = {
@@ -17,17 +17,21 @@ export const bondModeRepair: RepairKind = {
 
 export function setBondMode(
 	network: Network,
-	bonds: Readonly<ReturnType<typeof listWrittenBonds>>,
+	bonds: WrittenBonds,
 	mode: NonNullable<ReturnType<typeof findBetterBondMode>>,
 ): Repair {
 	return defineRepair({
 		id: `bond-mode:${mode}`,
 		title: `Run ${portsText(network, bonds)} ${mode === 'active-backup' ? 'as active-backup' : `with LACP (${mode}, fast rate), also on the switches`}.`,
-		...(mode === 'active-backup' && {weakens: 'Only one NIC of each bond carries traffic.'}),
+		...(mode === 'active-backup' && {weakens: ONE_NIC_CARRIES}),
 		change(draft) {
 			for (const {server, nic} of bonds) {
-				const lacpRate = mode === 'active-backup' ? undefined : 'fast';
-				Object.assign(draft.servers[server]?.interfaces[nic] ?? {}, {mode, lacpRate});
+				const bond = draft.servers[server]?.interfaces[nic] ?? {};
+				if (mode === 'active-backup') {
+					makeActiveBackup(bond);
+				} else {
+					Object.assign(bond, {mode, lacpRate: 'fast'});
+				}
 			}
 		},
 	});

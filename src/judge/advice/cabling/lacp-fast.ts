@@ -5,55 +5,89 @@ import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {switchGroups} from '../../../model/network/queries/mlag.ts';
-import {listWrittenBonds} from './_bond.ts';
+import {portRole} from '../../../model/workload/roles.ts';
+import {nicKeysBeneath} from './_cabling.ts';
+import {listWrittenBonds, type WrittenBonds} from './_bond.ts';
 import {findBetterBondMode} from './_bond-modes.ts';
-import type {RepairKind} from '../_change.ts';
+import type {DesignAsWritten, Repair, RepairKind} from '../_change.ts';
 import {serversText} from '../_names.ts';
-import {formatNamesBriefly} from '../_repair.ts';
+import {formatNamesBriefly, unique} from '../_repair.ts';
 
 /** Sets the fast LACP rate, which detects a dead cable in 3 s. The slow rate takes 90 s, which is longer than a watchdog waits. */
 export const lacpFast: RepairKind = {
 	id: 'lacp-fast',
-	propose({spec, network}) {
-		const bonds = slowBonds(spec, network);
-		const lags = slowLags(network);
-		const parts = [
-			...(bonds.length > 0
-				? [
-						`${formatNamesBriefly(bonds.map(({port}) => port))} on ${serversText(
-							network,
-							bonds.map(({server}) => server),
-						)}`,
-					]
-				: []),
-			...(lags.length > 0 ? [`the LAG ${formatNamesBriefly(lags)}`] : []),
-		];
-		const change = (draft: DesignSpec): void => {
-			for (const {server, port} of bonds) {
-				const path = ['servers', server, 'interfaces', port];
-				applySetting(draft, {path: [...path, 'lacpRate'], value: 'fast'});
-				applySetting(draft, {path: [...path, 'switchLacpRate'], value: undefined});
-			}
-			for (const cable of Object.values(draft.cables ?? {})) {
-				if (cable.lag !== undefined && lags.includes(cable.lag)) {
-					cable.lacpRate = 'fast';
-				}
-			}
-		};
-		const proposal = {
-			id: 'lacp-fast',
-			title: `Set the LACP rate of ${joined(parts)} to fast, ${bonds.length > 0 ? 'also on the switches' : 'at both ends'}.`,
-			costs: 'One line for each bond, and the same on the switches.',
-			weakens: null,
-			change,
-		};
-		return parts.length === 0 ? [] : [proposal];
-	},
+	propose: design =>
+		proposeFastRate(
+			design,
+			listWrittenBonds(design.spec).filter(bond => !carriesOnlyJobsToOneSwitch(design, bond)),
+		),
 };
 
+/** Whether a bond ends at one switch and carries only jobs. It cannot fail over from that switch, and no guest waits for one of its cables. */
+function carriesOnlyJobsToOneSwitch(
+	{network}: DesignAsWritten,
+	{server, nic, farEnds}: WrittenBonds[number],
+): boolean {
+	const bond = network.devices.flatMap(({id}) => (id === server ? {device: id, port: nic} : []));
+	const role = bond.map(end => portRole(network, end))[0] ?? '';
+	const corosyncNics = nicKeysBeneath(
+		network,
+		network.cluster?.rings.flatMap(({addresses}) => addresses) ?? [],
+	);
+	return (
+		unique(farEnds).length === 1 &&
+		['backup', 'migration', 'replication'].includes(role) &&
+		!nicKeysBeneath(network, bond).some(key => corosyncNics.includes(key))
+	);
+}
+
+/** Speeds up the slow ones of these bonds, and the slow LAGs between switches. */
+export function proposeFastRate(
+	{spec, network}: DesignAsWritten,
+	wanted: WrittenBonds,
+): readonly Repair[] {
+	const bonds = slowBonds(spec, network, wanted);
+	const lags = slowLags(network);
+	const parts = [
+		...(bonds.length > 0
+			? [
+					`${formatNamesBriefly(bonds.map(({port}) => port))} on ${serversText(
+						network,
+						bonds.map(({server}) => server),
+					)}`,
+				]
+			: []),
+		...(lags.length > 0 ? [`the LAG ${formatNamesBriefly(lags)}`] : []),
+	];
+	const change = (draft: DesignSpec): void => {
+		for (const {server, port} of bonds) {
+			const path = ['servers', server, 'interfaces', port];
+			applySetting(draft, {path: [...path, 'lacpRate'], value: 'fast'});
+			applySetting(draft, {path: [...path, 'switchLacpRate'], value: undefined});
+		}
+		for (const cable of Object.values(draft.cables ?? {})) {
+			if (cable.lag !== undefined && lags.includes(cable.lag)) {
+				cable.lacpRate = 'fast';
+			}
+		}
+	};
+	const proposal = {
+		id: 'lacp-fast',
+		title: `Set the LACP rate of ${joined(parts)} to fast, ${bonds.length > 0 ? 'also on the switches' : 'at both ends'}.`,
+		costs: 'One line for each bond, and the same on the switches.',
+		weakens: null,
+		change,
+	};
+	return parts.length === 0 ? [] : [proposal];
+}
+
 /** Lists the bonds with slow LACP, except those that have to give LACP up. */
-function slowBonds(spec: DesignSpec, network: Network): readonly {server: string; port: string}[] {
-	return listWrittenBonds(spec).flatMap(bond => {
+function slowBonds(
+	spec: DesignSpec,
+	network: Network,
+	bonds: WrittenBonds,
+): readonly {server: string; port: string}[] {
+	return bonds.flatMap(bond => {
 		const {server, nic} = bond;
 		const over = lookupOf(network).ends.get(`${server}.${nic}`)?.port.over;
 		const isSlow = over?.kind === 'bond' && slowerLacpRate(over) === 'slow';

@@ -2,6 +2,7 @@ import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenDevices, entryOf, freeName} from '../../../model/edit/spec.ts';
 import {addNetwork, editableLinks} from '../../../model/edit/switches.ts';
+import type {InterfaceChoice} from '../../../model/network/interface-choice.ts';
 import {linesOnNic} from '../../../model/network/queries/lines-on-nic.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented, rentsFurtherNics} from '../../../model/network/queries/rented.ts';
@@ -125,7 +126,7 @@ function addPrivateNetwork(
 	draft: DesignSpec,
 	servers: readonly string[],
 	settings: {readonly rate?: string},
-): string {
+): InterfaceChoice {
 	const name = freeName('private', writtenDevices(draft));
 	const title = 'Private network between the servers';
 	(draft.providers ??= {})[name] = {preset: 'switched', title};

@@ -1,6 +1,6 @@
 import {firstOfEach, groupBy} from '../../../core/group-by.ts';
 import type {CableSpec, DesignSpec, SwitchSpec} from '../../../model/design/design.types.ts';
-import {addCableLike, freeLag} from '../../../model/edit/cables.ts';
+import {addCableLike, freeLag, leaveLag} from '../../../model/edit/cables.ts';
 import {
 	copyOf,
 	deviceOfEnd,
@@ -9,6 +9,7 @@ import {
 	freeName,
 	lineNames,
 	nextName,
+	nicOf,
 	writtenNodes,
 } from '../../../model/edit/spec.ts';
 import {joinsSites} from '../../../model/edit/routes.ts';
@@ -17,7 +18,8 @@ import {controllersOf, diskEnds, pathsOf} from '../../../model/network/queries/d
 import {listUserEntryPoints} from '../../../model/network/queries/entry-switches.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
-import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
+import {addLegs, bondOf, cablesToMove, listWrittenBonds, type SecondLeg} from './_bond.ts';
+import {isAggregate, makeActiveBackup, ONE_NIC_CARRIES} from './_bond-modes.ts';
 import {
 	nicsBeneath,
 	enableSpanningTree,
@@ -33,17 +35,19 @@ import {type CausedLoss, listLostDevices, isCut, isDeviceLost} from '../_caused-
 import type {AnyRepair, RepairKind, DesignAsWritten} from '../_change.ts';
 import {multipathDisks, usesBonds} from '../storage/_disk-paths.ts';
 import {withControllers} from './_machines.ts';
+import {networksByNic} from './_nic-networks.ts';
 import {unique} from '../_repair.ts';
 import {isWithinReach, mlagCondition} from './_other-switch.ts';
-import {secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
+import {describeUsersLeft, secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
 
 /** Gives each server that depends on one switch or cable a bond with a second NIC and cable (a "leg"), to a switch that survives (the "partner"). */
 export const secondSwitch: RepairKind = withControllers({
 	id: 'second-switch',
 	propose(design, {losses}) {
-		const proposals = [true, false].flatMap(
-			usesNeighbours => buildRepair(design, buildPlan(design, losses, usesNeighbours)) ?? [],
-		);
+		const proposals = [true, false]
+			.map(usesNeighbours => buildPlan(design, losses, usesNeighbours))
+			.flatMap(plan => [{...plan, avoidsMlag: true}, plan])
+			.flatMap(plan => buildRepair(design, plan) ?? []);
 		return firstOfEach(proposals, ({id}) => id);
 	},
 });
@@ -65,6 +69,7 @@ function buildPlan(
 		legs: new Map(),
 		lost: new Set(),
 		sparedLines: [],
+		avoidsMlag: false,
 		neighbourOf,
 	};
 	// Switch failures come first, so that a second cable goes to the new switch and not to the old one.
@@ -75,7 +80,7 @@ function buildPlan(
 	for (const loss of unstacked.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
 		planForLoss(design, plan, loss);
 	}
-	addEqualNodes(spec, plan);
+	addEqualNodes(design, plan);
 	return plan;
 }
 
@@ -87,30 +92,58 @@ function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined
 	}
 	const change = (draft: DesignSpec): void => applyPlan(draft, plan);
 	const oldSwitches = [...plan.newSwitches.keys()];
-	const newSwitches = [...plan.newSwitches].map(([old, name]) => specifyNewSwitch(spec, old, name));
+	const newSwitches = [...plan.newSwitches].map(([old, name]) =>
+		specifyNewSwitch(spec, plan, {old, name}),
+	);
+	const isInPlaceOfMlag = plan.avoidsMlag && oldSwitches.some(old => wantsMlag(spec, old));
+	const splitBonds = listSplitAggregates(spec, plan);
+	const userSwitches = oldSwitches.filter(old =>
+		Object.values(spec.services ?? {}).some(({users = []}) => [users].flat().includes(old)),
+	);
 	const routerCables = countRouterCables(design, plan);
 	const place = oldSwitches.length > 0 ? oldSwitches : unique(legs.map(({to}) => to));
-	const work = {newSwitches, legs, sparedLines: plan.sparedLines, hasUserCable: routerCables > 0};
+	const work = {
+		newSwitches,
+		legs,
+		splitBonds,
+		sparedLines: plan.sparedLines,
+		userSwitches,
+		hasUserCable: routerCables > 0,
+	};
+	const mlag = newSwitches.some(({join}) => join === 'mlag') ? mlagCondition(spec) : {};
+	const drawbacks = [
+		mlag.weakens,
+		splitBonds.length > 0 && ONE_NIC_CARRIES,
+		userSwitches.length > 0 && describeUsersLeft(userSwitches),
+	];
 	return {
-		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
+		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}${isInPlaceOfMlag ? ':without-mlag' : ''}`,
 		title: after => secondSwitchText(design, work, after),
-		weakens: null,
+		...mlag,
+		weakens: drawbacks.filter(Boolean).join(' ') || null,
 		outsideDesign: {cables: routerCables},
 		listLeaner: () => [
-			...listPlansWithFewerBonds(spec, plan).flatMap(lean => buildRepair(design, lean) ?? []),
+			...listPlansWithFewerBonds(design, plan).flatMap(lean => buildRepair(design, lean) ?? []),
 			...listPlansWithFewerLines(spec, plan)
 				.flatMap(lean => buildRepair(design, lean) ?? [])
 				.map((lean): AnyRepair => ({...lean, mustDoAsWell: true})),
 		],
-		...(newSwitches.some(({join}) => join === 'mlag') && mlagCondition(spec)),
 		change,
 	};
 }
 
-/** Returns cheaper variants of the plan, each without one of its new bonds, which takes a NIC in every server. Cables that only move stay in all. */
-function listPlansWithFewerBonds(spec: DesignSpec, plan: Plan): readonly Plan[] {
+/**
+ * Returns cheaper variants of the plan, each without the new bonds of one network, in the nodes or in other servers, or at
+ * the two ends of a direct cable. Cables that only move stay in all.
+ */
+function listPlansWithFewerBonds(design: DesignAsWritten, plan: Plan): readonly Plan[] {
+	const {spec} = design;
 	const added = [...plan.legs.values()].filter(leg => cablesToMove(spec, leg).length === 0);
-	return [...groupBy(added, ({nic}) => nic).values()]
+	const bondKeyOf = ({server, nic, to}: SecondLeg): string => {
+		const from = `${server}.${nic}`;
+		return to.includes('.') ? String([from, to].sort()) : (networksByNic(design).get(from) ?? from);
+	};
+	return [...groupBy(added, bondKeyOf).values()]
 		.filter(bond => bond.length < plan.legs.size)
 		.map(bond => ({
 			...plan,
@@ -132,9 +165,13 @@ function listPlansWithFewerLines(spec: DesignSpec, plan: Plan): readonly Plan[] 
 const isSpared = ({sparedLines}: Plan, pair: readonly string[]): boolean =>
 	sparedLines.some(ends => ends.every(end => pair.includes(end)));
 
-function specifyNewSwitch(spec: DesignSpec, old: string, name: string): NewPartnerSwitch {
+function specifyNewSwitch(
+	spec: DesignSpec,
+	plan: Plan,
+	{old, name}: Pick<NewPartnerSwitch, 'old' | 'name'>,
+): NewPartnerSwitch {
 	const {kind, spanningTree} = entryOf(spec.switches, old);
-	const isMlag = needsMlag(spec, old);
+	const isMlag = !plan.avoidsMlag && wantsMlag(spec, old);
 	const hasTrunks = trunksAt(spec, old).length > 0;
 	return {
 		old,
@@ -176,6 +213,8 @@ type Plan = {
 	readonly lost: Set<string>;
 	/** The pairs of switches at different sites whose line is not laid again for the new switch. If they have several, one moves there. */
 	readonly sparedLines: readonly (readonly [string, string])[];
+	/** Whether new switches stay independent. Bonds across two of them then run as active-backup, and RSTP breaks their loops. */
+	readonly avoidsMlag: boolean;
 	/** Finds a switch that is joined to this one, and that the bonds' second cables can go to. */
 	readonly neighbourOf: (name: string, loss: CausedLoss) => string | undefined;
 };
@@ -239,16 +278,18 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 	}
 }
 
-/** Adds a second cable for the same NIC on every node, so that nodes which have the same wiring keep it, even across sites. */
-function addEqualNodes(spec: DesignSpec, plan: Plan): void {
+/** Adds a second cable for the same network on every node, so that nodes which have the same wiring keep it, even across sites. */
+function addEqualNodes(design: DesignAsWritten, plan: Plan): void {
+	const {spec} = design;
 	const nodes = writtenNodes(spec);
+	const keys = networksByNic(design);
 	const legs = [...plan.legs.values()].filter(
 		({server, to}) => nodes.includes(server) && !to.includes('.'),
 	);
-	for (const [nic, [{to}]] of groupBy(legs, leg => leg.nic)) {
+	for (const [key, [{to}]] of groupBy(legs, ({server, nic}) => keys.get(`${server}.${nic}`))) {
 		const isToNewSwitch = [...plan.newSwitches.values()].includes(to);
-		for (const server of nodes.filter(node => !plan.legs.has(`${node}.${nic}`))) {
-			addEqualLeg(spec, plan, {server, nic, isToNewSwitch});
+		for (const [end] of [...keys].filter(([, other]) => other === key)) {
+			addEqualLeg(spec, plan, {server: deviceOfEnd(end), nic: nicOf(end), isToNewSwitch});
 		}
 	}
 }
@@ -342,7 +383,14 @@ function applyPlan(draft: DesignSpec, plan: Plan): void {
 	const trunks = [...newSwitches.keys()].flatMap(from =>
 		trunksAt(draft, from).map(lead => ({...lead, from})),
 	);
+	for (const {server, nic} of listSplitAggregates(draft, plan)) {
+		makeActiveBackup(entryOf(entryOf(draft.servers, server).interfaces, nic));
+	}
 	for (const [name, newSwitch] of newSwitches) {
+		const old = entryOf(draft.switches, name);
+		if (!plan.avoidsMlag && old.mlag === undefined && wantsMlag(draft, name)) {
+			Object.assign(old, {mlag: `${name}-pair`, keepalive: true});
+		}
 		const settings = addNewSwitch(draft, name, newSwitch);
 		const leg = [...legs.values()].find(({to}) => to === newSwitch);
 		if (leg !== undefined && lost.has(name)) {
@@ -352,7 +400,7 @@ function applyPlan(draft: DesignSpec, plan: Plan): void {
 	trunks.forEach(trunk => copyTrunk(draft, plan, trunk));
 	partners.forEach((partner, name) => copyUplinks(draft, name, partner));
 	addLegs(draft, [...legs.values()]);
-	// The new switch gets the same uplinks, so users who come in at the old switch come in there too.
+	// The title tells users who are at the old switch to connect to the new one too.
 	for (const guest of Object.values(draft.services ?? {})) {
 		const places = [guest.users ?? []].flat();
 		const added = places.flatMap(place => newSwitches.get(place) ?? []);
@@ -382,6 +430,9 @@ function copyTrunk(draft: DesignSpec, plan: Plan, trunk: Trunk): void {
 		cable.lag ??= freeLag(draft, `${far}-lag`);
 		second.lag = cable.lag;
 	} else {
+		const [name = ''] =
+			Object.entries(draft.cables ?? {}).find(([, line]) => line === second) ?? [];
+		leaveLag(draft, name);
 		enableSpanningTree(draft, newSwitch);
 	}
 }
@@ -413,25 +464,35 @@ function copyUplinks(draft: DesignSpec, name: string, partner: string): void {
 	}
 }
 
-/** Whether a switch and its new partner need MLAG. They do if aggregating bonds end at the switch, or if it has trunks and no spanning tree. */
-function needsMlag(spec: DesignSpec, name: string): boolean {
+/**
+ * Whether a switch and its new partner need MLAG if all other settings are to stay. They do if aggregating bonds end at the switch,
+ * or if it has trunks and no spanning tree.
+ */
+function wantsMlag(spec: DesignSpec, name: string): boolean {
 	const {stack, kind, spanningTree} = entryOf(spec.switches, name);
-	const hasAggregates = leadsAt(spec, name).some(({far}) => {
-		const [server = '', nic = ''] = far.split('.');
-		const {mode = ''} = bondOf(spec, server, nic) ?? {};
-		return ['802.3ad', 'balance-xor', 'balance-rr', 'balance-tcp'].includes(mode);
-	});
+	const hasAggregates = leadsAt(spec, name).some(({far}) =>
+		isAggregate(bondOf(spec, deviceOfEnd(far), nicOf(far))?.mode),
+	);
 	const hasTree = spanningTree === 'rstp' || spanningTree === 'stp';
 	const joinsOthers = kind !== 'unmanaged' && !hasTree && trunksAt(spec, name).length > 0;
 	return stack === undefined && (hasAggregates || joinsOthers);
 }
 
+/** Lists the aggregating bonds that the plan would spread over two independent switches. */
+function listSplitAggregates(spec: DesignSpec, {avoidsMlag, newSwitches, legs}: Plan) {
+	const bought = [...newSwitches.values()];
+	const spread = [...legs.values()]
+		.filter(({to}) => avoidsMlag && bought.includes(to))
+		.map(({server, nic}) => bondOf(spec, server, nic));
+	return listWrittenBonds(spec).filter(
+		({server, nic, mode}) =>
+			isAggregate(mode) && spread.includes(spec.servers[server]?.interfaces[nic]),
+	);
+}
+
 function addNewSwitch(draft: DesignSpec, name: string, newSwitch: string): SwitchSpec {
 	const switches = (draft.switches ??= {});
 	const old = switches[name] ?? {};
-	if (old.mlag === undefined && needsMlag(draft, name)) {
-		Object.assign(old, {mlag: `${name}-pair`, keepalive: true});
-	}
 	const settings = copyOf({...old, title: undefined, priority: undefined, stack: undefined});
 	switches[newSwitch] = settings;
 	if (old.kind === 'unmanaged') {

@@ -6,6 +6,7 @@ import {writeLine} from '../../../model/edit/cables.ts';
 import {routeBetween} from '../../../model/edit/routes.ts';
 import {writtenDevices, freeName, linesAt} from '../../../model/edit/spec.ts';
 import {addNetwork, commonSpareNic, editableLinks} from '../../../model/edit/switches.ts';
+import {interfaceNames} from '../../../model/network/interface-choice.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
@@ -40,7 +41,8 @@ export function proposeDedicatedLinks(
 	}
 	const servers = memberIds(network);
 	const spare = commonSpareNic(spec, servers);
-	const ports = spare === undefined ? 'a new NIC in each node' : `the spare port ${spare}`;
+	const ports =
+		spare === undefined ? 'a new NIC in each node' : `the spare port ${interfaceNames(spare)}`;
 	return listWirings(design, problem).map(({id, words, switchOf, addSwitches}) => {
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);

@@ -3,26 +3,25 @@ import {fasterNetworks} from '../../checks/latency/_faster-networks.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import type {RepairKind} from '../_change.ts';
 import {defineRepair} from '../_repair.ts';
-import {carriesStorage} from '../traffic/_loaded-link.ts';
+import {carriesStorage, hasLinkOn} from '../traffic/_loaded-link.ts';
 import {preferLink} from './_knet.ts';
 
 /** Lets corosync prefer a network that joins all nodes already, and is much faster than the link in use. That link stays as a spare. */
 export const fasterNetwork: RepairKind = {
 	id: 'faster-network',
 	propose({network}) {
-		const {transport, linkMode, rings = []} = network.cluster ?? {};
+		const {transport, linkMode} = network.cluster ?? {};
 		if (transport !== 'knet' || linkMode !== 'passive') {
 			return [];
 		}
 		return fasterNetworks(network)
-			.filter(({port}) => rings.every(({addresses}) => addresses.some(end => end.port !== port)))
-			.filter(({ends}) => !carriesStorage(network, ends))
-			.map(({port}) =>
+			.filter(({ends}) => !hasLinkOn(network, ends) && !carriesStorage(network, ends))
+			.map(({name, over}) =>
 				defineRepair({
-					id: `faster-network:${port}`,
-					title: `Add a corosync link over ${networkText(network, port)}, which is faster, and let corosync prefer it.`,
+					id: `faster-network:${name}`,
+					title: `Add a corosync link over ${networkText(network, over)}, which is faster, and let corosync prefer it.`,
 					change(draft) {
-						const count = editableLinks(draft, network).push({over: port});
+						const count = editableLinks(draft, network).push({over});
 						preferLink(draft, network, count - 1);
 					},
 				}),

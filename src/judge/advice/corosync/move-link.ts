@@ -1,6 +1,6 @@
 import {editableLinks} from '../../../model/edit/switches.ts';
 import {networkText} from '../../../model/workload/roles.ts';
-import {type RepairKind, commonPorts} from '../_change.ts';
+import {type RepairKind, listWrittenNetworks} from '../_change.ts';
 import {defineRepair} from '../_repair.ts';
 import {readCheckFigures} from '../../checks/_figures.ts';
 import {DELAY_SHARE_MAX, delayMsOf} from '../../checks/latency/_faster-networks.ts';
@@ -21,25 +21,25 @@ export const moveLink: RepairKind = {
 		}
 		const taken = nicKeysBeneath(
 			network,
-			rings.flatMap(other => (other === ring ? [] : other.addresses)),
+			rings.flatMap(rest => (rest === ring ? [] : rest.addresses)),
 		);
 		const limitMs =
 			sharedPort === undefined ? DELAY_SHARE_MAX * delayMsOf(network, ring.addresses) : Infinity;
-		const port = commonPorts(design).find(name => {
-			const ends = ring.addresses.map(({device}) => ({device, port: name}));
-			return (
+		const other = listWrittenNetworks(design).find(
+			({ends}) =>
 				!nicKeysBeneath(network, ends).some(nic => taken.includes(nic)) &&
-				delayMsOf(network, ends) < limitMs
-			);
-		});
-		return port === undefined
+				delayMsOf(network, ends) < limitMs,
+		);
+		return other === undefined
 			? []
 			: [
 					defineRepair({
-						id: `move-link:${port}`,
-						title: `Move corosync link ${ring.linkNumber} from ${ring.over} to ${networkText(network, port)}.`,
+						id: `move-link:${other.name}`,
+						title: `Move corosync link ${ring.linkNumber} from ${ring.over} to ${networkText(network, other.over)}.`,
 						change(draft) {
-							Object.assign(editableLinks(draft, network)[ring.linkNumber] ?? {}, {over: port});
+							Object.assign(editableLinks(draft, network)[ring.linkNumber] ?? {}, {
+								over: other.over,
+							});
 						},
 					}),
 				];

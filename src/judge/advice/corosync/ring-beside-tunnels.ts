@@ -1,10 +1,11 @@
 import {applySetting} from '../../../model/edit/spec.ts';
-import type {Network} from '../../../model/network/network.types.ts';
-import {cableOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {cableOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {networkText} from '../../../model/workload/roles.ts';
-import {type RepairKind, commonPorts, corosyncOf} from '../_change.ts';
+import {type RepairKind, listWrittenNetworks, corosyncOf} from '../_change.ts';
+import {hasLinkOn} from '../traffic/_loaded-link.ts';
 
 /** Takes corosync out of the tunnels. knet connects every pair of nodes directly, so it needs no tunnel or central server. */
 export const ringBesideTunnels: RepairKind = {
@@ -16,22 +17,22 @@ export const ringBesideTunnels: RepairKind = {
 		const linkIndex = links.findIndex(
 			({over}) => typeof over === 'string' && overlays.includes(over),
 		);
-		const port = commonPorts(design).find(name => links.every(({over}) => over !== name));
-		if (network.cluster?.transport !== 'knet' || linkIndex === -1 || port === undefined) {
+		const direct = listWrittenNetworks(design).find(({ends}) => !hasLinkOn(network, ends));
+		if (network.cluster?.transport !== 'knet' || linkIndex === -1 || direct === undefined) {
 			return [];
 		}
 		return [
 			{
 				id: 'ring-beside-tunnels',
-				title: `Let corosync run directly over ${networkText(network, port)}, with its own encryption, instead of through the tunnels.`,
+				title: `Let corosync run directly over ${networkText(network, direct.over)}, with its own encryption, instead of through the tunnels.`,
 				costs: 'Open UDP 5405 to 5412 between the nodes.',
-				weakens: crossesProvider(network, port)
+				weakens: crossesProvider(network, direct.ends)
 					? 'Corosync’s packets then cross the provider’s network, and only its own keys protect them.'
 					: null,
 				change: draft =>
 					applySetting(draft, {
 						path: ['stack', 'corosync', 'links', linkIndex, 'over'],
-						value: port,
+						value: direct.over,
 					}),
 			},
 		];
@@ -39,11 +40,11 @@ export const ringBesideTunnels: RepairKind = {
 };
 
 /** Whether the first node reaches any other's address on this interface through an uplink. */
-function crossesProvider(network: Network, port: string): boolean {
-	const [first, ...others] = memberIds(network);
-	return others.some(device => {
-		const address = portOf(network, {device, port}).addresses[0]?.address;
-		const path = first && address !== undefined ? pathTo(network, {from: first, address}) : null;
+function crossesProvider(network: Network, [first, ...others]: readonly PortRef[]): boolean {
+	return others.some(end => {
+		const address = portOf(network, end).addresses[0]?.address;
+		const path =
+			first && address !== undefined ? pathTo(network, {from: first.device, address}) : null;
 		return path !== null && cablesOf(path).some(id => cableOf(network, id).kind === 'uplink');
 	});
 }

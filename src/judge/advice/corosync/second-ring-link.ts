@@ -2,21 +2,33 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {freshSubnet} from '../../../model/edit/addresses.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import {editableLinks} from '../../../model/edit/switches.ts';
+import {portOn} from '../../../model/network/interface-choice.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
-import {lookupOf, memberIds, portOf, segmentAt} from '../../../model/network/queries/lookup.ts';
+import {memberIds, portOf, portRefsOf, segmentAt} from '../../../model/network/queries/lookup.ts';
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
+import {LOOPBACK} from '../../../model/network/routing.types.ts';
+import {
+	type CommonNetwork,
+	listCommonNetworks,
+	matchInterfaces,
+} from '../../../model/workload/common-networks.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
-import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {
+	type RepairKind,
+	listWrittenNetworks,
+	type DesignAsWritten,
+	type Repair,
+} from '../_change.ts';
 import {lacksTunnel} from '../../checks/_missing-tunnel.ts';
 import {proposeDedicatedLinks} from './_dedicated-link.ts';
 import {hasKnet, preferLink, switchToKnet} from './_knet.ts';
-import {carriesStorage} from '../traffic/_loaded-link.ts';
+import {carriesStorage, hasLinkOn} from '../traffic/_loaded-link.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {nicKeysBeneath} from '../cabling/_cabling.ts';
 
 /** No further link is proposed for a design that has more links than this. */
@@ -35,81 +47,87 @@ export const secondRingLink: RepairKind = {
 		if (lacksTunnel(design.network)) {
 			return [];
 		}
-		const used = cluster.rings.flatMap(({addresses}) => addresses.map(({port}) => port));
+		const {network} = design;
 		const nth = cluster.rings.length > 1 ? 'third' : 'second';
-		const taken = cluster.rings.flatMap(({addresses}) => nicKeysBeneath(design.network, addresses));
-		const unused = commonPorts(design).filter(port => !used.includes(port));
+		const taken = cluster.rings.flatMap(({addresses}) => nicKeysBeneath(network, addresses));
+		const unused = [
+			...listWrittenNetworks(design),
+			...listCommonNetworks(network).filter(({over}) => over === LOOPBACK),
+		].filter(({ends}) => !hasLinkOn(network, ends));
 		const losses = dropUnsurvivableRisks(design, problem, unused);
-		const addressed = unused.filter(port => survives(design, losses, port));
+		const addressed = unused.filter(other => survives(design, losses, other));
 		const overNics = [...addressed, ...listBridgesWithoutAddress(design)]
 			// Another VLAN on the same NIC is no second link, unless it leads to another network that survives.
 			.filter(
-				port =>
-					(isForFailure && addressed.includes(port)) ||
-					nicKeysBeneath(design.network, endsOn(design, port)).some(nic => !taken.includes(nic)),
+				other =>
+					(isForFailure && addressed.includes(other)) ||
+					other.over === LOOPBACK ||
+					nicKeysBeneath(network, other.ends).some(nic => !taken.includes(nic)),
 			)
 			.slice(0, 2)
-			.map(port => overPresentNetwork(design, port, nth));
+			.map(other => overPresentNetwork(design, other, nth));
+		const needsSpare = isForFailure || problem.cause === 'redundant-ring-links';
 		const all = [
-			...(isForFailure || cluster.rings.length === 1 ? overNics : []),
+			...(needsSpare || cluster.rings.length === 1 ? overNics : []),
 			...proposeDedicatedLinks(design, problem, nth),
 		];
 		return needsKnet ? all.map(withKnet) : all;
 	},
 };
 
-const endsOn = ({network}: DesignAsWritten, port: string): readonly PortRef[] =>
-	memberIds(network).map(device => ({device, port}));
-
 /** Lists the bridges that join all nodes and have no address on any, as is common for the guests' bridge. */
-function listBridgesWithoutAddress({spec, network}: DesignAsWritten): readonly string[] {
-	const nodes = memberIds(network);
-	return Object.keys(spec.servers[nodes[0] ?? '']?.interfaces ?? {}).filter(port => {
-		const isBare = nodes.every(node => {
-			const {kind, address} = spec.servers[node]?.interfaces[port] ?? {};
-			return kind === 'bridge' && address === undefined;
-		});
-		const segments = unique(nodes.map(device => segmentAt(network, {device, port})));
-		return isBare && segments.length === 1 && segments[0] !== undefined;
-	});
+function listBridgesWithoutAddress({network}: DesignAsWritten): readonly CommonNetwork[] {
+	const isBareBridge = (end: PortRef): boolean => {
+		const {over, addresses} = portOf(network, end);
+		return over?.kind === 'bridge' && addresses.length === 0;
+	};
+	return matchInterfaces(
+		memberIds(network).map(node => portRefsOf(network, node).filter(isBareBridge)),
+		[end => segmentAt(network, end) ?? null],
+	);
 }
 
 /**
  * Gives each node an address on the bridge. That would change which interface the guests are assumed to use, so their network is written into
  * the design.
  */
-function addAddresses(draft: DesignSpec, network: Network, port: string): void {
+function addAddresses(draft: DesignSpec, network: Network, {ends, over}: CommonNetwork): void {
 	const subnet = freshSubnet(draft);
-	for (const [index, node] of memberIds(network).entries()) {
-		entryOf(entryOf(draft.servers, node).interfaces, port).address = `${subnet}.${index + 1}/24`;
+	for (const [index, {device, port}] of ends.entries()) {
+		entryOf(entryOf(draft.servers, device).interfaces, port).address = `${subnet}.${index + 1}/24`;
 	}
 	for (const guest of network.workload.services) {
 		const [used, ...others] = guestPortsOf(network, guest.server).ports;
-		if (used?.port === port && others.length === 0 && guest.machine === null) {
-			const written = draft.services?.[guest.name] ?? {network: port};
-			written.network ??= port;
+		if (
+			used !== undefined &&
+			used.port === portOn(over, guest.server) &&
+			others.length === 0 &&
+			guest.machine === null
+		) {
+			const written = draft.services?.[guest.name] ?? {network: over};
+			written.network ??= over;
 		}
 	}
 }
 
-/** Proposes a link over an interface that all nodes have. It gets the highest priority if that takes corosync away from storage. */
-function overPresentNetwork(design: DesignAsWritten, port: string, nth: string): Repair {
+/** Proposes a link over a network that all nodes have. It gets the highest priority if that takes corosync away from storage. */
+function overPresentNetwork(design: DesignAsWritten, common: CommonNetwork, nth: string): Repair {
 	const {spec, network} = design;
-	const ends = endsOn(design, port);
+	const {ends, over, name} = common;
 	const isPreferred =
 		hasKnet(spec) &&
 		!carriesStorage(network, ends) &&
 		linksInUse(network).some(({addresses}) => carriesStorage(network, addresses));
 	const isBare = ends.every(end => portOf(network, end).addresses.length === 0);
-	const where = `${networkText(network, port)}${isBare ? ', with a new address on each node' : ''}`;
+	const where = `${networkText(network, over)}${isBare ? ', with a new address on each node' : ''}`;
 	return defineRepair({
-		id: `second-ring-link:${port}`,
+		id: `second-ring-link:${name}`,
 		title: `Add a ${nth} corosync link over ${where}${isPreferred ? ', and let corosync prefer it' : ''}.`,
 		change(draft) {
 			if (isBare) {
-				addAddresses(draft, network, port);
+				addAddresses(draft, network, common);
 			}
-			const count = editableLinks(draft, network).push({over: port});
+			const count = editableLinks(draft, network).push({over});
 			if (isPreferred) {
 				preferLink(draft, network, count - 1);
 			}
@@ -125,28 +143,26 @@ const lacksKnet = ({spec, network}: DesignAsWritten): boolean =>
 function dropUnsurvivableRisks(
 	design: DesignAsWritten,
 	{losses}: ProblemToRepair,
-	ports: readonly string[],
+	unused: readonly CommonNetwork[],
 ): readonly CausedLoss[] {
 	const left = losses.filter(
-		loss => !isOfKind(loss.id, 'shared-risk') || ports.some(port => survives(design, [loss], port)),
+		loss =>
+			!isOfKind(loss.id, 'shared-risk') || unused.some(other => survives(design, [loss], other)),
 	);
 	return left.length > 0 ? left : losses;
 }
 
-/** Whether the nodes that survive each failure still reach each other over this interface. */
+/** Whether the nodes that survive each failure still reach each other over this network. */
 function survives(
 	{network}: DesignAsWritten,
 	losses: readonly CausedLoss[],
-	port: string,
+	{ends}: CommonNetwork,
 ): boolean {
-	const addressOf = ({device}: Pick<PortRef, 'device'>): string =>
-		lookupOf(network).ports.get(`${device}.${port}`)?.addresses[0]?.address ?? '';
+	const addressOf = (end: PortRef): string => portOf(network, end).addresses[0]?.address ?? '';
 	return losses
 		.flatMap(({after}) => after ?? [])
 		.every(({removal, dead}) => {
-			const [first, ...others] = (network.cluster?.members ?? []).filter(
-				({device}) => !dead.has(device),
-			);
+			const [first, ...others] = ends.filter(({device}) => !dead.has(device));
 			const reaches = stillReaches(network, removal);
 			return (
 				first !== undefined &&

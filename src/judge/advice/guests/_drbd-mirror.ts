@@ -2,9 +2,10 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {freeName} from '../../../model/edit/spec.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import type {CommonNetwork} from '../../../model/workload/common-networks.ts';
+import {listWrittenNetworks, type DesignAsWritten, type Repair} from '../_change.ts';
 import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
 
@@ -16,7 +17,7 @@ export function proposeDrbdMirrors(
 	design: DesignAsWritten,
 	guests: readonly Guest[],
 ): readonly Repair[] {
-	const {spec, network} = design;
+	const {network} = design;
 	const nodes = memberIds(network);
 	// Two copies have no majority, so only fencing keeps them from diverging.
 	const isPair = nodes.length === 2;
@@ -27,14 +28,14 @@ export function proposeDrbdMirrors(
 	const guard = isPair
 		? ({keys: {fencing: 'resource-and-stonith'}, text: 'fencing resource-and-stonith'} as const)
 		: ({keys: {quorum: 'majority'}, text: 'quorum majority'} as const);
-	const hasGateway = (port: string): number =>
-		Number(spec.servers[nodes[0] ?? '']?.interfaces[port]?.gateway !== undefined);
-	const ports = commonPorts(design).toSorted((a, b) => hasGateway(a) - hasGateway(b));
+	const hasGateway = ({ends}: CommonNetwork): number =>
+		Number(ends.some(end => portOf(network, end).gateway !== null));
+	const ports = listWrittenNetworks(design).toSorted((a, b) => hasGateway(a) - hasGateway(b));
 	const names = formatNamesBriefly(guests.map(({name}) => name));
-	return ports.slice(0, 1).map(over =>
+	return ports.slice(0, 1).map(({name: port, over}) =>
 		defineRepair({
 			id: 'guest-disks:drbd',
-			title: `Mirror the disks of ${names} with DRBD over ${over}, with \`${guard.text}\`.`,
+			title: `Mirror the disks of ${names} with DRBD over ${port}, with \`${guard.text}\`.`,
 			weakens: `Every write waits for the network. ${DATA_MOVES}`,
 			change(draft: DesignSpec) {
 				const resources = (draft.stack.drbd ??= {});

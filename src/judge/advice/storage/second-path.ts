@@ -15,11 +15,18 @@ import {controllersOf} from '../../../model/network/queries/disk-paths.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
+import type {InterfaceChoice} from '../../../model/network/interface-choice.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {addPortLike} from '../cabling/_bond.ts';
 import {nicsBeneath, isSwitch, leadsBeneath, siteOf, switchesBeneath} from '../cabling/_cabling.ts';
-import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {
+	type RepairKind,
+	listWrittenNetworks,
+	type DesignAsWritten,
+	type Repair,
+} from '../_change.ts';
+import {hasLinkOn} from '../traffic/_loaded-link.ts';
 import {multipathDisks, diskPortsByMachine, usesBonds} from './_disk-paths.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {replug, listOtherSwitches} from '../cabling/_other-switch.ts';
@@ -54,10 +61,10 @@ const subnetAt = (network: Network, end: PortRef): string =>
 const isHbaAt = ({spec}: DesignAsWritten, {device, port}: PortRef): boolean =>
 	spec.servers[device]?.interfaces[port]?.kind === 'hba';
 
-function addPath(draft: DesignSpec, store: string, port: string): void {
+function addPath(draft: DesignSpec, store: string, over: InterfaceChoice): void {
 	for (const {kind, name, disk} of writtenDisks(draft)) {
 		if (`${kind}:${name}` === store) {
-			addDiskPath(disk, port);
+			addDiskPath(disk, over);
 		}
 	}
 }
@@ -71,20 +78,17 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly R
 		Object.values(spec.servers[controller]?.interfaces ?? {}).some(
 			({address}) => address !== undefined && isInSubnet(address.replace(/\/.*/, ''), subnet),
 		);
-	const corosync = network.cluster?.rings.map(({over}) => over) ?? [];
-	return commonPorts(design, hosts)
-		.filter(port => first !== undefined && port !== first.port && !corosync.includes(port))
-		.filter(port =>
-			controllersOf(disk).every(
-				id => first !== undefined && hasPortIn(id, subnetAt(network, {...first, port})),
-			),
+	return listWrittenNetworks(design, hosts)
+		.filter(({ends}) => ends[0]?.port !== first?.port && !hasLinkOn(network, ends))
+		.filter(({ends: [end]}) =>
+			controllersOf(disk).every(id => end !== undefined && hasPortIn(id, subnetAt(network, end))),
 		)
 		.slice(0, 1)
-		.map(port =>
+		.map(({name, over}) =>
 			defineRepair({
-				id: `second-path:${disk.store}:${port}`,
-				title: `Log ${serversText(network, hosts)} in to ${storeText(disk.store)} over ${networkText(network, port)} too, with multipath.`,
-				change: draft => addPath(draft, disk.store, port),
+				id: `second-path:${disk.store}:${name}`,
+				title: `Log ${serversText(network, hosts)} in to ${storeText(disk.store)} over ${networkText(network, over)} too, with multipath.`,
+				change: draft => addPath(draft, disk.store, over),
 			}),
 		);
 }

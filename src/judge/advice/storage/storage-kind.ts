@@ -3,6 +3,11 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
 import {addCeph, dropStore, ADDED_OSDS_PER_NODE} from '../../../model/edit/storage.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {
+	type InterfaceChoice,
+	interfaceNames,
+	portOn,
+} from '../../../model/network/interface-choice.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -11,7 +16,12 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {
+	type RepairKind,
+	listWrittenNetworks,
+	type DesignAsWritten,
+	type Repair,
+} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
 import type {ProblemToRepair} from '../_problems.ts';
@@ -98,15 +108,20 @@ const namesOf = (stores: readonly Store[]): string =>
 	formatNamesBriefly(stores.map(({name}) => storeText(name)));
 
 /** The interface that all nodes have, and that these stores use. One that leads only to a NAS does not count. */
-function storagePort(design: DesignAsWritten, stores: readonly Store[]): string | undefined {
+function storagePort(
+	design: DesignAsWritten,
+	stores: readonly Store[],
+): InterfaceChoice | undefined {
 	const nodes = memberIds(design.network);
 	const ends = stores.flatMap(store => store.networks.flat());
-	return commonPorts(design).find(port => {
-		const [first, ...others] = ends.filter(end => end.port === port && nodes.includes(end.device));
+	return listWrittenNetworks(design).find(({over}) => {
+		const [first, ...others] = ends.filter(
+			end => nodes.includes(end.device) && end.port === portOn(over, end.device),
+		);
 		return (
 			first !== undefined && others.every(other => areEndsJoined(design.network, [first, other]))
 		);
-	});
+	})?.over;
 }
 
 function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repair {
@@ -127,7 +142,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repai
 		id: 'storage-kind:replication',
 		title:
 			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
-			`${over === undefined ? '' : ` over ${over}`}, and restrict it to the nodes that have its disk.`,
+			`${over === undefined ? '' : ` over ${interfaceNames(over)}`}, and restrict it to the nodes that have its disk.`,
 		outsideDesign: {pools: [...hosts].filter(host => !owners.includes(host)).length},
 		weakens: `A failover loses what was written since the last replication, up to 15 minutes. ${DATA_MOVES}`,
 		change(draft) {
@@ -171,7 +186,7 @@ function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Rep
 	return [
 		defineRepair({
 			id,
-			title: `Replace ${namesOf(stores)} with Ceph over ${over}, with ${ADDED_OSDS_PER_NODE} OSDs on each node.`,
+			title: `Replace ${namesOf(stores)} with Ceph over ${interfaceNames(over)}, with ${ADDED_OSDS_PER_NODE} OSDs on each node.`,
 			weakens: `Ceph takes memory on every node, and three times the space of the data. ${DATA_MOVES}`,
 			change(draft) {
 				move(draft);

@@ -19,9 +19,23 @@ export function loadedTrip(network: Network): LoadedRoundTrip | null {
 	return roundTripInUse(network) ?? trips[0] ?? null;
 }
 
-/** Whether corosync prefers a link on this interface. No repair moves bulk traffic there. */
-export const isPreferredLink = (network: Network, port: string): boolean =>
-	linksInUse(network).some(({over}) => over === port);
+/** Whether one of these corosync links, by default of all, runs over these interfaces on each node among them. */
+export function hasLinkOn(
+	network: Network,
+	ends: readonly PortRef[],
+	links = network.cluster?.rings ?? [],
+): boolean {
+	return links.some(({addresses}) => {
+		const onNodes = ends.flatMap(({device, port}) =>
+			addresses.filter(end => end.device === device).map(end => end.port === port),
+		);
+		return onNodes.length > 0 && onNodes.every(Boolean);
+	});
+}
+
+/** Whether corosync prefers a link on these interfaces. No repair moves bulk traffic there. */
+export const isPreferredLink = (network: Network, ends: readonly PortRef[]): boolean =>
+	hasLinkOn(network, ends, linksInUse(network));
 
 /** Whether storage traffic passes the NICs beneath these interfaces. No repair makes corosync prefer such a link. */
 export function carriesStorage(network: Network, ends: readonly PortRef[]): boolean {

@@ -1,5 +1,6 @@
 /** Moves migration, replication or backup to another network, by a setting that the design's release has. */
 import {applySetting} from '../../../model/edit/spec.ts';
+import {type InterfaceChoice, interfaceNames} from '../../../model/network/interface-choice.ts';
 import {hasReplicationNetwork} from '../../../model/network/queries/release.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
@@ -8,14 +9,16 @@ import {defineRepair} from '../_repair.ts';
 type Move = {
 	readonly id: string;
 	readonly kind: 'migration' | 'replication' | 'backup';
-	readonly over: string;
+	readonly over: InterfaceChoice;
 };
 
 export function proposeTrafficMove({network}: DesignAsWritten, {id, kind, over}: Move): Repair {
 	const followsMigration = kind === 'replication' && !hasReplicationNetwork(network);
 	const setting = followsMigration ? 'migration' : kind;
 	const target =
-		kind === 'backup' ? `the backup server’s address on ${over}` : networkText(network, over);
+		kind === 'backup'
+			? `the backup server’s address on ${interfaceNames(over)}`
+			: networkText(network, over);
 	return defineRepair({
 		id,
 		title: `Move ${setting} to ${target}.${followsMigration ? ' Before Proxmox VE 9, replication follows it.' : ''}`,

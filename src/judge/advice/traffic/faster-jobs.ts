@@ -6,7 +6,12 @@ import {isCable, isTunnel, lanesOf} from '../../../model/workload/traffic/channe
 import {flowsOf} from '../../../model/workload/traffic/flows.ts';
 import {listLongestJobs} from '../../../model/workload/traffic/jobs.ts';
 import {LIMIT_FIELDS, formatRateLimit} from '../../../model/workload/traffic/limit-text.ts';
-import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {
+	type RepairKind,
+	listWrittenNetworks,
+	type DesignAsWritten,
+	type Repair,
+} from '../_change.ts';
 import {proposeTrafficMove} from './_move-traffic.ts';
 import {defineRepair, unique} from '../_repair.ts';
 import {proposeFasterCables} from '../cabling/_upgrade.ts';
@@ -53,10 +58,10 @@ function higherLimit({network}: DesignAsWritten, kind: Kind, factor: number): Re
 }
 
 function otherNetworks(design: DesignAsWritten, kind: Kind): readonly Repair[] {
-	const {backup} = design.spec.traffic ?? {};
-	const receivers = kind === 'backup' && backup !== undefined ? [backup.to] : undefined;
-	return commonPorts(design, receivers).map(over =>
-		proposeTrafficMove(design, {id: `faster-jobs:${kind}:${over}`, kind, over}),
+	const [server] = design.network.traffic.backup?.ends ?? [];
+	const receivers = kind === 'backup' && server !== undefined ? [server.device] : undefined;
+	return listWrittenNetworks(design, receivers).map(({name, over}) =>
+		proposeTrafficMove(design, {id: `faster-jobs:${kind}:${name}`, kind, over}),
 	);
 }
 

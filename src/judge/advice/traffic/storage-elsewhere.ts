@@ -1,5 +1,11 @@
 import {minOf} from '../../../core/lists.ts';
+import {asName} from '../../../core/text.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
+import {
+	type InterfaceChoice,
+	interfaceNames,
+	portOn,
+} from '../../../model/network/interface-choice.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {pathFigures, type PathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
@@ -7,17 +13,23 @@ import {pathTo} from '../../../model/network/queries/path.ts';
 import {readableAt} from '../../../model/network/queries/readable.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import type {StackEnd} from '../../../model/network/workload.types.ts';
-import {networkText} from '../../../model/workload/roles.ts';
+import type {CommonNetwork} from '../../../model/workload/common-networks.ts';
+import {networkText, portRole} from '../../../model/workload/roles.ts';
 import {findStore, sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {CEPH_RATE_BPS_MIN} from '../../checks/storage/storage-rate.ts';
-import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
-import {type InterfaceChoice, portOn, rewriteStorageOvers} from '../_over.ts';
+import {
+	type RepairKind,
+	listWrittenNetworks,
+	type DesignAsWritten,
+	type Repair,
+} from '../_change.ts';
+import {rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {COST_TIERS} from '../_purchase.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {defineRepair, unique} from '../_repair.ts';
 import {nicsBeneath} from '../cabling/_cabling.ts';
-import {isPreferredLink} from './_loaded-link.ts';
+import {hasLinkOn, isPreferredLink} from './_loaded-link.ts';
 
 /** Moves Ceph's public network, if it is slow, to the fastest network that its servers have. Every read and write of a guest crosses it. */
 function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
@@ -29,16 +41,15 @@ function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
 		return [];
 	}
 	const {over: present, cluster_network: clusterNetwork} = ceph;
-	const portsOf = (over: InterfaceChoice) => ends.flatMap(({device}) => portOn(over, device) ?? []);
+	const endsOn = (over: InterfaceChoice) =>
+		ends.map(({device}) => ({device, port: portOn(over, device) ?? ''}));
 	// If Ceph's public network carries a corosync link, it may move to the cluster network even if corosync prefers that, since the move frees a link.
-	const freesLink =
-		network.cluster?.rings.some(({over}) => portsOf(present).includes(over)) === true;
+	const freesLink = hasLinkOn(network, endsOn(present));
 	const sparesCorosync = (over: InterfaceChoice): boolean =>
-		(over === clusterNetwork && freesLink) ||
-		!portsOf(over).some(port => isPreferredLink(network, port));
+		(over === clusterNetwork && freesLink) || !isPreferredLink(network, endsOn(over));
 	const [fastest] = [
 		...(clusterNetwork === undefined ? [] : [clusterNetwork]),
-		...commonPorts(design),
+		...listWrittenNetworks(design).map(({over}) => over),
 	]
 		.filter(sparesCorosync)
 		.map(over => ({over, rateBps: rateOver(network, ends, over)}))
@@ -52,7 +63,7 @@ function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
 		defineRepair({
 			id: 'storage-elsewhere:ceph',
 			title:
-				`Move Ceph’s public network, which carries all disk traffic, to the faster ${formatNamesBriefly(portsOf(over))}. ` +
+				`Move Ceph’s public network, which carries all disk traffic, to the faster ${asName(interfaceNames(over))}. ` +
 				'If Ceph runs already, re-create its monitors one by one.',
 			change(draft) {
 				applySetting(draft, {path: ['stack', 'ceph', 'over'], value: over});
@@ -103,37 +114,43 @@ export const storageElsewhere: RepairKind = {
 				networks.length === 1 &&
 				(problem.losses.length === 0 || problem.losses.some(({store}) => store === name)),
 		);
-		const carriesCorosync = (port: string): boolean =>
-			network.cluster?.rings.some(({over}) => over === port) === true;
 		return stores.flatMap(({name, networks: [ends = []]}) =>
-			commonPorts(design, unique(ends.map(({device}) => device)))
-				.filter(port => !isPreferredLink(network, port))
+			listWrittenNetworks(design, unique(ends.map(({device}) => device)))
+				.filter(other => !isPreferredLink(network, other.ends))
+				.filter(({over}) => ends.every(({device, port}) => port !== portOn(over, device)))
+				.filter(({over}) => isBetter(network, {ends, over}, problem))
 				.filter(
-					port => !ends.some(end => end.port === port) && isBetter(network, {ends, port}, problem),
-				)
-				.filter(
-					port =>
+					other =>
 						problem.losses.length === 0 ||
-						ends.every(({device}) => nicsBeneath(network, {device, port}).length > 1),
+						other.ends.every(end => nicsBeneath(network, end).length > 1),
 				)
 				.slice(0, 1)
-				.map(port =>
+				.map(other =>
 					defineRepair({
 						id: `storage-elsewhere:${name}`,
-						title: `Move ${storeText(name)} to ${networkText(network, port)}.`,
-						weakens: `Storage shares ${port} with ${carriesCorosync(port) ? 'corosync' : 'its other traffic'}.`,
-						...(carriesCorosync(port) && {costTierMin: COST_TIERS.lastResort}),
-						change: draft => rewriteStorageOvers(draft, () => port, name),
+						title: `Move ${storeText(name)} to ${networkText(network, other.over)}.`,
+						weakens: describeSharing(network, other),
+						...(hasLinkOn(network, other.ends) && {costTierMin: COST_TIERS.lastResort}),
+						change: draft => rewriteStorageOvers(draft, () => other.over, name),
 					}),
 				),
 		);
 	},
 };
 
-/** Whether the store's servers reach each other over `port` privately and no worse than now, both with all parts working and after each failure. */
+/** Returns `null` for a network that nothing uses. */
+function describeSharing(network: Network, {name, ends}: CommonNetwork): string | null {
+	const isUsed = ends
+		.flatMap(end => [end, ...nicsBeneath(network, end)])
+		.some(end => portRole(network, end) !== null);
+	const others = hasLinkOn(network, ends) ? 'corosync' : 'its other traffic';
+	return isUsed ? `Storage shares ${name} with ${others}.` : null;
+}
+
+/** Whether the store's servers reach each other over this network privately and no worse than now, both with all parts working and after each failure. */
 function isBetter(
 	network: Network,
-	{ends, port}: {readonly ends: readonly StackEnd[]; readonly port: string},
+	{ends, over}: {readonly ends: readonly StackEnd[]; readonly over: InterfaceChoice},
 	{losses, cause}: ProblemToRepair,
 ): boolean {
 	const removals = [NOTHING_REMOVED, ...losses.flatMap(({after}) => after?.removal ?? [])];
@@ -145,7 +162,8 @@ function isBetter(
 			.every(other => {
 				const from = first?.device ?? other.device;
 				const address =
-					lookupOf(network).ports.get(`${other.device}.${port}`)?.addresses[0]?.address ?? '';
+					lookupOf(network).ports.get(`${other.device}.${portOn(over, other.device) ?? ''}`)
+						?.addresses[0]?.address ?? '';
 				const [path, before] = [
 					pathTo(network, {from, address}, removal),
 					pathTo(network, {from, address: other.address}),

@@ -1,14 +1,15 @@
 import type {CableId} from '../../../core/ids.ts';
 import {minOf} from '../../../core/lists.ts';
+import type {InterfaceChoice} from '../../../model/network/interface-choice.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {overlaysOn, pathFigures} from '../../../model/network/queries/figures.ts';
-import {cableOf, portOf, memberIds} from '../../../model/network/queries/lookup.ts';
+import {cableOf, portKey, portOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
 import {queuesOf} from '../../../model/network/queries/shared-queues.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {isTunnel, type RouteChannel} from '../../../model/workload/traffic/channels.ts';
-import {type RepairKind, commonPorts, type DesignAsWritten} from '../_change.ts';
+import {type RepairKind, listWrittenNetworks, type DesignAsWritten} from '../_change.ts';
 import {kindsIn, loadedTrip} from './_loaded-link.ts';
 import {proposeTrafficMove} from './_move-traffic.ts';
 import {cablesOfLinks, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
@@ -34,12 +35,15 @@ export const trafficNetwork: RepairKind = {
 type Wanted = {readonly full: readonly RouteChannel[]; readonly isBackup: boolean};
 
 /** The fastest interface whose paths avoid the full cables and tunnels, and corosync's preferred link; one that carries no corosync link comes first. */
-function findFreePort(design: DesignAsWritten, {full, isBackup}: Wanted): string | undefined {
+function findFreePort(
+	design: DesignAsWritten,
+	{full, isBackup}: Wanted,
+): InterfaceChoice | undefined {
 	const {network} = design;
 	const backupServer = network.traffic.backup?.ends.slice(0, 1).map(({device}) => device) ?? [];
 	const members = memberIds(network);
 	const receivers = isBackup ? backupServer : members;
-	const onRings = new Set(network.cluster?.rings.map(({over}) => over));
+	const onRings = new Set(network.cluster?.rings.flatMap(({addresses}) => addresses.map(portKey)));
 	const isFull = (id: CableId): boolean =>
 		(['aToB', 'bToA'] as const)
 			.flatMap(direction => queuesOf(network, {cable: cableOf(network, id), direction}))
@@ -51,8 +55,8 @@ function findFreePort(design: DesignAsWritten, {full, isBackup}: Wanted): string
 	const ofPreferredLink = new Set(
 		[...cablesOfLinks(network, linksInUse(network))].map(({cable}) => cable),
 	);
-	const candidates = commonPorts(design, receivers).flatMap(port => {
-		const paths = receivers.flatMap(device => pathsTo(network, {device, port}));
+	const candidates = listWrittenNetworks(design, receivers).flatMap(({over, ends}) => {
+		const paths = ends.flatMap(end => pathsTo(network, end));
 		const usable = paths.filter(path => path !== null);
 		return usable.length < paths.length ||
 			usable.flatMap(cablesOf).some(isFull) ||
@@ -60,8 +64,8 @@ function findFreePort(design: DesignAsWritten, {full, isBackup}: Wanted): string
 			usable.flatMap(cablesOf).some(cable => ofPreferredLink.has(cable))
 			? []
 			: {
-					port,
-					isOnRing: usable.some(({fromPort}) => onRings.has(fromPort.port)),
+					over,
+					isOnRing: usable.some(({fromPort}) => onRings.has(portKey(fromPort))),
 					rateBps: minOf(
 						usable.map(path => pathFigures(network, path).rateBps ?? Number.MAX_VALUE),
 					),
@@ -69,7 +73,7 @@ function findFreePort(design: DesignAsWritten, {full, isBackup}: Wanted): string
 	});
 	return candidates.sort(
 		(a, b) => Number(a.isOnRing) - Number(b.isOnRing) || b.rateBps - a.rateBps,
-	)[0]?.port;
+	)[0]?.over;
 }
 
 /** The paths to a port from every other member. */

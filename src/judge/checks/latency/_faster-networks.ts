@@ -3,9 +3,10 @@ import {maxOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
-import {deviceOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
+import {portOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
+import {listCommonNetworks} from '../../../model/workload/common-networks.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 
 /** Another network counts as faster only if its delay is below this share of the link's. With a smaller gain, it is taken to span the same distance. */
@@ -13,23 +14,14 @@ export const DELAY_SHARE_MAX = 0.5;
 
 /** Finds the interfaces, such as `eth1` of every node, that join all nodes with a round trip below 2 ms, and are much faster than the link in use. */
 export const fasterNetworks = memoize((network: Network) => {
-	const nodes = memberIds(network);
-	const [names = [], ...others] = nodes.map(node =>
-		deviceOf(network, node).ports.flatMap(({name, addresses}) =>
-			addresses.length > 0 ? name : [],
-		),
-	);
 	const usedMs = maxOf(
 		linksInUse(network).map(({addresses}) => delayMsOf(network, addresses)),
 		0,
 	);
-	return names
-		.filter(name => others.every(portNames => portNames.includes(name)))
-		.map(port => ({port, ends: nodes.map(device => ({device, port}))}))
-		.filter(({ends}) => {
-			const delayMs = delayMsOf(network, ends);
-			return delayMs < DELAY_SHARE_MAX * usedMs && isBelowTarget(2 * delayMs);
-		});
+	return listCommonNetworks(network).filter(({ends}) => {
+		const delayMs = delayMsOf(network, ends);
+		return delayMs < DELAY_SHARE_MAX * usedMs && isBelowTarget(2 * delayMs);
+	});
 });
 
 /**

@@ -108,7 +108,7 @@ function pingBeneathText(network: Network, {from, to, path}: PairBudget): string
 function shorterPathText(network: Network): string {
 	const [faster] = fasterNetworks(network);
 	if (faster !== undefined) {
-		return `run corosync over a network that is as fast as ${faster.port}, and carries no storage`;
+		return `run corosync over a network that is as fast as ${faster.name}, and carries no storage`;
 	}
 	const slowest = largest(ringBudgets(network), ({typicalMs}) => typicalMs);
 	const ofPath = slowest === undefined ? null : detourText(network, slowest);

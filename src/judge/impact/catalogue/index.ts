@@ -4,3 +4,4 @@ export type {Failure, FaultStep} from './failure.types.ts';
 export {failuresOf, findFailure, isSmallPart, tableFailuresOf} from './failures.ts';
 export {failureFrom} from './small-parts.ts';
 export {powerOffStep, stepsOfDomain, unplugStep} from './steps.ts';
+export {listSilentCables} from './silent.ts';

@@ -15,6 +15,8 @@ export function chooseRemedies(
 ): readonly SilentRemedy[] {
 	const ofBonds = cables
 		.flatMap(cable => listBondsOn(network, cable))
+		// A bond that loses all its cables has none to fail over to.
+		.filter(bond => plugsBeneath(network, bond).some(({cable}) => !cables.includes(cable.id)))
 		.flatMap(bond => {
 			const kind = chooseForBond(network, bond);
 			return kind === null ? [] : {kind, bond};

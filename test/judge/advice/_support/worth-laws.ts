@@ -1,6 +1,7 @@
 /** The laws that the owner is better off after the steps, and is told all that they cost. */
 import assert from 'node:assert';
 import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
+import {isUnformed} from '../../../../src/judge/scoring/answers/state-and-mark.ts';
 import type {Judgement} from '../../../../src/judge/scoring/judge.ts';
 import type {NextStep} from '../../../../src/judge/scoring/next-steps.ts';
 import {github} from '../../../../src/report/formats/github.ts';
@@ -56,7 +57,7 @@ export function falseCures(
 	const statedLosses = steps.flatMap(({stillLost = [], drawback}) =>
 		drawback?.includes(' still ') === true ? stillLost : [],
 	);
-	return before.consequences
+	return (isUnformed(before) ? [] : before.consequences)
 		.filter(old => old.status === 'violated' && old.part !== 'node' && lostGuests(old).length > 0)
 		.filter(old => {
 			const row = after.consequences.find(({id, status}) => id === old.id && status !== 'violated');
