@@ -24,7 +24,8 @@ export function describeStepDrawbacks(
 	const {proposals, before, between} = repairStep;
 	const {weakens} = proposal;
 	const isFirstWith = (shows: (change: BeforeAndAfter) => boolean): boolean =>
-		proposal === proposals.at(between.findIndex(after => after && shows({before, after})));
+		proposal ===
+		proposals.at(between.findIndex(after => after !== undefined && shows({before, after})));
 	const isNeeded = plan.needed.includes(repairStep);
 	const end = isNeeded ? plan.unblocked : repairStep.after;
 	const lostByStep = findLostFailoverIn(repairStep, end);
@@ -34,8 +35,7 @@ export function describeStepDrawbacks(
 		.filter(row => isClaimed(row, repairStep))
 		.filter(row => isFirstWith(change => stillLostIn(change).some(({id}) => id === row.id)));
 	const left = describeStillLost(rows, end.judgement);
-	const {text: harm = null, newRisks = []} =
-		proposal === proposals.at(-1) ? describeOtherHarm(repairStep, plan) : {};
+	const {text: harm, newRisks} = describeOtherHarm(proposal, repairStep, plan);
 	return {
 		drawback: joinSentences(weakens, left, lost?.text, harm),
 		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm)}),
@@ -44,7 +44,10 @@ export function describeStepDrawbacks(
 	};
 }
 
-function describeOtherHarm(repairStep: RepairStep, plan: RepairPlan) {
+function describeOtherHarm(proposal: Proposal, repairStep: RepairStep, plan: RepairPlan) {
+	if (proposal !== repairStep.proposals.at(-1)) {
+		return {text: null, newRisks: []};
+	}
 	const {text, newRisks} = plan.needed.includes(repairStep)
 		? neededHarm(repairStep, plan)
 		: harmIn(repairStep);

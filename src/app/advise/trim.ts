@@ -191,7 +191,10 @@ function isHarmless(offer: Offer, saving: Saving): boolean {
 	);
 }
 
-/** Forecasts other pieces in place of the offer's. Returns `undefined` if they do not fit, or bring back a blocker or a guest's harm that the `whole` offer is rid of. */
+/**
+ * Forecasts other pieces in place of the offer's. Returns `undefined` if they do not fit, or bring back a blocker or a guest's harm
+ * that the `whole` offer is rid of.
+ */
 function forecastWithoutBlockers(
 	{search, pieces, blockersOf}: Offer,
 	others: readonly Piece[],

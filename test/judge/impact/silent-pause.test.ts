@@ -101,7 +101,9 @@ test('the remedy names a LAG with the switches that it joins', t => {
 	const design = cephOnLacp('fast').replace('lag: san-peer, lacpRate: fast', 'lag: san-peer');
 	const {network} = openDesign(design);
 	const cables = network.cables.map(({id}) => id).filter(id => id.includes('san-peer'));
-	t.deepEqual(chooseRemedies(network, cables), [
+	t.deepEqual(chooseRemedies(network, cables.slice(0, 1)), [
 		{kind: 'fast-lacp', bonds: [], lags: [{name: 'san-peer', switches: ['san1', 'san2']}]},
 	]);
+	// If all its cables are silent, it has none to fail over to.
+	t.deepEqual(chooseRemedies(network, cables), [{kind: 'watch', bonds: []}]);
 });

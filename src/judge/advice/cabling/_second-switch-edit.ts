@@ -97,9 +97,6 @@ function copyTrunk(draft: DesignSpec, plan: Plan, trunk: Trunk): void {
 		cable.lag ??= freeLag(draft, `${far}-lag`);
 		second.lag = cable.lag;
 	} else {
-		const [name = ''] =
-			Object.entries(draft.cables ?? {}).find(([, line]) => line === second) ?? [];
-		leaveLag(draft, name);
 		enableSpanningTree(draft, newSwitch);
 	}
 }
@@ -116,8 +113,11 @@ function layLine(
 	if (!isSpared(plan, [from, far])) {
 		return addCableLike(draft, ends, cable);
 	}
-	const moved = findMovableLine(draft, [from, far])?.cable;
-	return moved && Object.assign(moved, {ends: [...ends]});
+	const moved = findMovableLine(draft, [from, far]);
+	if (moved !== undefined && plan.avoidsMlag) {
+		leaveLag(draft, moved.name);
+	}
+	return moved && Object.assign(moved.cable, {ends: [...ends]});
 }
 
 function copyUplinks(draft: DesignSpec, name: string, partner: string): void {

@@ -2,11 +2,11 @@ import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
 import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
-import type {Network} from '../../../model/network/network.types.ts';
-import {lookupOf} from '../../../model/network/queries/lookup.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
 import {switchGroups} from '../../../model/network/queries/mlag.ts';
 import {portRole} from '../../../model/workload/roles.ts';
-import {nicKeysBeneath} from './_cabling.ts';
+import {nicKeysBeneath, nicsBeneath} from './_cabling.ts';
 import {listWrittenBonds, type WrittenBonds} from './_bond.ts';
 import {findBetterBondMode} from './_bond-modes.ts';
 import type {DesignAsWritten, Repair, RepairKind} from '../_change.ts';
@@ -28,17 +28,17 @@ function carriesOnlyJobsToOneSwitch(
 	{network}: DesignAsWritten,
 	{server, nic, farEnds}: WrittenBonds[number],
 ): boolean {
-	const bond = network.devices.flatMap(({id}) => (id === server ? {device: id, port: nic} : []));
-	const role = bond.map(end => portRole(network, end))[0] ?? '';
+	const nics = network.devices.flatMap(({id}) =>
+		id === server ? nicsBeneath(network, {device: id, port: nic}) : [],
+	);
 	const corosyncNics = nicKeysBeneath(
 		network,
 		network.cluster?.rings.flatMap(({addresses}) => addresses) ?? [],
 	);
-	return (
-		unique(farEnds).length === 1 &&
-		['backup', 'migration', 'replication'].includes(role) &&
-		!nicKeysBeneath(network, bond).some(key => corosyncNics.includes(key))
-	);
+	const carriesOnlyJobs = (end: PortRef): boolean =>
+		['backup', 'migration', 'replication'].includes(portRole(network, end) ?? '') &&
+		!corosyncNics.includes(portKey(end));
+	return unique(farEnds).length === 1 && nics.every(carriesOnlyJobs);
 }
 
 /** Speeds up the slow ones of these bonds, and the slow LAGs between switches. */

@@ -104,8 +104,11 @@ test('second switches in two rooms use the present lines, and make a third coros
 test('a second switch gets a cable from every node, and not only from the one that has a bond', t => {
 	const text = fixture('one-bonded-node');
 	const design = openDesign(text);
-	t.like(neededIn(text), [{change: 'second-switch:sw'}]);
-	const repaired = withProposals(design, changesOfRepair(design, ['second-switch:sw']) ?? []);
+	t.like(neededIn(text), [{change: 'second-switch:sw:without-mlag'}]);
+	const repaired = withProposals(
+		design,
+		changesOfRepair(design, ['second-switch:sw:without-mlag']) ?? [],
+	);
 	const cables = Object.values(specOf(repaired?.text ?? '').cables ?? {});
 	const reached = cables.flatMap(({ends}) => (ends.includes('sw2') ? ends : []));
 	for (const node of ['pve1', 'pve2', 'pve3', 'pve4']) {

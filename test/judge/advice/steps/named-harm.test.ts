@@ -87,7 +87,7 @@ test('a step says that users have to leave their switch, and what happens to tho
 
 test('a present network gives a free corosync link, whatever its NICs are called', t => {
 	const text = withRenamedNics(onOneSwitch({more: 'accept: {"switch:core": a spare}'}), 1);
-	const link = stepsOf(text).find(({change}) => change?.startsWith('second-ring-link'));
+	const link = stepsOf(text).find(({change = ''}) => change.startsWith('second-ring-link'));
 	t.like(link, {isFree: true});
 	t.regex(link?.text ?? '', /eno1\/eno91|eno91\/eno1/);
 });
@@ -127,12 +127,12 @@ test('fast LACP leaves out a bond on one switch that no guest waits for', t => {
     role: bystander
     interfaces:
       eth1..2: {}
-      bond0: {kind: bond, ports: [eth1, eth2], mode: 802.3ad, address: 10.0.0.50/24}
+      bond0: {kind: bond, ports: [eth1, eth2], mode: 802.3ad, address: 10.0.5.50/24}
 switches:`,
 		)
 		.replace(
 			'stack:',
-			'  vault1..2: {ends: [vault.eth$n, core]}\ntraffic: {backup: {to: vault}}\nstack:',
+			'  vault1..2: {ends: [vault.eth$n, side]}\ntraffic: {backup: {to: vault}}\nstack:',
 		);
 	const {nextSteps, silentRemedy} = check(text).result;
 	const expected = 'Set the LACP rate of bond0 on each node to fast, also on the switches.';

@@ -90,9 +90,11 @@ test('where only MLAG would cure a failure, keeping quorum is enough, and says w
 	t.deepEqual(brokenLaws(bonded()), []);
 });
 
-test('an MLAG peer may take a second new switch', t => {
-	const [step] = stepsOf(bonded({switches: 'top1: {}', second: 'top1'}));
-	t.deepEqual(step?.toBuy.slice(0, 2), ['1 switch', '1 more switch (if yours lacks MLAG)']);
+test('an MLAG peer may take a second new switch, and comes after an ordinary one', async t => {
+	const {advice} = await advise(bonded({switches: 'top1: {}', second: 'top1'}));
+	t.is(advice.turning[0]?.changes[0]?.id, 'second-switch:top1:without-mlag');
+	const peer = advice.tried.find(({changes}) => changes[0]?.id === 'second-switch:top1');
+	t.deepEqual(peer?.toBuy?.slice(0, 2), ['1 switch', '1 more switch (if yours lacks MLAG)']);
 });
 
 test('faster ports may take faster switches', t => {
