@@ -43,6 +43,17 @@ export const CORRECTED_RESULTS: readonly Correction[] = [
 	},
 	{
 		version: '0.13.0',
+		changelog: 'Fast LACP is not offered against a hung switch that has all cables of the bond',
+		paths: ['consequences[*].silent.remedies[*]'],
+	},
+	{
+		version: '0.13.0',
+		changelog: 'It tries active-backup and RSTP before MLAG',
+		paths: ['findings[ring-and-storage].repair[*]'],
+		calls: /stretched-ceph/,
+	},
+	{
+		version: '0.13.0',
 		changelog: "A test's headline names its worst harm",
 		paths: ['tests[split-brain].harm[*].kind'],
 	},
