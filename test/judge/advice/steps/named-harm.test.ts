@@ -134,9 +134,11 @@ switches:`,
 			'stack:',
 			'  vault1..2: {ends: [vault.eth$n, side]}\ntraffic: {backup: {to: vault}}\nstack:',
 		);
-	const {nextSteps, silentRemedy} = check(text).result;
+	const {silentRemedy} = check(
+		text.replace('[{over: vmbr0}]', '[{over: eno1}, {over: vmbr0}]'),
+	).result;
 	const expected = 'Set the LACP rate of bond0 on each node to fast, also on the switches.';
-	t.is(nextSteps.find(({change}) => change === 'lacp-fast')?.text, expected);
+	t.is(stepsOf(text).find(({change}) => change === 'lacp-fast')?.text, expected);
 	t.is(silentRemedy?.text, expected);
 });
 
