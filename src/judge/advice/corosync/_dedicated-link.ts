@@ -6,7 +6,6 @@ import {writeLine} from '../../../model/edit/cables.ts';
 import {routeBetween} from '../../../model/edit/routes.ts';
 import {writtenDevices, freeName, linesAt} from '../../../model/edit/spec.ts';
 import {addNetwork, commonSpareNic, editableLinks} from '../../../model/edit/switches.ts';
-import {interfaceNames} from '../../../model/network/interface-choice.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
@@ -41,8 +40,10 @@ export function proposeDedicatedLinks(
 	}
 	const servers = memberIds(network);
 	const spare = commonSpareNic(spec, servers);
-	const ports =
-		spare === undefined ? 'a new NIC in each node' : `the spare port ${interfaceNames(spare)}`;
+	const namedPort = typeof spare === 'string' ? spare : undefined;
+	const sparePorts =
+		namedPort === undefined ? 'a spare port of each node' : `the spare port ${namedPort}`;
+	const ports = spare === undefined ? 'a new NIC in each node' : sparePorts;
 	return listWirings(design, problem).map(({id, words, switchOf, addSwitches}) => {
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
@@ -56,7 +57,7 @@ export function proposeDedicatedLinks(
 		return defineRepair({
 			id: `second-ring-link:${id}`,
 			title: `Add a ${nth} corosync link over ${words}, on ${ports}${hasKnet(spec) ? ', and let corosync prefer it' : ''}.`,
-			namedPort: spare,
+			namedPort,
 			suffices: 'small-switch',
 			change,
 		});
