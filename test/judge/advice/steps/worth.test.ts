@@ -94,7 +94,7 @@ test('an MLAG peer may take a second new switch, and comes after an ordinary one
 	const {advice} = await advise(bonded({switches: 'top1: {}', second: 'top1'}));
 	t.is(advice.turning[0]?.changes[0]?.id, 'second-switch:top1:without-mlag');
 	const peer = advice.tried.find(({changes}) => changes[0]?.id === 'second-switch:top1');
-	t.deepEqual(peer?.toBuy?.slice(0, 2), ['1 switch', '1 more switch (if yours lacks MLAG)']);
+	t.deepEqual(peer?.toBuy.slice(0, 2), ['1 switch', '1 more switch (if yours lacks MLAG)']);
 });
 
 test('faster ports may take faster switches', t => {
