@@ -227,11 +227,12 @@ function forecastOf(
 		judgement: known?.judgement ?? judge({network: design.network, runs: []}),
 	};
 	variants.set(design, known ?? variant);
-	return known !== undefined && idsOf(known) === idsOf(variant) ? known : variant;
+	return known !== undefined && wordsOf(known) === wordsOf(variant) ? known : variant;
 }
 
-const idsOf = ({proposals}: Pick<Variant, 'proposals'>): string =>
-	String(proposals.map(({id}) => id));
+/** Changes with the same ids can reach one design and yet divide its parts differently, once an earlier one is trimmed. */
+const wordsOf = ({proposals}: Pick<Variant, 'proposals'>): string =>
+	String(proposals.map(({id, title, costs}) => [id, title, costs]));
 
 /** Lists the repairs for what an attempt has left of the finding, and for its side effects. An attempt that did not help is not extended. */
 function listFurtherAttempts(

@@ -61,9 +61,9 @@ export type Repair = {
 	readonly change: (draft: DesignSpec) => void;
 };
 
-/** A repair whose title may be written from the edited design. */
+/** A repair whose title may be written from the design after and before its edit. */
 export type AnyRepair = Omit<Repair, 'title' | 'listLeaner'> & {
-	readonly title: string | ((after: DesignSpec) => string);
+	readonly title: string | ((after: DesignSpec, before: DesignSpec) => string);
 	readonly listLeaner?: () => readonly AnyRepair[];
 };
 

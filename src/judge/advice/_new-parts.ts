@@ -6,7 +6,12 @@ import {listingControllers} from '../../model/edit/arrays.ts';
 import {poweredDevices} from '../../model/edit/power.ts';
 import {QUALITY_KEYS} from '../../model/edit/prices.ts';
 import {joinsSites, siteOf} from '../../model/edit/routes.ts';
-import {type CableOrUplink, deviceOfEnd, writtenCablesAndUplinks} from '../../model/edit/spec.ts';
+import {
+	type CableOrUplink,
+	deviceOfEnd,
+	writtenCablesAndUplinks,
+	writtenNodes,
+} from '../../model/edit/spec.ts';
 import {serverRateAt, switchRate} from '../../model/edit/speeds.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
@@ -148,6 +153,7 @@ function buyLines(difference: Difference): readonly PartToBuy[] {
 	const {before, after, suffices, lines} = difference;
 	const routeOf = (spec: DesignSpec, {section, ends}: CableOrUplink): string =>
 		joinsSites(spec, ends) ? String(ends.map(end => siteOf(spec, end) ?? '').sort()) : section;
+	const nodeSites = writtenNodes(after).map(node => siteOf(after, node));
 	const oldLines = new Map(listLines(before).map(line => [line.name, line]));
 	const routes = new Map(lines.map(line => [line.name, routeOf(after, line)]));
 	const isKept = (old: CableOrUplink): boolean => routes.get(old.name) === routeOf(before, old);
@@ -169,7 +175,9 @@ function buyLines(difference: Difference): readonly PartToBuy[] {
 				before.uplinks?.[line.name] === undefined;
 			return isOrdered ? asPart('uplinks', line) : [];
 		}
-		const longLine = suffices === 'slow-line' ? 'slowLines' : 'lines';
+		// Only the line to a witness may be slow, and not one between the nodes' sites that the same repair lays.
+		const isToWitness = line.ends.some(end => !nodeSites.includes(siteOf(after, end)));
+		const longLine = suffices === 'slow-line' && isToWitness ? 'slowLines' : 'lines';
 		return asPart(joinsSites(after, line.ends) ? longLine : 'cables', line);
 	});
 	const upgraded = lines.filter(line =>

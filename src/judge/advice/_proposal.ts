@@ -40,7 +40,9 @@ export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Prop
 			...repair,
 			repair,
 			madeFor: design.spec,
-			title: [titleOf(repair, after), portsText, powerText, optionsText].filter(Boolean).join(' '),
+			title: [titleOf(repair, after, design.spec), portsText, powerText, optionsText]
+				.filter(Boolean)
+				.join(' '),
 			parts,
 			purchase,
 			costs:

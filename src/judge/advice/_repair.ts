@@ -9,8 +9,8 @@ export const defineRepair = ({
 	...rest
 }: Omit<Repair, 'weakens'> & Partial<Pick<Repair, 'weakens'>>): Repair => ({...rest, weakens});
 
-export const titleOf = ({title}: AnyRepair, after: DesignSpec): string =>
-	typeof title === 'string' ? title : title(after);
+export const titleOf = ({title}: AnyRepair, after: DesignSpec, before: DesignSpec): string =>
+	typeof title === 'string' ? title : title(after, before);
 
 const NAMED_MAX = 8;
 

@@ -56,13 +56,19 @@ export const fatesWithout = (network: Network, lost: readonly DeviceId[]) =>
 		canUse: (store, server) => findStore(network, store)?.clients?.includes(server) ?? true,
 	});
 
-/** The memory that each server needs once the guests are where their fates send them, whether they fit there or not. */
+/**
+ * The memory that each server needs once the guests are where their fates send them, whether they fit there or not.
+ * A replicated guest that the HA manager may send to a node without its disk counts at its replica, the only place where it can start.
+ */
 export const loadsAfter = (
 	network: Network,
 	fates: ReadonlyMap<Guest, Fate>,
 ): ReadonlyMap<DeviceId, MemoryLoad> =>
 	memoryLoads(network, guest => {
 		const target = fates.get(guest)?.target;
+		if (target?.kind === 'no-disk' && target.node !== null && guest.replication !== null) {
+			return reachableHosts(guest).find(host => host !== guest.server);
+		}
 		return target?.kind === 'node' || target?.kind === 'no-memory' || target?.kind === 'too-large'
 			? target.node
 			: guest.server;

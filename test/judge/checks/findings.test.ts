@@ -42,7 +42,11 @@ for (const [name, causes, remedy] of [
 	],
 	['a43-ha-on-local-disks', 'pinned', /from local storage to Ceph/],
 	['c15-apart-within-loose-pair', 'affinity', /remove the node affinity rule/],
-	['c21-bmc-dies-with-the-strip', 'unfenced', /two power supplies, one on pdu-a and one on pdu-b/],
+	[
+		'c21-bmc-dies-with-the-strip',
+		'unfenced',
+		/a second power supply, with one on pdu-a and one on pdu-b/,
+	],
 ] as const) {
 	test(`${name} has one cause, and the remedy for it`, t => {
 		const found = finding(flawed(name));

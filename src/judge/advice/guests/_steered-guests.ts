@@ -4,15 +4,18 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {pilesUpInRollingReboot} from '../../../model/workload/maintenance.ts';
-import type {DesignAsWritten, Repair} from '../_change.ts';
+import type {DesignAsWritten, AnyRepair} from '../_change.ts';
 import {applyEditToSpec, compileSpecIfValid} from '../_edited.ts';
-import {defineRepair, formatNamesBriefly, unique} from '../_repair.ts';
+import {formatNamesBriefly, titleOf, unique} from '../_repair.ts';
 
 /** The guests that one failure moves, and the nodes that they overload. */
 export type Overflow = {readonly guests: readonly Guest[]; readonly full: readonly DeviceId[]};
 
 /** Adds the rules to a repair that buys what they cannot save. Without one, the rules are the whole repair. */
-export function steerGuests(overflows: readonly Overflow[], rest: Repair | undefined): Repair {
+export function steerGuests(
+	overflows: readonly Overflow[],
+	rest: AnyRepair | undefined,
+): AnyRepair {
 	const avoided = unique(overflows.flatMap(({guests}) => guests))
 		.map(guest => {
 			const full = overflows.flatMap(one => (one.guests.includes(guest) ? one.full : []));
@@ -27,23 +30,25 @@ export function steerGuests(overflows: readonly Overflow[], rest: Repair | undef
 			`${formatNamesBriefly(same.map(({guest}) => guest.name))} off ${formatNamesBriefly(same[0].nodes)}`,
 	);
 	const title = `Keep ${clauses.join(', and ')}, with node affinity rules: the other nodes have room.`;
-	return defineRepair({
+	return {
 		id: 'more-memory:node-rules',
+		weakens: null,
 		...rest,
-		title: rest === undefined ? title : `${rest.title} ${title}`,
+		title:
+			rest === undefined ? title : (after, before) => `${titleOf(rest, after, before)} ${title}`,
 		listLeaner: () => (rest?.listLeaner?.() ?? []).map(leaner => steerGuests(overflows, leaner)),
 		mustDoAsWell: true,
 		change(draft) {
 			rest?.change(draft);
 			avoided.forEach(({guest, nodes}) => leaveOut(draft, guest, nodes));
 		},
-	});
+	};
 }
 
 /** Drops the leaner forms of a repair that set node rules under which a rolling reboot overfills a node. */
-export function withoutPilingRules(design: DesignAsWritten, repair: Repair): Repair {
+export function withoutPilingRules(design: DesignAsWritten, repair: AnyRepair): AnyRepair {
 	const rulesOf = ({services}: DesignSpec): string => JSON.stringify(services);
-	const isSafe = (form: Repair): boolean => {
+	const isSafe = (form: AnyRepair): boolean => {
 		const draft = applyEditToSpec(design, form);
 		const hasNewRules = draft !== null && rulesOf(draft) !== rulesOf(design.spec);
 		const edited = hasNewRules ? compileSpecIfValid(draft) : null;

@@ -1,6 +1,8 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {parseMemoryBytes} from '../../../core/units.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {
@@ -9,8 +11,8 @@ import {
 	type ServerMemory,
 	serverMemory,
 } from '../../../model/workload/capacity.ts';
-import type {Repair, RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import type {AnyRepair, RepairKind} from '../_change.ts';
+import {formatNamesBriefly, titleOf, unique} from '../_repair.ts';
 import {type Loads, memoryAfterFailures} from './_loads.ts';
 import {installedGiB, orderableGiB} from './_modules.ts';
 import {setGroup} from './_replica-groups.ts';
@@ -61,7 +63,7 @@ function hasRoomElsewhere(loads: Loads): boolean {
 }
 
 /** Returns `undefined` if no node is short of memory in these situations. */
-function buyMemory(network: Network, situations: readonly Loads[]): Repair | undefined {
+function buyMemory(network: Network, situations: readonly Loads[]): AnyRepair | undefined {
 	const memory = serverMemory(network);
 	const overloads = situations
 		.flatMap(loads => [...loads])
@@ -94,24 +96,15 @@ const canMoveTo = ({server, group, replication}: Guest, host: DeviceId): boolean
 	host !== server && group.includes(host) && (replication?.devices.includes(host) ?? true);
 
 /** `guests` are those that a failure moves to a node without room. */
-function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): Repair {
+function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): AnyRepair {
 	// Between such nodes only the name decides, until one gets another guest. So all of them grow, or none.
 	const alike = [
 		...groupBy(short, node => String([node.totalBytes, node.guestBytes, node.guestCount])).values(),
 	];
-	const sentences = [...groupBy(short, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
-		const [{totalBytes}] = same;
-		const isAlike = same.every(other => other.totalBytes === totalBytes);
-		const from = isAlike ? `from ${formatGiB(installedGiB(totalBytes) * GIB)} ` : '';
-		const needGiB = Math.max(...same.map(other => other.needGiB));
-		const need =
-			sizeGiB > needGiB ? `; ${oneOrMany(same, 'it', 'a node')} needs ${needGiB} GiB` : '';
-		const servers = formatNamesBriefly(same.map(({server}) => server));
-		return `Raise the memory ${from}to ${sizeGiB} GiB on ${oneOrMany(same, '', 'each of ')}${servers}${need}.`;
-	});
-	return defineRepair({
+	return {
 		id: `more-memory:${Math.max(...short.map(({sizeGiB}) => sizeGiB))}GiB`,
-		title: sentences.join(' '),
+		title: (_, before) => describeRaise(short, before),
+		weakens: null,
 		listLeaner: () =>
 			[
 				...(alike.length > 1 ? alike : []).map(spared =>
@@ -126,11 +119,30 @@ function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): Repa
 			short.forEach(({server, sizeGiB}) =>
 				Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),
 			),
+	};
+}
+
+/** The present sizes are read from the design, since an earlier step may have changed them. */
+function describeRaise(short: readonly Shortage[], {servers}: DesignSpec): string {
+	const presentGiB = ({server}: Shortage): number =>
+		installedGiB(parseMemoryBytes(servers[server]?.resources?.memory ?? '') ?? 0);
+	const sentences = [...groupBy(short, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
+		const [oldGiB = 0, ...otherSizes] = unique(same.map(presentGiB));
+		const from = otherSizes.length === 0 ? `from ${formatGiB(oldGiB * GIB)} ` : '';
+		const needGiB = Math.max(...same.map(other => other.needGiB));
+		const need =
+			sizeGiB > needGiB ? `; ${oneOrMany(same, 'it', 'a node')} needs ${needGiB} GiB` : '';
+		const names = formatNamesBriefly(same.map(({server}) => server));
+		return `Raise the memory ${from}to ${sizeGiB} GiB on ${oneOrMany(same, '', 'each of ')}${names}${need}.`;
 	});
+	return sentences.join(' ');
 }
 
 /** If only one node's guests are too large for the others, a node rule can send them to one of those, and only that one grows. */
-function listSingleTarget(short: readonly Shortage[], guests: readonly Guest[]): readonly Repair[] {
+function listSingleTarget(
+	short: readonly Shortage[],
+	guests: readonly Guest[],
+): readonly AnyRepair[] {
 	const [home, ...otherHomes] = unique(guests.map(({server}) => server));
 	const [target] = short
 		.filter(({server}) => guests.every(guest => canMoveTo(guest, server)))
@@ -143,7 +155,8 @@ function listSingleTarget(short: readonly Shortage[], guests: readonly Guest[]):
 	return [
 		{
 			...raise,
-			title: `${raise.title} Restrict ${names} to ${home} and ${target.server}, with a strict node rule.`,
+			title: (after, before) =>
+				`${titleOf(raise, after, before)} Restrict ${names} to ${home} and ${target.server}, with a strict node rule.`,
 			weakens: `While one of these two nodes is down, ${names} cannot fail over.`,
 			change(draft) {
 				raise.change(draft);

@@ -1,4 +1,5 @@
 /** What is plugged into which power feed, and where the devices that a repair adds are plugged in. */
+import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices, setSupplies, suppliesOf} from '../../../model/edit/power.ts';
 import {drop} from '../../../model/edit/spec.ts';
@@ -94,9 +95,21 @@ export function powerNewDevices(draft: DesignSpec, edit: () => void): string | n
 			return [];
 		}
 		plugInto(draft, device, [feed]);
-		return `the new ${nounOf(draft, device)} from ${asName(feed)}`;
+		return {device, feed};
 	});
-	return plugs.length === 0 ? null : `Power ${joined(unique(plugs))}.`;
+	const clauses = [...groupBy(plugs, ({device}) => nounOf(draft, device))].flatMap(
+		([noun, same]) => {
+			const [{feed: first}, ...others] = same;
+			if (same.every(({feed}) => feed === first)) {
+				return `${others.length === 0 ? 'the' : 'each'} new ${noun} from ${asName(first)}`;
+			}
+			return same.map(({device, feed}) => {
+				const {site} = poweredDevices(draft).get(device) ?? {};
+				return `one new ${noun}${site === undefined ? '' : ` at ${asName(site)}`} from ${asName(feed)}`;
+			});
+		},
+	);
+	return plugs.length === 0 ? null : `Power ${joined(clauses)}.`;
 }
 
 /**

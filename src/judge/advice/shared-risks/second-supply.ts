@@ -148,7 +148,9 @@ function rewire(design: DesignAsWritten, plan: Plan): Repair {
 				]
 			: []),
 		...(dual.length > 0
-			? [`Give ${formatNamesBriefly(dual)} two power supplies, one on ${lost} and one on ${other}.`]
+			? [
+					`Give ${oneOrMany(dual, '', 'each of ')}${formatNamesBriefly(dual)} a second power supply, with one on ${lost} and one on ${other}.`,
+				]
 			: []),
 		...(moved.length > 0
 			? [`Plug ${formatNamesBriefly(moved)} into ${other} instead of ${lost}.`]

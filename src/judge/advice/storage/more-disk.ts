@@ -80,7 +80,7 @@ export function withRoomForCopies(design: DesignAsWritten, proposal: AnyRepair):
 		? proposal
 		: {
 				...proposal,
-				title: after => `${titleOf(proposal, after)} ${disks.title}`,
+				title: (after, before) => `${titleOf(proposal, after, before)} ${disks.title}`,
 				change(draft) {
 					proposal.change(draft);
 					disks.change(draft);

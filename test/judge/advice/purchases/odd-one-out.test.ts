@@ -3,6 +3,7 @@ import test from 'ava';
 import {check, openDesign} from '../../../../src/app/index.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {findSlowCables} from '../../../../src/model/edit/speeds.ts';
+import {workloadText} from '../../../../src/report/summary/workload.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
 
 type Parts = {
@@ -101,6 +102,33 @@ test('memory is bought in modules, also where a node reports a little less than 
 	const [step] = neededIn(cluster({guests: guests.join('\n'), memory: '125GiB', more: CEPH}));
 	t.regex(step?.text ?? '', /^Raise the memory from 128 GiB to 192 GiB on each of n1 to n4/);
 	t.deepEqual(step?.toBuy, ['256 GiB of memory in total']);
+});
+
+test('a replicated guest without a node rule counts at its replica', t => {
+	const guests = [
+		guest('loose', 'n1', 'memory: 30GiB, replication: {to: [n4]}'),
+		replicated('db', ['n4', 'n2'], 20),
+	];
+	t.regex(
+		workloadText(openDesign(cluster({guests: guests.join('\n')}))) ?? '',
+		/node down: 10 GiB of memory on the fullest node, n4/,
+	);
+});
+
+test('after an earlier step is trimmed, a later one names and buys all the memory that it adds', t => {
+	const guests = [
+		replicated('a', ['n1', 'n3'], 40),
+		guest('loose', 'n2', 'memory: 58GiB, replication: {to: [n3]}'),
+		replicated('c', ['n3', 'n1'], 38),
+	];
+	const steps = neededIn(cluster({guests: guests.join('\n')}).replaceAll('n1..4', 'n1..3'));
+	t.deepEqual(
+		steps.filter(({isFree}) => !isFree).map(({text, toBuy}) => [text.split(';')[0], ...toBuy]),
+		[
+			['Raise the memory from 64 GiB to 96 GiB on n1', '32 GiB of memory in total'],
+			['Raise the memory from 64 GiB to 128 GiB on n3', '64 GiB of memory in total'],
+		],
+	);
 });
 
 const NESTED = `
