@@ -9,6 +9,9 @@ import {deviceOfEnd, nicOf} from '../../model/edit/spec.ts';
 import type {DesignAsWritten} from './_change.ts';
 import {portsText} from './_names.ts';
 
+/** Every port is taken to manage this speed. */
+const GIGABIT_BPS = 1e9;
+
 /** Returns `null` if the edit takes no spare port but `named`, which its title has already. */
 export function describeSparePorts(
 	{spec, network}: DesignAsWritten,
@@ -26,7 +29,10 @@ export function describeSparePorts(
 		.filter(({server, nic}) => spareNics(spec, server).includes(nic));
 	const clauses = [...groupBy(taken, ({rate}) => parseRateBps(rate ?? ''))].map(
 		([rateBps, ports]) =>
-			portsText(network, ports) + (rateBps === undefined ? '' : ` at ${formatRateBps(rateBps)}`),
+			portsText(network, ports) +
+			(rateBps === undefined || rateBps <= GIGABIT_BPS
+				? ''
+				: `, which must run at ${formatRateBps(rateBps)}`),
 	);
 	const names = [...groupBy(taken, ({nic}) => nic)];
 	return taken.length === 0

@@ -47,8 +47,11 @@ export const switchRate = (spec: DesignSpec, switches: readonly string[]): strin
 	);
 
 /** Lists the subnets that a NIC carries, through the bonds, bridges and VLANs above it. */
-function subnetsAbove({servers}: DesignSpec, end: string): readonly string[] {
-	const interfaces = Object.entries(servers[deviceOfEnd(end)]?.interfaces ?? {});
+function subnetsAbove({servers, arrays = {}}: DesignSpec, end: string): readonly string[] {
+	const [machine] = [servers, ...Object.values(arrays).map(({controllers}) => controllers)].flatMap(
+		machines => machines[deviceOfEnd(end)] ?? [],
+	);
+	const interfaces = Object.entries(machine?.interfaces ?? {});
 	const above = new Set([nicOf(end)]);
 	for (const name of above) {
 		interfaces
@@ -144,7 +147,14 @@ export function withNewCablesAtSpeed<Outcome>(
 
 function chooseRate(spec: DesignSpec, cable: CableSpec, peers: readonly CableSpec[]) {
 	if (cable.rate !== undefined) {
-		return findPeersRate(spec, cable, peers) ?? cable.rate;
+		// On a new network a copy has no peers, but its model has.
+		const isOrphan = peers.length === 0 && bpsOf(cable.rate) < bpsOf(GIGABIT);
+		const slow = isOrphan
+			? [...findSlowCables(spec)].filter(([{rate}]) => rate === cable.rate)
+			: [];
+		return (
+			findPeersRate(spec, cable, peers) ?? fastestOf(slow.map(([, rate]) => rate)) ?? cable.rate
+		);
 	}
 	// Both ends have to manage it, so the slower switch decides.
 	const [ofSwitches] = cable.ends

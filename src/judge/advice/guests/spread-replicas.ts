@@ -29,7 +29,7 @@ export const spreadReplicas: RepairKind = {
 		const repairs = [few.length > 0 && moveFew(few), all.length > 0 && spreadAll(all)].filter(
 			repair => repair !== false,
 		);
-		return few.length < all.length && few.length <= NAMED_MOVES_MAX
+		return few.length <= all.length && few.length <= NAMED_MOVES_MAX
 			? repairs
 			: repairs.toReversed();
 	},

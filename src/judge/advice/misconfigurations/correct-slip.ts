@@ -1,8 +1,11 @@
+import {formatRateBps} from '../../../core/quantity-text.ts';
 import {asName, joined} from '../../../core/text.ts';
+import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addCableLike, spareNics} from '../../../model/edit/cables.ts';
 import {joinsSites} from '../../../model/edit/routes.ts';
-import {entryOf, isDirect, linesAt} from '../../../model/edit/spec.ts';
+import {deviceOfEnd, entryOf, isDirect, linesAt, writtenNodes} from '../../../model/edit/spec.ts';
+import {findSlowCables} from '../../../model/edit/speeds.ts';
 import {deviceOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import {isNic} from '../../../model/network/queries/nics.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
@@ -29,6 +32,7 @@ export const correctMisconfiguration: RepairKind = {
 			...corrections,
 			...proposeMissingDirectCable(design),
 			...proposeLargerCableMtu(design),
+			...proposeSlowCableRepairs(design),
 		]
 			.slice(0, CORRECTIONS_MAX)
 			.map(proposal => ({...proposal, correctsMisconfiguration: true}));
@@ -80,5 +84,21 @@ function proposeLargerCableMtu({spec, network}: DesignAsWritten): readonly Repai
 		const title = `Raise the MTU of the cable between ${joined(ports)} to ${bytes}, as on those ports.`;
 		const change = (draft: DesignSpec): void => void (entryOf(draft.cables, id).mtu = bytes);
 		return mtu < bytes ? defineRepair({id: `correct-slip:mtu:${id}`, title, change}) : [];
+	});
+}
+
+/** Replaces a trunk, or the cable of an array or another server, that is slower than its peers. A node's is found by comparing the nodes. */
+function proposeSlowCableRepairs({spec}: DesignAsWritten): readonly Repair[] {
+	const [slow, nodes] = [findSlowCables(spec), writtenNodes(spec)];
+	return Object.entries(spec.cables ?? {}).flatMap(([name, cable]) => {
+		const rate = slow.get(cable);
+		return rate === undefined || cable.ends.some(end => nodes.includes(deviceOfEnd(end)))
+			? []
+			: defineRepair({
+					id: `correct-slip:rate:${name}`,
+					title: `Replace the cable ${asName(name)} or its port, so that it runs at ${formatRateBps(parseRateBps(rate) ?? 0)} like the others.`,
+					suffices: 'cable',
+					change: draft => void (entryOf(draft.cables, name).rate = rate),
+				});
 	});
 }

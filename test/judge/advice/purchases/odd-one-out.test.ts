@@ -1,5 +1,6 @@
 /** A plug, replica, rule or link that differs from its siblings is named and undone, and is never the model for a new part. */
 import test from 'ava';
+import {proposalsFor} from '../../../../src/app/design/changed-design.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {findSlowCables} from '../../../../src/model/edit/speeds.ts';
@@ -129,6 +130,38 @@ test('after an earlier step is trimmed, a later one names and buys all the memor
 			['Raise the memory from 64 GiB to 128 GiB on n3', '64 GiB of memory in total'],
 		],
 	);
+});
+
+const SLOW_ARRAY = `
+schemaVersion: 2
+name: slow-array
+servers:
+  n1..3: {interfaces: {lan: {address: 10.0.0.$n/24}, san: {address: 10.5.0.$n/24}}}
+arrays:
+  box:
+    controllers:
+      ca: {interfaces: {p1: {address: 10.5.0.101/24}}}
+      cb: {interfaces: {p1: {address: 10.5.0.102/24}}}
+switches: {lan: {}, san: {}}
+cables:
+  n1..3-lan: {ends: [n$n.lan, lan], rate: 1Gbit}
+  n1..3-san: {ends: [n$n.san, san], rate: 25Gbit}
+  slow: {ends: [ca.p1, san], rate: 100Mbit}
+  sound: {ends: [cb.p1, san], rate: 25Gbit}
+stack:
+  preset: proxmox-ve-9
+  corosync: {links: [{over: lan}]}
+  iscsi: {lun: {target: box, initiators: [n1..3], over: san, protection: cluster-lvm}}
+services: {vm1..3: {server: n$n, storage: 'iscsi:lun', highlyAvailable: true}}
+requirements: {purpose: company-ha}
+`;
+
+test('a controller’s slow port is repaired, and is no model for a second path', t => {
+	const proposals = proposalsFor(SLOW_ARRAY, openDesign(SLOW_ARRAY).network);
+	const ratesOf = (start: string) =>
+		new Set(proposals.find(({id}) => id.startsWith(start))?.parts.map(({rateBps}) => rateBps));
+	t.deepEqual(ratesOf('second-path'), new Set([25e9]));
+	t.deepEqual(ratesOf('correct-slip:rate:slow'), new Set([25e9]));
 });
 
 const NESTED = `
