@@ -28,5 +28,10 @@ for (let seed = 1; seed <= 3 * DRAWS; seed++) {
 		const designs = [realisticDesign(seed), withSlowCables(seed)].map(text => openDesign(text));
 		const results = [...designs, ...designs.map(withStricterLimit)].map(withoutAdvice);
 		t.deepEqual(results.flatMap(hiddenRoundTrips), []);
+		// A mandatory limit is held against every load after every failure, so it shows what a yes may have left out.
+		for (const [index, {answers}] of results.slice(0, designs.length).entries()) {
+			const strictMs = results[designs.length + index]?.answers.latency?.loaded?.highMs ?? 0;
+			t.true(answers.latency?.mark !== 'pass' || strictMs < 2, `${strictMs} ms`);
+		}
 	});
 }

@@ -7,7 +7,13 @@ import {resetText} from '../../engines/outcome/words.ts';
 import {listResetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';
 import {explainFaultOrigin} from './changes/beyond-required.ts';
-import {severityOf, worseConsequence, worstConsequence} from './consequence.ts';
+import {
+	isGuestLoss,
+	severityOf,
+	staysDown,
+	worseConsequence,
+	worstConsequence,
+} from './consequence.ts';
 import type {Cell, Loss, Row} from './consequence.types.ts';
 import {listManualStarts, findViolatingLosses} from './demands.ts';
 import {observedLosses} from './observed/cost.ts';
@@ -90,8 +96,11 @@ function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
 	if (losses.length === 0 && resets.length < 2) {
 		return null;
 	}
+	const downCount = new Set(
+		losses.filter(loss => isGuestLoss(loss) && staysDown(loss)).map(({subject}) => subject),
+	).size;
 	const peak = observationsOf(network, [run]).flatMap(({fault, endOfStepsMs}) =>
-		peakWords(network, run, {fromMs: fault.fromMs, toMs: endOfStepsMs}),
+		peakWords(network, run, {fromMs: fault.fromMs, toMs: endOfStepsMs, downCount}),
 	);
 	const reset = resets.length === 0 ? null : resetText(network, resets);
 	return {

@@ -303,11 +303,17 @@ function describeFurtherStops(
 	];
 }
 
-/** A forecast cannot rule out that storage pauses. But corosync's daemons reset at most their node, which cannot pause a SAN or a NAS. */
+/**
+ * A forecast cannot rule out that storage pauses. But corosync's daemons reset at most their node, which cannot pause a SAN or a NAS, and those of a
+ * QDevice take only its vote.
+ */
 function withoutImpossiblePause(row: Row, {subjects}: Result): Row {
+	const takesOnlyVote =
+		/^daemon:.*\/corosync-q/.test(row.id) && !losesQuorum(row) && row.resetsNodes !== true;
 	const isSpared =
-		/^daemon:.*\/corosync/.test(row.id) &&
-		subjects?.storage.some(store => /^(?:ceph$|gluster:|drbd:)/.test(store)) === false;
+		takesOnlyVote ||
+		(/^daemon:.*\/corosync/.test(row.id) &&
+			subjects?.storage.some(store => /^(?:ceph$|gluster:|drbd:)/.test(store)) === false);
 	const spare = (cell: Cell): Cell =>
 		isStorageLoss(cell) && cell.evidence === 'static' ? {...cell, evidence: undefined} : cell;
 	return isSpared ? {...row, cells: row.cells.map(spare)} : row;

@@ -2,8 +2,11 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../../src/app/index.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {formatRateBps} from '../../../src/core/quantity-text.ts';
-import {withoutAdvice} from '../../_support/without-advice.ts';
+import {readEffect} from '../../../src/judge/impact/index.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
+import {findLine} from '../../report/_support/whole-table.ts';
 
 const design = (name: string): string =>
 	readFileSync(`test/fixtures/statements/${name}.yaml`, 'utf8');
@@ -46,6 +49,60 @@ test('storage behind a slower cable is only assumed to fill a faster one', t => 
 	t.regex(reasonOf(text, 'ring-and-storage'), /is assumed to fill .* despite a slower cable/);
 	const fast = text.replace('syno.eth0, unifi], rate: 1Gbit', 'syno.eth0, unifi], rate: 10Gbit');
 	t.regex(reasonOf(fast, 'ring-and-storage'), /can fill the cables nuc1-lan and nuc2-lan, and/);
+});
+
+test('the nodes on both sides of a trunk do not add up to fill it', t => {
+	const text = design('two-halls');
+	t.regex(reasonOf(text, 'ring-and-storage'), /is assumed to fill cable fibre1 despite/);
+	const slow = text.replace('rate: 25Gbit', 'rate: 20Gbit');
+	t.regex(reasonOf(slow, 'ring-and-storage'), /can fill cable fibre1/);
+});
+
+test('undeclared traffic on a detour takes back the yes to latency', t => {
+	const {latency} = withoutAdvice(design('school-ring')).answers;
+	t.is(latency?.mark, 'accepted');
+	t.regex(latency?.text ?? '', /14\.5.ms if guests fill the link after a failure/);
+});
+
+test('a bound on latency names the main link if traffic can take a spare one beyond it', t => {
+	const textOf = (text: string): string => withoutAdvice(text).answers.latency?.text ?? '';
+	const dedicated = design('four-ceph');
+	t.regex(textOf(dedicated), /idle or under load \(estimated\)/);
+	t.regex(
+		textOf(dedicated.replace('{over: eno2}', '{over: vmbr0}').replaceAll('25Gbit', '1Gbit')),
+		/on the main link/,
+	);
+});
+
+test('a hung switch is not milder than a lost one', t => {
+	const rows = withoutAdvice(design('two-halls')).consequences;
+	const switches = rows.filter(({id}) => id.startsWith('switch:'));
+	t.deepEqual(
+		switches.map(row => [readEffect(row).quorum?.state, row.silent?.guests.restarted ?? 0]),
+		[
+			['lost', 0],
+			['lost', 0],
+		],
+	);
+});
+
+test('a Ceph pause is the longest that the timers allow, whatever the seed', async t => {
+	for (const seed of [1, 2]) {
+		const {result} = await proveWithoutAdvice(design('four-ceph'), {
+			seed,
+			scenarios: [findShippedScenario('node-crash')],
+		});
+		const nodes = result.consequences.filter(({part}) => part === 'node');
+		t.deepEqual(
+			nodes.map(row => readEffect(row).storage?.lastsMs),
+			nodes.map(() => 40_000),
+		);
+	}
+});
+
+test('the daemons of a QDevice pause no storage', t => {
+	const line = findLine(withoutAdvice(design('bakery')), 'daemon:srv1/corosync-qdevice');
+	t.regex(line?.cells.at(-1) ?? '', /^keep running(?!, but may pause)/);
 });
 
 test('a round trip that needs a failure says so', t => {

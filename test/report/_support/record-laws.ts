@@ -167,7 +167,7 @@ function checkHeadline(result: Result, all: readonly string[]): readonly string[
 	if (subject === undefined || !/^(stop|stay down|unreachable)/.test(answer.word)) {
 		return [];
 	}
-	const said = [subject, /Then, (.*?) (?:is|are) unreachable/.exec(answer.cause)?.[1] ?? '0'];
+	const said = [subject, /Also, (.*?) (?:is|are) unreachable/.exec(answer.cause)?.[1] ?? '0'];
 	const count = said.reduce((sum, words) => {
 		const [, number] = /^(?:up to |all )?(\d+)\b/.exec(words.replace('both', '2')) ?? [];
 		return sum + Number(number ?? (words.includes(' or ') ? 1 : namesIn(words, all).length));

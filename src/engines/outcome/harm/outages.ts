@@ -116,8 +116,12 @@ function sortedOutages(network: Network, run: ScenarioRun, steps: Span) {
 	};
 }
 
-/** Says how many guests were down at once, if only some of them were back by the end. */
-export function peakWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
+/** Says how many guests were down at once, if only some of them were back by the end. `downCount` are those that the caller says are down. */
+export function peakWords(
+	network: Network,
+	run: ScenarioRun,
+	{downCount = 0, ...steps}: Span & {readonly downCount?: number},
+): readonly string[] {
 	const {guests} = downtimeOf(network, run);
 	const spans = guests.flatMap(({away}) => clip(away, steps));
 	const changes = spans
@@ -133,7 +137,7 @@ export function peakWords(network: Network, run: ScenarioRun, steps: Span): read
 	);
 	const left = spans.filter(({toMs}) => toMs === steps.toMs).length;
 	const who = peak === guests.length ? `all ${peak}` : `${peak} of ${guests.length}`;
-	return left > 0 && peak > left ? [`${who} guests down at once`] : [];
+	return left > 0 && peak > Math.max(left, downCount) ? [`${who} guests down at once`] : [];
 }
 
 const untilWords = ({endedEarly}: ScenarioRun): string =>

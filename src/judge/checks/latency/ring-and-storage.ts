@@ -5,6 +5,7 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
+import type {Path, PathStep} from '../../../model/network/queries/path.types.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -170,17 +171,36 @@ function describeSharedCables(
 	return TEXT.shared(isAssumed ? shared : fillable, storage, isAssumed);
 }
 
-/** Whether the slowest cables of the storage paths that cross this cable add up to its rate. */
+/** Whether storage can fill this cable: on each side of it, the slowest cables of the paths that cross it have to add up to its rate. */
 function canStorageFill(network: Network, cable: CableId): boolean {
 	const rateOf = (id: CableId): number =>
 		Math.max(
 			...Object.values(cableOf(network, id).impairment).map(({rateBps}) => rateBps ?? Infinity),
 		);
-	const slowest = storagePaths(network)
-		.map(({path}) => cablesOf(path))
-		.filter(cables => cables.includes(cable))
-		.map(cables => cables.reduce((least, id) => (rateOf(id) < rateOf(least) ? id : least), cable));
-	return rateOf(cable) === Infinity || sum([...new Set(slowest)].map(rateOf)) >= rateOf(cable);
+	const crossings = storagePaths(network).flatMap(({path}) => splitAtCable(path, cable) ?? []);
+	const rateOn = (side: 'a' | 'b'): number => {
+		const slowest = crossings.map(crossing =>
+			crossing[side].reduce((least, id) => (rateOf(id) < rateOf(least) ? id : least), cable),
+		);
+		return sum([...new Set(slowest)].map(rateOf));
+	};
+	return rateOf(cable) === Infinity || Math.min(rateOn('a'), rateOn('b')) >= rateOf(cable);
+}
+
+const cableStepsOf = ({steps}: Path): readonly Extract<PathStep, {kind: 'cable'}>[] =>
+	steps.flatMap(step => (step.kind === 'cable' ? step : cableStepsOf(step.path)));
+
+/** The cables of a path beyond each end of one cable, or `null` if it does not cross that. */
+function splitAtCable(path: Path, cable: CableId): Record<'a' | 'b', readonly CableId[]> | null {
+	const cables = cablesOf(path);
+	const at = cables.indexOf(cable);
+	if (at === -1) {
+		return null;
+	}
+	const [before, after] = [cables.slice(0, at), cables.slice(at + 1)];
+	return cableStepsOf(path)[at]?.direction === 'aToB'
+		? {a: before, b: after}
+		: {a: after, b: before};
 }
 
 function failIfOneSegment(

@@ -14,6 +14,7 @@ import {
 	WATCHDOG_CLIENT_MS,
 	WATCHDOG_DEVICE_MS,
 } from '../../../model/cluster/ha/times.ts';
+import {OSD_HEARTBEAT_GRACE_MS, SLOWEST_REPORT_MS} from '../../../model/cluster/ceph-osd/timing.ts';
 import {maxOf} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
@@ -53,6 +54,12 @@ export function longestOutageMs(
 	});
 	return maxOf(lengthsMs, 0);
 }
+
+/** Ceph notices a silent host sooner or later, by the moments of its pings and by which monitor each OSD has chosen. A row counts the latest. */
+export const withSlowestCephReport = (store: string, pauseMs: number): number =>
+	store === 'ceph' && pauseMs >= OSD_HEARTBEAT_GRACE_MS
+		? Math.max(pauseMs, SLOWEST_REPORT_MS)
+		: pauseMs;
 
 /** Whether an outage is just the slowest failover, with or without the guest's boot. No other timing makes that longer. */
 export const isSlowestFailover = (network: Network, lastsMs: number | null): boolean =>

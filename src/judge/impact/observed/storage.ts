@@ -17,7 +17,7 @@ import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {hasUnseenPause} from '../../../engines/outcome/ceph/blind-spots.ts';
 import {readOnlyGuests} from '../../../engines/outcome/harm/read-only.ts';
-import {longestOutageMs} from './slowest-failover.ts';
+import {longestOutageMs, withSlowestCephReport} from './slowest-failover.ts';
 
 export function observedStorage(network: Network, run: ScenarioRun, within: Span): readonly Loss[] {
 	const diverged = divergedStores(run.events);
@@ -40,7 +40,7 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 						...common,
 						consequence,
 						detail: {kind: 'store-pauses'},
-						lastsMs: longestMs,
+						lastsMs: withSlowestCephReport(name, longestMs),
 						...(isUntimed && {mayLastLonger: true}),
 					},
 				];
@@ -87,7 +87,7 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 				consequence: 'interrupted',
 				detail: {kind: 'waits-for-disk'},
 				cause: 'storage-path',
-				lastsMs: longestMs,
+				lastsMs: withSlowestCephReport(storage, longestMs),
 				...(isUntimed && {mayLastLonger: true}),
 			};
 		}

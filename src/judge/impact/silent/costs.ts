@@ -94,7 +94,7 @@ function findSilentCost(
 		...(forecast === undefined ? [] : [forecastHarm(network)(forecast)]),
 		...paused,
 		// The row of a slow cable has the check's own warning.
-		...(isSwitch && isSlow ? [resetEveryNode(network)] : []),
+		...(isSwitch && isSlow ? resetEveryNode(network, readUsual()) : []),
 	]
 		.filter(harm => cables.length > 0 && compare(failure.id, harm).length > 0)
 		.sort(compareHarm);
@@ -115,18 +115,29 @@ function findSilentCost(
 	};
 }
 
-/** The worst that a failover can do if it takes longer than the watchdog waits. */
-function resetEveryNode(network: Network): SilentHarm {
+/** The worst that a failover can do if it takes longer than the watchdog waits. The guests that the part's `usual` loss stops do not come back from it. */
+function resetEveryNode(network: Network, usual: SilentHarm): readonly SilentHarm[] {
+	// The part's own row already has this harm, and for certain.
+	if (usual.quorum !== 'holds') {
+		return [];
+	}
 	const nodes = memberIds(network);
 	const guests = network.workload.services.filter(({server}) => nodes.includes(server));
-	const restarted = restartedGuests(network).length;
-	return {
-		quorum: 'lost',
-		nodesCutOff: nodes.length,
-		guests: {stopped: Math.max(0, guests.length - restarted), unreachable: 0, restarted},
-		stopsStorage: false,
-		evidence: 'static',
+	const countBack = (...groups: readonly ('stopped' | 'unreachable')[]): number => {
+		const lost = groups.flatMap(group => usual.members?.[group] ?? []).flatMap(({names}) => names);
+		return restartedGuests(network).filter(({name}) => !lost.includes(name)).length;
 	};
+	const [running, restarted] = [countBack('stopped'), countBack('stopped', 'unreachable')];
+	const stopped = Math.max(0, guests.length - running);
+	return [
+		{
+			quorum: 'lost',
+			nodesCutOff: nodes.length,
+			guests: {stopped, unreachable: running - restarted, restarted},
+			stopsStorage: usual.stopsStorage,
+			evidence: 'static',
+		},
+	];
 }
 
 /** Forecasts the silent failures that the network does not react to. Any other ends as it does with a lost link, and needs no second forecast. */

@@ -73,6 +73,12 @@ const upTo = (figure: Range): string =>
 const besideIdle = ({idle, slower}: Figures, text: string): string =>
 	`${range(idle)} idle${idle.basis === slower.basis ? '' : ` (${idle.basis})`}, ${text} (${slower.basis})`;
 
+/** It is set where traffic can take a spare link beyond the figure. */
+type MainLink = {readonly isOfMainLink?: boolean};
+
+const onLink = ({isOfMainLink}: MainLink): string =>
+	isOfMainLink === true ? ' on the main link' : '';
+
 const ifFills = ({traffic, link, isAfterFailure, peaksAfterFailure}: Load): string =>
 	`if ${TRAFFIC[traffic]} ${link}${isAfterFailure ? ' after a failure' : ''}${peaksAfterFailure === true ? ' after a failure, less without one' : ''}`;
 
@@ -101,8 +107,11 @@ const group = (verbs: readonly [single: string, plural: string, uncertain: strin
 
 export const FORMS = {
 	// The latency answer
-	idleAndWorst: form((figures: Figures) =>
-		besideIdle(figures, `at most ${formatRoundTrips(figures.slower.highMs ?? Infinity)}`),
+	idleAndWorst: form((figures: Figures & MainLink) =>
+		besideIdle(
+			figures,
+			`at most ${formatRoundTrips(figures.slower.highMs ?? Infinity)}${onLink(figures)}`,
+		),
 	),
 	underLoad: form((facts: Figures & Load) =>
 		besideIdle(facts, `${upTo(facts.slower)} ${ifFills(facts)}`),
@@ -114,8 +123,8 @@ export const FORMS = {
 		besideIdle(figures, `${range(figures.slower)} on the spare link`),
 	),
 	idleAlone: form(
-		(idle: Figure & {when: 'idle' | 'idle or under load'}) =>
-			`${range(idle)} ${idle.when} (${idle.basis})`,
+		(idle: Figure & MainLink & {when: 'idle' | 'idle or under load'}) =>
+			`${range(idle)} ${idle.when}${onLink(idle)} (${idle.basis})`,
 	),
 	idleOfPair: form((idle: Figure & Pair) => `${range(idle)} idle ${between(idle)} (${idle.basis})`),
 	slowReplies: form(
@@ -184,7 +193,7 @@ export const FORMS = {
 	),
 	alsoLost: form(
 		({lost, culprit}: {lost: string; culprit: Culprit | null}) =>
-			`${culprit === null ? 'Then' : capital(ifFails(culprit))}, ${lost}.`,
+			`${culprit === null ? 'Also' : capital(ifFails(culprit))}, ${lost}.`,
 	),
 	moreFailures: form(
 		({count, most}: {count: number; most?: string | undefined}) =>

@@ -15,6 +15,7 @@ import {
 	resized,
 	roundTripInUse,
 	slowest,
+	worstInUse,
 	worstRoundTrip,
 	worstWithSizes,
 } from '../../../model/workload/traffic/round-trips.ts';
@@ -41,7 +42,7 @@ import type {AnswerFacts, AnswerRoundTrips} from './answers.types.ts';
 import type {DecidingLoad, LinkFigures, Range} from './schema.ts';
 import {hasRttGate} from '../../../model/network/rtt-gate.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
-import {isBelowTarget} from '../../../model/network/two-ms.ts';
+import {isBelowTarget, mayMissTarget} from '../../../model/network/two-ms.ts';
 import {exceedsForecast} from '../../checks/latency/_forecast.ts';
 import {
 	linkBudgets,
@@ -203,10 +204,11 @@ function loadsInUse(
 		deepest: mayQueue ? worstWithSizes(slow)(extremeSizes(slow).largest) : null,
 	};
 	const undeclared = hasUndeclaredLoads(network) ? linksInUse(network) : [];
-	const worst = {
+	const beforeFailures = {
 		typical: slowest([judged.typical, ...undeclared.map(ring => typicalTripOn(network, ring))]),
 		deepest: slowest([judged.deepest, ...undeclared.map(ring => worstCaseTripOn(network, ring))]),
 	};
+	const worst = withUndeclaredAfterFailures(network, idle, beforeFailures);
 	// A run can only raise the forecast. It tries no failure, and a bond's hash may happen to keep the load off corosync's cable.
 	const seenMs = seenUnderLoadMs({network, runs});
 	const rangeOf = (trips: LoadedTrips): LoadedRange | null => {
@@ -226,6 +228,26 @@ function loadsInUse(
 		...(decidingLoad && {decidingLoad}),
 		...(plannedLoad && {plannedLoad}),
 	};
+}
+
+/** An answer that stays below the target says “at most”, so it also has to hold for undeclared traffic after a failure. */
+function withUndeclaredAfterFailures(
+	network: Network,
+	idle: IdleRanges,
+	known: LoadedTrips,
+): LoadedTrips {
+	const range = loadedRange(network, idle, known);
+	if (range === null || mayMissTarget(range) || !hasUndeclaredLoads(network)) {
+		return known;
+	}
+	const loads = listTrafficLoads(network).filter(load => !judgedLoadsOf(network).includes(load));
+	const trip = worstInUse(network, {loads});
+	return trip === null
+		? known
+		: {
+				typical: slowest([known.typical, trip]),
+				deepest: slowest([known.deepest, withDeepest(network, trip).deepest]),
+			};
 }
 
 function nameLoad(

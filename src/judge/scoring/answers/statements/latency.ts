@@ -149,7 +149,12 @@ function stateSlower(latencyCase: LatencyCase): Said {
 			finding === undefined ? [] : [FORMS.warning({text: quoteFlaw(judged, finding, answer)})];
 		return {
 			word: chooseWord(latencyCase, range),
-			cause: FORMS.idleAlone({...range, basis, when}),
+			cause: FORMS.idleAlone({
+				...range,
+				basis,
+				when,
+				isOfMainLink: when !== 'idle' && hasSlowerSpare(answer, range),
+			}),
 			remarks: [...flaw, ...listRemarks(latencyCase, range, basis)],
 		};
 	}
@@ -181,10 +186,18 @@ function findSlower(latencyCase: LatencyCase): Slower | undefined {
 	if (situation === 'none') {
 		const range = largest([idle, loaded ?? idle, afterFailure ?? idle], highEndMs) ?? idle;
 		const isSlower = highEndMs(range) > highEndMs(idle);
-		return isSlower ? {range, form: FORMS.idleAndWorst, isIdle: range !== loaded} : undefined;
+		const form: Slower['form'] = facts =>
+			FORMS.idleAndWorst({...facts, isOfMainLink: hasSlowerSpare(answer, range)});
+		return isSlower ? {range, form, isIdle: range !== loaded} : undefined;
 	}
 	return situation === 'load' ? findLoad(latencyCase) : findSpare(latencyCase);
 }
+
+/** Load on a spare link does not decide the answer, so a bound that it exceeds has to say which link it is for. */
+const hasSlowerSpare = ({links}: LatencyCase['answer'], bound: Range): boolean =>
+	links.some(
+		({isFallback, loaded}) => isFallback && loaded !== null && highEndMs(loaded) > highEndMs(bound),
+	);
 
 function findLoad({judged, answer, finding}: LatencyCase): Slower | undefined {
 	const range = findLeadingLoad(answer);
