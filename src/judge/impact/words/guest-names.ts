@@ -31,8 +31,8 @@ export function nameGuests(count: Count): string | null {
 	if (!areWorthNaming(names, count) || (names.length > NAMES_MAX && ranges.length > 1)) {
 		return null;
 	}
-	const isRange = names.length > 1 && ranges.length === 1;
-	if (most === 1 && !isRange) {
+	const isRange = ranges.length === 1;
+	if (most === 1 && (names.length < NAMES_MAX || !isRange)) {
 		return joined(names, 'or');
 	}
 	const isExact = isSame || most === 1;
