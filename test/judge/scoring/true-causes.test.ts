@@ -23,7 +23,7 @@ test('a step names the speed at which it buys its switches', t => {
 	const {nextSteps} = check(design('brewery')).result;
 	const step = nextSteps.find(({change}) => change?.startsWith('second-switch:') === true);
 	const rateBps = step?.parts?.find(({kind}) => kind === 'switches')?.rateBps ?? 0;
-	t.is(rateBps, 10e9);
+	t.is(rateBps, 1e9);
 	t.true(JSON.stringify(step).includes(`second switch of ${formatRateBps(rateBps)}`));
 });
 

@@ -242,12 +242,10 @@ function withUndeclaredAfterFailures(
 	}
 	const loads = listTrafficLoads(network).filter(load => !judgedLoadsOf(network).includes(load));
 	const trip = worstInUse(network, {loads});
-	return trip === null
-		? known
-		: {
-				typical: slowest([known.typical, trip]),
-				deepest: slowest([known.deepest, withDeepest(network, trip).deepest]),
-			};
+	const undeclared = trip && withDeepest(network, trip);
+	const isSlower =
+		(undeclared?.deepest?.rttMs ?? 0) > (slowest([known.typical, known.deepest])?.rttMs ?? 0);
+	return undeclared !== null && isSlower ? undeclared : known;
 }
 
 function nameLoad(
