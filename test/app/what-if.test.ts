@@ -102,7 +102,7 @@ test('what the simulator cannot see is unknown, and is named', async t => {
 		otherGuests: {state: 'unknown'},
 	});
 	t.regex(lossy.limits.join(), /cannot see how long writes wait/);
-	t.is((await ask({loss: '5%'})).quorum?.state, 'unknown');
+	t.like(await ask({loss: '5%'}), {quorum: {state: 'unknown'}, splitBrain: {state: 'unknown'}});
 });
 
 test('a design needs neither guests nor corosync', async t => {

@@ -62,7 +62,7 @@ export function answerOf(asked: Asked): Omit<WhatIf, 'seed' | 'test'> {
 				[...quorumCell([row]), ...story],
 				mayHideQuorum && quorum.state === 'holds',
 			),
-		splitBrain: readSplitBrain(network, runs),
+		splitBrain: readSplitBrain(network, runs, mayHideQuorum),
 		resets: run.events
 			.filter(isReset)
 			.filter(({atMs}) => atMs >= steps.fromMs && atMs < steps.toMs)
@@ -93,7 +93,11 @@ function stated<State extends string>(
 		: {state, text};
 }
 
-function readSplitBrain(network: Network, runs: Asked['runs']): WhatIf['splitBrain'] {
+function readSplitBrain(
+	network: Network,
+	runs: Asked['runs'],
+	isInDoubt: boolean,
+): WhatIf['splitBrain'] {
 	for (const run of runs) {
 		const fromMs = runTimeline(network, run).faults[0]?.fromMs ?? 0;
 		const splits = splitBrainsIn(network, run, {fromMs, toMs: Infinity});
@@ -106,7 +110,7 @@ function readSplitBrain(network: Network, runs: Asked['runs']): WhatIf['splitBra
 		.flatMap(run => assessRun(network, run).rows)
 		.filter(({key}) => key === SPLIT_BRAIN_KEY);
 	if (rows.some(({status}) => status === 'pass')) {
-		return {state: 'none', text: 'none'};
+		return stated('none', ['none'], isInDoubt);
 	}
 	return {state: 'unknown', text: `unknown (${rows[0]?.found ?? ''})`};
 }
