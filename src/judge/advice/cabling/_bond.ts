@@ -15,6 +15,8 @@ export type SecondLeg = {
 	readonly server: string;
 	readonly nic: string;
 	readonly to: string;
+	/** What the first node calls its NIC of the same network, if the server is a node. The new bonds of a network get one name. */
+	readonly firstNodesNic?: string | undefined;
 	/** If the server is an array's controller, its ports that serve a disk. Each is a path of its own, so they are never bonded. */
 	readonly portals?: readonly string[] | undefined;
 };
@@ -32,6 +34,10 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 		names.set(`${nic} ${like}`, name);
 		taken.add(name);
 		return name;
+	};
+	const nameBond = ({server, nic, firstNodesNic = nic}: SecondLeg, present: object): string => {
+		const common = nameFor(firstNodesNic, 'bond0');
+		return Object.hasOwn(present, common) ? nameFor(`${server}.${nic}`, 'bond0') : common;
 	};
 	const bonds = new Map<string, string>();
 	for (const leg of legs) {
@@ -57,7 +63,7 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 		serverSpec.interfaces[second] = mtu === undefined ? {} : {mtu};
 		const bond = bondOf(draft, server, nic);
 		if (bond === undefined) {
-			const name = nameFor(nic, 'bond0');
+			const name = nameBond(leg, serverSpec.interfaces);
 			makeBond(serverSpec, {bond: name, nic, second, mode: 'active-backup'});
 			bonds.set(`${server}.${nic}`, name);
 		} else {

@@ -7,6 +7,7 @@ import {
 	entryOf,
 	freeName,
 	lineNames,
+	matesOf,
 	nicOf,
 } from '../../../model/edit/spec.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
@@ -146,10 +147,12 @@ export function wantsMlag(spec: DesignSpec, name: string): boolean {
 }
 
 /** Lists the aggregating bonds that the plan would spread over two independent switches. */
-export function listSplitAggregates(spec: DesignSpec, {avoidsMlag, newSwitches, legs}: Plan) {
-	const bought = [...newSwitches.values()];
+export function listSplitAggregates(spec: DesignSpec, {avoidsMlag, legs}: Plan) {
+	const leavesSwitch = ({server, nic, to}: SecondLeg): boolean =>
+		!to.includes('.') &&
+		leadsAt(spec, `${server}.${nic}`).some(({far}) => ![far, ...matesOf(spec, far)].includes(to));
 	const spread = [...legs.values()]
-		.filter(({to}) => avoidsMlag && bought.includes(to))
+		.filter(leg => avoidsMlag && leavesSwitch(leg))
 		.map(({server, nic}) => bondOf(spec, server, nic));
 	return listWrittenBonds(spec).filter(
 		({server, nic, mode}) =>

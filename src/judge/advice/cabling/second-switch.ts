@@ -74,7 +74,17 @@ function buildPlan(
 		planForLoss(design, plan, loss);
 	}
 	addEqualNodes(design, plan);
-	return plan;
+	return {...plan, legs: withFirstNodesNics(design, plan.legs)};
+}
+
+function withFirstNodesNics(design: DesignAsWritten, legs: Plan['legs']): Plan['legs'] {
+	const nodes = writtenNodes(design.spec);
+	const keys = networksByNic(design);
+	const ofNodes = [...legs].filter(([end, {server}]) => nodes.includes(server) && keys.has(end));
+	const named = [...groupBy(ofNodes, ([end]) => keys.get(end)).values()].flatMap(alike =>
+		alike.map(([end, leg]) => [end, {...leg, firstNodesNic: alike[0][1].nic}] as const),
+	);
+	return new Map([...legs, ...named]);
 }
 
 function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined {

@@ -41,6 +41,8 @@ test('every node of a network is bonded, whatever its NIC is called', t => {
 	const [alike, odd] = [planOf(onNas('ens1')), planOf(onNas('ens5'))];
 	t.like(odd.unblocked.proposals, [{purchase: {switches: 1, nics: 4}}]);
 	t.deepEqual(listHarmKept(odd), []);
+	const ends = odd.unblocked.design.spec.stack.nfs?.['share']?.over;
+	t.like(ends, {pve1: 'bond2', pve3: 'bond2'});
 	t.deepEqual(describeOffers(odd), describeOffers(alike));
 });
 
@@ -76,6 +78,18 @@ test('another bond mode is tried before MLAG', t => {
 		drawback: 'Only one NIC of each bond carries traffic.',
 	});
 	t.regex(first?.text ?? '', /bond0\)? of each node as active-backup/);
+});
+
+test('an LACP bond that is spread over two present switches changes its mode in the same step', t => {
+	const text = onOneSwitch({})
+		.replace('side: {}', 'side: {}, floor: {}')
+		.replace('stack:', '  up1..2: {ends: [core, floor], rate: 10Gbit, lag: up}\nstack:');
+	const [first] = stepsOf(text);
+	t.like(first, {
+		change: 'second-switch:cable-to-floor',
+		drawback: 'Only one NIC of each bond carries traffic.',
+	});
+	t.regex(first?.text ?? '', /as active-backup.* move ens2 to “floor”/);
 });
 
 test('a step says that users have to leave their switch, and what happens to those who stay', t => {
