@@ -1,3 +1,4 @@
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {prove, whatIf, type WhatIf} from '../../src/app/index.ts';
 import {ACTIVE_BACKUP_OFFICE} from '../_support/office.ts';
@@ -43,6 +44,21 @@ test('a guest’s return counts from the fault, and not from the reset of its no
 		/vm1 back (\d+) min(?: (\d+) s)? after the fault/.exec(result.scenarios[0]?.happened ?? '') ??
 		[];
 	t.is(60 * Number(minutes) + Number(seconds), Math.round(backAtMs / 1000));
+});
+
+test('a switch or a cable can be named without its kind', async t => {
+	const {test: saved} = await whatIf(THREE, [{fault: 'switch-down', target: 'lan', for: '1s'}]);
+	t.regex(saved, /target: switch:lan/);
+	await t.throwsAsync(whatIf(THREE, [{fault: 'switch-down', target: 'lam'}]), {
+		message: /Did you mean `lan`/,
+	});
+});
+
+test('a guest on a local disk does not wait for Ceph', async t => {
+	const design = readFileSync('test/fixtures/statements/four-ceph.yaml', 'utf8');
+	const {storage, otherGuests} = await whatIf(design, [{fault: 'node-kill', target: 'px1'}]);
+	t.is(storage?.state, 'paused');
+	t.deepEqual(otherGuests, {count: 1, state: 'running', text: 'keep running'});
 });
 
 test('a hung switch splits a pair, whose guest runs twice', async t => {

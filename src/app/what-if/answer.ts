@@ -36,8 +36,9 @@ export function answerOf(asked: Asked): Omit<WhatIf, 'seed' | 'test'> {
 	const {limits, mayHideHarm, mayHideQuorum} = findLimits(asked);
 	const {quorum, stops, ...services} = readEffect(row);
 	const guests = groupGuests(asked, mayHideHarm);
-	const total = network.workload.services.length;
-	const count = total - guests.flatMap(({names}) => names).length;
+	const touched = new Set(guests.flatMap(({names}) => names));
+	const others = network.workload.services.filter(({name}) => !touched.has(name));
+	const stores = others.flatMap(({storage}) => (storage === 'local' ? [] : storage));
 	const serviceOf = (aspect: 'storage' | 'addresses'): WhatIf['storage'] => {
 		const state = services[aspect]?.state;
 		return state === undefined
@@ -69,7 +70,9 @@ export function answerOf(asked: Asked): Omit<WhatIf, 'seed' | 'test'> {
 			.map(({node, atMs}) => ({node, atMs: sinceFault(atMs)})),
 		guests,
 		otherGuests:
-			count === 0 ? null : {count, ...stated('running', briefCell(row, total), mayHideHarm)},
+			others.length === 0
+				? null
+				: {count: others.length, ...stated('running', briefCell(row, stores), mayHideHarm)},
 		storage: serviceOf('storage'),
 		addresses: serviceOf('addresses'),
 		stops: stops.map(({what, isPartly}) => FORMS.effect(isPartly ? `some-${what}` : what)),

@@ -1,6 +1,11 @@
 /** Writes the faults of a what-if as a chaos test. The what-if runs that very test, so a saved one repeats it. */
 import {Document, isMap, visit} from 'yaml';
 import {invalid, RingproofError, usage} from '../../core/errors.ts';
+import {nearest} from '../../core/nearest.ts';
+import {NAMED_TARGET_KINDS, targetsOfKind} from '../../engines/faults/_named-targets.ts';
+import {SELECTOR_PATTERN} from '../../engines/faults/_selectors.ts';
+import type {Target} from '../../engines/faults/_target.types.ts';
+import {FAULTS} from '../../engines/faults/index.ts';
 import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {planNamed} from '../../engines/scenario/plan-tests.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
@@ -30,13 +35,40 @@ function writeTest(faults: readonly WhatIfFault[]): string {
 	return `${text}  # Add what else you expect, such as {expect: {services: running}}.\n`;
 }
 
+/** A scenario knows only servers by their bare names. Here, so is any other part that the fault can hit. */
+function withSelectors(network: Network, step: WhatIfFault): WhatIfFault {
+	const {fault, target} = step;
+	const targets = listNamedTargets(network, fault);
+	const selectorOf = (word: unknown): unknown => {
+		if (typeof word !== 'string' || SELECTOR_PATTERN.test(word) || /:|\.\./.test(word)) {
+			return word;
+		}
+		const names = targets.map(({name}) => name);
+		const meant = names.includes(word) ? word : nearest(word, names);
+		const found = targets.find(({name}) => name === meant) ?? targets[0];
+		// A mistyped name stays as it is, so that the error says which part may be meant.
+		return found?.selector.replace(/:.*/, () => `:${word}`) ?? word;
+	};
+	return target === undefined
+		? step
+		: {...step, target: Array.isArray(target) ? target.map(selectorOf) : selectorOf(target)};
+}
+
+/** The parts of a design that a kind of fault can hit, the servers first. */
+export function listNamedTargets(network: Network, fault: string): readonly Target[] {
+	const {accepts = []} = FAULTS.find(({kind}) => kind === fault) ?? {};
+	return NAMED_TARGET_KINDS.flatMap(named =>
+		named === 'container' ? [] : targetsOfKind(network, named),
+	).filter(({kind}) => accepts.includes(kind));
+}
+
 /** @throws RingproofError (65) with every mistake in the faults, or (64) for a target that stands for several runs */
 export function testOfFaults(
 	network: Network,
 	faults: readonly WhatIfFault[],
 	seed: number,
 ): {readonly text: string; readonly scenario: Scenario} {
-	const text = writeTest(faults);
+	const text = writeTest(faults.map(fault => withSelectors(network, fault)));
 	try {
 		const scenario = parseScenario(text, 'what-if.yaml');
 		const [plan, ...others] = planNamed([scenario], {network, seed});
@@ -62,7 +94,10 @@ export function testOfFaults(
 					error.exitCode,
 					error.problems.map(({place: _, message, ...problem}) => ({
 						...problem,
-						message: message.replace(/^what-if, steps\[\d+]: /, ''),
+						message: message
+							.replace(/^what-if, steps\[\d+]: /, '')
+							.replace(/`step \d+\./, '`')
+							.replace(/`step \d+`/, 'this fault'),
 					})),
 				)
 			: error;

@@ -1,6 +1,6 @@
 /** Lists what a shell may offer as the next word of a what-if: a fault, a target of the design, a key, `and` or `then`. */
+import {listNamedTargets} from '../../app/what-if/test-of-faults.ts';
 import {EXIT, ifRefused} from '../../core/errors.ts';
-import {NAMED_TARGET_KINDS, targetsOfKind} from '../../engines/faults/_named-targets.ts';
 import {FAULTS} from '../../engines/faults/index.ts';
 import {readDesign} from '../runs/read-design.ts';
 import type {Terminal} from '../text/terminal.ts';
@@ -25,11 +25,10 @@ export async function printNextWords(line: readonly string[], terminal: Terminal
 		return EXIT.ready;
 	}
 	const design = await readDesign(file).catch(ifRefused(null));
-	const targets = NAMED_TARGET_KINDS.flatMap(named =>
-		design === null || named === 'container' ? [] : targetsOfKind(design.network, named),
-	)
-		.filter(target => fault.accepts.includes(target.kind))
-		.map(({selector}) => selector);
+	const targets =
+		design === null
+			? []
+			: listNamedTargets(design.network, fault.kind).map(({selector}) => selector);
 	const keys = [...Object.keys(fault.params.shape), 'for', 'after'].map(key => `${key}=`);
 	// A shell expands the words once more, so none may have a character that means something to it.
 	const words = [...targets, ...(given.length === 0 ? [] : [...keys, ...JOINING_WORDS])].filter(

@@ -221,9 +221,14 @@ function listBriefEffects(
 	];
 }
 
-/** The cell for the guests that are in no group of a failure's record. */
-export const briefCell = (row: Row, total: number): ShortCell =>
-	listBriefEffects(combineEffects([row], total), 'guests', []);
+/** The cell for the guests that are in no group of a failure's record. They wait only for the shared `stores` that they use. */
+export function briefCell(row: Row, stores: readonly string[]): ShortCell {
+	const hit = findCell(row, 'storage')?.shares?.flatMap(({names}) => names) ?? stores;
+	const cells = hit.some(store => stores.includes(store))
+		? row.cells
+		: row.cells.filter(({aspect}) => aspect !== 'storage');
+	return listBriefEffects(combineEffects([{...row, cells}], 0), 'guests', []);
+}
 
 /** The cell for the shared stores or addresses alone. */
 export function serviceCell(row: Row, aspect: 'storage' | 'addresses'): ShortCell {
