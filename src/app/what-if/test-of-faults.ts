@@ -47,7 +47,9 @@ function withSelectors(network: Network, step: WhatIfFault): WhatIfFault {
 		const meant = names.includes(word) ? word : nearest(word, names);
 		const found = targets.find(({name}) => name === meant) ?? targets[0];
 		// A mistyped name stays as it is, so that the error says which part may be meant.
-		return found?.selector.replace(/:.*/, () => `:${word}`) ?? word;
+		return found === undefined || found.kind === 'node'
+			? word
+			: found.selector.replace(/:.*/, () => `:${word}`);
 	};
 	return target === undefined
 		? step
