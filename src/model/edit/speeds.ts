@@ -11,7 +11,7 @@ export const GIGABIT = '1Gbit';
 
 const bpsOf = (rate: string | undefined): number => parseRateBps(rate ?? '') ?? 0;
 
-export const fastestOf = (rates: readonly (string | undefined)[]): string | undefined =>
+const fastestOf = (rates: readonly (string | undefined)[]): string | undefined =>
 	rates.toSorted((a, b) => bpsOf(b) - bpsOf(a))[0];
 
 const isSwitch = ({switches = {}}: DesignSpec, end: string): boolean =>

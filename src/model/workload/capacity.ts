@@ -39,7 +39,7 @@ export const serverMemory = memoize((network: Network): ReadonlyMap<DeviceId, Se
 	return memory;
 });
 
-export const hasCephMonitor = ({workload}: Network, server: DeviceId): boolean =>
+const hasCephMonitor = ({workload}: Network, server: DeviceId): boolean =>
 	workload.ceph?.monitors.some(({device}) => device === server) === true;
 
 /** The host's share of the memory, where the design does not state it. */

@@ -1,13 +1,11 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenPlugsBeneath} from '../../../model/edit/plugs.ts';
-import {fastestOf} from '../../../model/edit/speeds.ts';
 import {writtenDevices, freeName} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import type {DesignAsWritten, RepairKind} from '../_change.ts';
-import type {ProblemToRepair} from '../_problems.ts';
 import {type MovableStores, storesToMove} from './_movable-stores.ts';
 
 /** Gives storage its own switch, so that its traffic no longer delays corosync's token. Rented servers get a private network instead. */
@@ -19,7 +17,7 @@ export const storageNetwork: RepairKind = {
 		if (servers.length === 0 || isRented(design.network, servers)) {
 			return [];
 		}
-		const rate = rateFor(design, moved, problem);
+		const rate = rateFor(design, moved);
 		return [
 			{
 				id: 'storage-network',
@@ -31,12 +29,8 @@ export const storageNetwork: RepairKind = {
 	},
 };
 
-/** The storage keeps the speed that most of its ports have, unless that is the problem. */
-function rateFor(
-	{spec}: DesignAsWritten,
-	{stores, servers}: MovableStores,
-	{cause}: ProblemToRepair,
-) {
+/** The storage keeps the speed that most of its ports have. */
+function rateFor({spec}: DesignAsWritten, {stores, servers}: MovableStores) {
 	const ends = stores
 		.map(store => spec.stack[store]?.over)
 		.flatMap(port => (typeof port === 'string' ? servers.map(device => ({device, port})) : []));
@@ -44,7 +38,7 @@ function rateFor(
 	const [[usual] = []] = [...groupBy(rates, rate => rate).values()].sort(
 		(a, b) => b.length - a.length,
 	);
-	return cause === 'storage-rate' ? fastestOf([usual, '10Gbit']) : usual;
+	return usual;
 }
 
 function addStorageNetwork(
