@@ -5,6 +5,7 @@ import type {Place} from '../core/errors.ts';
 import type {DocumentPath} from '../core/places.ts';
 import {expandRanges} from '../core/ranges.ts';
 import {readYaml} from '../core/yaml.ts';
+import {unique} from '../core/sets.ts';
 import type {Finding} from '../judge/scoring/findings/read.ts';
 import type {CheckResult} from '../judge/scoring/result.types.ts';
 import type {Requirement} from '../model/network/network.types.ts';
@@ -91,7 +92,7 @@ function thingsIn(
 	const words = Object.values(check.values).flatMap(value =>
 		typeof value === 'string' ? value.split(/[,;]\s*| – | and /) : [],
 	);
-	return [...new Set(words)].flatMap(word => {
+	return unique(words).flatMap(word => {
 		const path = named.get(word.trim());
 		return path === undefined ? [] : [path];
 	});

@@ -1,4 +1,5 @@
 /** Turns a scenario into moments for the replay. A moment holds the active faults and each node's view between two changes. */
+import {intersection} from '../core/sets.ts';
 import {
 	type Belief,
 	applyToBelief,
@@ -270,7 +271,7 @@ function hungSwitches(network: Network, {targets = [], effects}: FaultEvent): re
 				kind !== 'server' && ports.every(({cable}) => cable === null || cut.has(cable)),
 		)
 		.map(({id}) => id);
-	const named = silent.filter(id => targets.includes(id));
+	const named = intersection(silent, targets);
 	return named.length > 0 ? named : silent;
 }
 

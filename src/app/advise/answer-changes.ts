@@ -2,6 +2,7 @@
  * Judges whether a repair makes a result's three answers (quorum, guests and latency) better or worse. `before` and `after` are always of the same kind:
  * two forecasts, or two proofs.
  */
+import {isSubset} from '../../core/sets.ts';
 import {
 	type AnswerChange,
 	listAnswerChanges,
@@ -81,9 +82,7 @@ function isLessSevere(
 		other =>
 			findingIdsOfAnswer.includes(other.id) &&
 			other.state === state &&
-			(failures.length === 0
-				? other.id === id
-				: failures.every(failureId => other.failures.includes(failureId))),
+			(failures.length === 0 ? other.id === id : isSubset(failures, other.failures)),
 	);
 }
 

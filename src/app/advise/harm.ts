@@ -1,5 +1,6 @@
 /** The side effects of repairs: failures that cost more, and risks that are new. Both judgements are forecasts, or both are proofs. */
 import {groupBy} from '../../core/group-by.ts';
+import {intersection} from '../../core/sets.ts';
 import {describeHigherCost} from '../../judge/impact/changes/index.ts';
 import {type Row, severityOf} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
@@ -61,10 +62,7 @@ export function describeRepairHarm(
 	// The words name the guests of one failure, so they stand only for the failures that have the same.
 	const [worst, ...others] = groupBy(bySeverity, row => describeHigherCost(row.old, row));
 	const name = (rows: readonly Row[]): string =>
-		partsText(
-			failures.filter(row => rows.includes(row)),
-			after.consequences,
-		);
+		partsText(intersection(failures, rows), after.consequences);
 	const sentences = [
 		worst && `A failure of ${name(worst[1])} then costs more: ${worst[0]}.`,
 		others.length > 0 && `So does a failure of ${name(others.flatMap(([, rows]) => rows))}.`,

@@ -1,5 +1,6 @@
 /** Advice for a cluster in which a few HA guests cost all the others a reset. */
 import {oneOrMany} from '../../core/text.ts';
+import {without} from '../../core/sets.ts';
 import {formatNamesBriefly} from '../../judge/advice/_repair.ts';
 import {losesQuorum, readEffect, type Row} from '../../judge/impact/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -11,7 +12,7 @@ import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests
  */
 export function needlessHaAdvice(network: Network, rows: readonly Row[]): string | null {
 	const managed = movedGuests(network);
-	const others = network.workload.services.filter(guest => !managed.includes(guest));
+	const others = without(network.workload.services, managed);
 	const sharesNode = others.some(guest => managed.some(({server}) => server === guest.server));
 	const hasWatchdog = network.cluster?.haFencing === true && haManagerOf(network) !== 'pacemaker';
 	const resetsOnly = (row: Row): boolean =>

@@ -17,6 +17,7 @@ import {findPendingSplit} from './after-split.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import {needsManualStep, findTwoMsFinding, leavesAnswerOpen} from './repair-outcome.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {intersection, unique, without} from '../../core/sets.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {asksForRoundTrip} from '../../report/summary/steps.ts';
 import {describeAfterNeeded, toNextSteps, withProvenRemovals} from './tried-steps.ts';
@@ -117,19 +118,19 @@ function chooseRecommended(
 	const questions = advised
 		.filter(settlesAnswer)
 		.toSorted((a, b) => Number(asksForRoundTrip(b)) - Number(asksForRoundTrip(a)));
-	const others = advised.filter(step => !questions.includes(step));
+	const others = without(advised, questions);
 	const best = [...questions, ...others.toSorted((a, b) => Number(b.isFree) - Number(a.isFree))]
 		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
-	const chosen = others.filter(step => best.includes(step));
+	const chosen = intersection(others, best);
 	const corrections = tried.filter(
 		({change = ''}) => change.split(':')[0] === correctMisconfiguration.id,
 	);
 	return [
-		...questions.filter(step => best.includes(step)),
+		...intersection(questions, best),
 		...corrections,
 		...chosen.filter(step => step.isFree),
-		...tried.filter(step => !corrections.includes(step)),
+		...without(tried, corrections),
 		...chosen.filter(step => !step.isFree),
 	];
 }
@@ -168,6 +169,6 @@ function withAssumption(step: NextStep, {findings, assumed = []}: Judgement): Ne
 function withoutRepeats(steps: readonly NextStep[]): readonly NextStep[] {
 	return [...groupBy(steps, ({change = '', text}) => `${change} ${text}`).values()].map(same => ({
 		...same[0],
-		findings: [...new Set(same.flatMap(({findings}) => findings))],
+		findings: unique(same.flatMap(({findings}) => findings)),
 	}));
 }

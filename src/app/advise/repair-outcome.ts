@@ -2,6 +2,7 @@
 
 import {isSameJson} from '../../core/merge-patch.ts';
 import {maxOf} from '../../core/lists.ts';
+import {intersects} from '../../core/sets.ts';
 import {checkItem} from '../../judge/advice/_problems.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
@@ -67,9 +68,7 @@ export function listRemainingFindings(
 	const isTolerated = state === 'accepted' || state === 'note';
 	const tolerated = isTolerated ? after.findings.filter(other => other.state === state) : [];
 	return [...listOpenFindings(after), ...tolerated].filter(other =>
-		isOfCheck
-			? other.id === id || other.checks.includes(id)
-			: other.failures.some(failureId => failures.includes(failureId)),
+		isOfCheck ? other.id === id || other.checks.includes(id) : intersects(other.failures, failures),
 	);
 }
 
@@ -246,9 +245,6 @@ function hasMoved({state, cause, failures}: Finding, before: Judgement, after: J
 function isHiddenByGap({questions}: Finding, before: Judgement, after: Judgement): boolean {
 	const known = new Set(before.findings.map(({id}) => id));
 	return after.findings.some(
-		gap =>
-			isGap(gap) &&
-			!known.has(gap.id) &&
-			gap.questions.some(question => questions.includes(question)),
+		gap => isGap(gap) && !known.has(gap.id) && intersects(gap.questions, questions),
 	);
 }

@@ -1,5 +1,6 @@
 /** Tries fast LACP, with what it needs, against the cables and switches that cost more if they fail with their links up. */
 import {groupBy} from '../../core/group-by.ts';
+import {intersects} from '../../core/sets.ts';
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
 import {deriveProposal, listPurchases} from '../../judge/advice/_proposal.ts';
@@ -90,7 +91,7 @@ function listBondsThatFailOver({design, judgement}: Variant): WrittenBonds {
 		);
 		const cables = nics.flatMap(nic => leadsAt(spec, nic)).map(({name}) => name);
 		const failsOver = silentCables.some(
-			silent => cables.some(id => silent.includes(id)) && cables.some(id => !silent.includes(id)),
+			silent => intersects(cables, silent) && cables.some(id => !silent.includes(id)),
 		);
 		return {
 			...bond,

@@ -1,4 +1,5 @@
 /** Applies a design's `acceptRegressions`. An entry counts only if it is new or reworded since the baseline, so that it cannot cover a later edit. */
+import {intersects, without} from '../../core/sets.ts';
 import type {Cost} from '../../judge/impact/changes/index.ts';
 import {type Blocker, blockerIdOf, type Pipeline} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -38,7 +39,7 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 	const exceeded = usable.filter(({keys}) =>
 		keys.some(key => uncovered.some(one => isAbout(key, one))),
 	);
-	const valid = usable.filter(entry => !exceeded.includes(entry));
+	const valid = without(usable, exceeded);
 	const open = new Set(listOpen(all, valid));
 	const blockersOf = (some: readonly Acceptable[]) =>
 		rebuildBlockers(
@@ -134,8 +135,7 @@ const accepts = (keys: readonly Acceptance[], regression: Acceptable, cost: Cost
 
 /** A key that is only an id may also name the blocker that stands for all failures. */
 const isAbout = ({ids, covers}: Acceptance, {id, change, blockerIds}: Acceptable): boolean =>
-	ids.includes(id) ||
-	(!covers && change !== undefined && blockerIds.some(joined => ids.includes(joined)));
+	ids.includes(id) || (!covers && change !== undefined && intersects(blockerIds, ids));
 
 /** Returns the blockers that report some of all regressions. One that stands for further failures is worded anew. */
 function rebuildBlockers(

@@ -12,6 +12,7 @@
  * Keys that are joined by ` AND ` share a line and a reason, and each covers only what it would alone.
  */
 import {groupBy} from '../../core/group-by.ts';
+import {unique} from '../../core/sets.ts';
 import {
 	CLEAR_GROWTH,
 	type Cost,
@@ -112,7 +113,7 @@ const fitsInDesign = (key: string): boolean => JSON.stringify(key).length <= KEY
 
 /** Lists the ids of these regressions, as far as a design could hold them. */
 export const listIds = (regressions: readonly Costly[]): readonly string[] =>
-	[...new Set(regressions.map(({id}) => id))].filter(fitsInDesign);
+	unique(regressions.map(({id}) => id)).filter(fitsInDesign);
 
 /** Returns `null` if a design could not hold the line, or if it would be read as other keys. */
 export function joinKeys(keys: readonly string[]): string | null {

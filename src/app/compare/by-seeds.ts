@@ -5,6 +5,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {memoize} from '../../core/memoize.ts';
 import {listed} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {
 	earlierNames,
@@ -86,7 +87,7 @@ export async function compareBySeeds(
 				: {...result, ...judge({network, runs: runs.map(run => passing.get(run) ?? run)})},
 		blockers: findBlockersInOtherSeeds(found),
 		...(await findWorseHarm(changed, earlier.result, samplers)),
-		notes: [...new Set([...groupBy(found, ({run}) => run).values()].flatMap(tallyNotes))],
+		notes: unique([...groupBy(found, ({run}) => run).values()].flatMap(tallyNotes)),
 	};
 }
 
@@ -117,7 +118,7 @@ function findBlockersInOtherSeeds(found: readonly Found[]): BySeeds['blockers'] 
 			return [];
 		}
 		const {title, part, seed} = first;
-		const claims = listed([...new Set(withStatus.map(miss => `“${miss.part.claim}”`))], 2);
+		const claims = listed(unique(withStatus.map(miss => `“${miss.part.claim}”`)), 2);
 		const how =
 			status === 'fail'
 				? `fails${first.isByAmount === true ? ' that badly' : ''}`

@@ -2,6 +2,7 @@
 import {bug} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
 import {findCostlierFailures, hidesCost} from '../../judge/impact/changes/index.ts';
 import {CONSEQUENCES, damagesData, dataLostOf, readEffect} from '../../judge/impact/index.ts';
@@ -179,7 +180,7 @@ function dataLostMs(result: Result): number | null {
 
 function compareFailures(resultA: Result, resultB: Result): readonly FailureComparison[] {
 	const rows = [...resultB.consequences, ...resultA.consequences];
-	const ids = [...new Set(rows.map(({id}) => id))];
+	const ids = unique(rows.map(({id}) => id));
 	const worse = [costlierIn(resultA, resultB), costlierIn(resultB, resultA)] as const;
 	return ids
 		.map((id): FailureComparison => {

@@ -1,5 +1,6 @@
 /** Says what a comparison could not look at, so that “nothing got worse” claims no more than was compared. */
 import {listed} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 import {formatNameList} from '../../engines/outcome/words.ts';
 import {earlierGuests, hidesCost, unpairedNotes} from '../../judge/impact/changes/index.ts';
 import {withoutRepeatedKind} from '../../judge/impact/words/index.ts';
@@ -61,7 +62,7 @@ export function listNotCompared(
 }
 
 const listedIfAny = (items: readonly string[], lead = ''): string | false =>
-	items.length > 0 && lead + listed([...new Set(items)]);
+	items.length > 0 && lead + listed(unique(items));
 
 /** Lists the checks that have lost their answer without being worse for it, because they failed before or are only notes now. */
 function listUnanswered(baseline: Result, result: Result): readonly string[] {

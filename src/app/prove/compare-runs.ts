@@ -1,4 +1,5 @@
 /** Holds a test's run in the lab against the simulator's, and records in it what the lab left out and where the two disagree. */
+import {intersection, unique} from '../../core/sets.ts';
 import type {ScenarioRun, TestRun} from '../../engines/interface/run.types.ts';
 import type {JudgedClaim} from '../../engines/outcome/expectations/answer.types.ts';
 import type {ClaimRow} from '../../engines/outcome/expectations/claim-rows.ts';
@@ -26,7 +27,7 @@ export function departuresWithClaims(
 		const later = judgeExpectations(network, simulated)
 			.filter(claim => decidedAtMs(claim, gap) + 1 >= atMs)
 			.map(({moment, asked}) => claimId(moment, asked.key));
-		return {...gap, claims: [...new Set(later)].filter(id => among?.includes(id) ?? true)};
+		return {...gap, claims: unique(later).filter(id => among?.includes(id) ?? true)};
 	};
 	const doubted = differingRows(network, live, simulated)
 		.filter(({row, labStatus}) => labStatus === 'pass' && row.status === 'fail')
@@ -94,7 +95,7 @@ export async function checkedByReplay(network: Network, live: ScenarioRun): Prom
 		.map(rowId);
 	const departures = departuresWithClaims(network, live, replay).map(departure => ({
 		...departure,
-		claims: [...departure.claims.filter(id => ids.includes(id)), ...ofWholeRun],
+		claims: [...intersection(departure.claims, ids), ...ofWholeRun],
 	}));
 	return withTestFields(live, {departures});
 }

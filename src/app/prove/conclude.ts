@@ -2,6 +2,7 @@
 import {formatSettings} from '../../core/design-commands.ts';
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {unique} from '../../core/sets.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {EMULATED_WATCHDOG} from '../../engines/interface/stored-words.ts';
 import {isReset} from '../../engines/outcome/harm/incidents.ts';
@@ -116,7 +117,7 @@ function serviceImages(runs: readonly ScenarioRun[]): Readonly<Record<string, st
 	return Object.fromEntries(
 		[...groupBy(images, ({key}) => key)].map(([key, sameKey]) => [
 			key,
-			[...new Set(sameKey.map(({text}) => text))].join(' and '),
+			unique(sameKey.map(({text}) => text)).join(' and '),
 		]),
 	);
 }
@@ -133,7 +134,7 @@ function emulationNotes(runs: readonly ScenarioRun[]): readonly string[] {
 			event.kind === 'note' && isShown(event.topic) ? event.text : [],
 		);
 	});
-	return [...new Set(texts)];
+	return unique(texts);
 }
 
 /** Returns one note for all scenarios that host load has skewed. Each scenario's own result has the details. */

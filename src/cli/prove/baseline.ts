@@ -19,6 +19,7 @@ import {regressionsOf} from '../../report/summary/regressions.ts';
 import {CHECK_STATUS_WORDS} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {oneOrMany} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 import type {ReadScenario} from '../runs/read-scenario.ts';
 import type {Terminal} from '../text/terminal.ts';
 import type {ProvedChange} from './against.ts';
@@ -93,7 +94,7 @@ function namedScenariosOf({named, scenarios, tests = []}: Result): string {
 	const ids =
 		named === true ? [...scenarios.map(({id}) => id), ...tests.map(({name}) => name)] : [];
 	const names = ids.map(scenarioOfRun);
-	return [...new Set(names)].sort().join();
+	return unique(names).sort().join();
 }
 
 /** Returns the baseline's design. Earlier releases kept it only in a file beside the result, and if that has changed since, this returns `null`. */

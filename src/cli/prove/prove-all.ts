@@ -3,6 +3,7 @@ import {join} from 'node:path';
 import {usage} from '../../core/errors.ts';
 import type {CableId} from '../../core/ids.ts';
 import {suggest} from '../../core/nearest.ts';
+import {unique} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -97,7 +98,7 @@ export async function proveAll(
 
 /** @throws RingproofError (64) for too many captures, or for a name that is no cable or uplink of the design */
 function cablesNamed(network: Network, wanted: readonly string[]): readonly CableId[] {
-	const names = [...new Set(wanted)];
+	const names = unique(wanted);
 	if (names.length > COUNT_LIMITS.captures) {
 		throw usage(
 			'too-many-captures',

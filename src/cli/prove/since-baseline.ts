@@ -18,6 +18,7 @@ import {scoreWords, TONE_MARKS} from '../../report/words.ts';
 import {describeEdit} from '../compare/design-changes.ts';
 import {listGains} from '../../app/compare/gains.ts';
 import {listed} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 
 type SinceBaseline = NonNullable<Result['sinceBaseline']>;
 
@@ -120,7 +121,7 @@ function locateEdits(
 		return {
 			text: same.length === 1 ? text : `${text}, and ${same.length - 1} more like it`,
 			place,
-			names: [...new Set(same.flatMap(({names}) => names))],
+			names: unique(same.flatMap(({names}) => names)),
 		};
 	});
 }

@@ -1,5 +1,6 @@
 /** Effects that several faults are made of. */
 import type {CableId, DeviceId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import {clusterDaemons, isHaManaged} from '../interface/cluster-daemons.ts';
 import type {DaemonName, Effect} from '../interface/effect.types.ts';
 import {workloadDaemons} from '../interface/workload-daemons.ts';
@@ -15,7 +16,7 @@ export function onEachDevice(
 	targets: readonly Target[],
 	action: Action | 'reboot',
 ): readonly Effect[] {
-	return [...new Set(targets.flatMap(({devices}) => devices))].map(device => ({
+	return unique(targets.flatMap(({devices}) => devices)).map(device => ({
 		kind: 'device',
 		device,
 		action,
@@ -33,7 +34,7 @@ export function onEachContainer(
 
 /** Returns effects that drop all frames on these cables while the links stay up. */
 export const silentCuts = (cables: readonly CableId[]): readonly Effect[] =>
-	cuts([...new Set(cables)], 'silent');
+	cuts(unique(cables), 'silent');
 
 /** Returns effects that cut these cables in both directions. */
 export const cuts = (

@@ -1,10 +1,11 @@
 /** Lists the parts of a network that a fault can target by name. */
 import {groupBy} from '../../core/group-by.ts';
 import type {CableId, DeviceId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Cable, Device, Network, Overlay} from '../../model/network/network.types.ts';
 import {cablesLostWith} from '../../model/network/queries/lines-on-nic.ts';
-import {deviceOf} from '../../model/network/queries/lookup.ts';
+import {deviceOf, switchesOf} from '../../model/network/queries/lookup.ts';
 import type {Target, TargetKind} from './_target.types.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 
@@ -40,9 +41,7 @@ export function targetsOfKind(
 		case 'controller':
 			return controllerTargets(network);
 		case 'switch':
-			return network.devices
-				.filter(device => device.kind === 'switch')
-				.map(device => deviceTarget(network, 'switch', device));
+			return switchesOf(network).map(device => deviceTarget(network, 'switch', device));
 		case 'provider':
 			return providerTargets(network);
 		case 'cable':
@@ -127,7 +126,7 @@ function controllerTargets(network: Network): readonly Target[] {
 		.map(controllersOf)
 		.filter(({length}) => length > 1)
 		.flat();
-	return [...new Set(controllers)].map(id => nodeTarget(network, id));
+	return unique(controllers).map(id => nodeTarget(network, id));
 }
 
 /** A hoster's private network is a provider too, although it is built as a switch. */
@@ -181,7 +180,7 @@ function sharedRiskTarget(
 		selector: id,
 		name: nameInId({id}),
 		devices,
-		cables: [...new Set([...cables, ...cablesOfDevices(network, devices)])],
+		cables: unique([...cables, ...cablesOfDevices(network, devices)]),
 	};
 }
 

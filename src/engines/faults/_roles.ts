@@ -2,6 +2,7 @@
 import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {memberVotes} from '../../model/network/queries/votes.ts';
 import type {CableId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import type {ClusterMember} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
@@ -143,7 +144,7 @@ export const ROLES: Readonly<Record<string, Role>> = {
 			const servers = network.overlays
 				.flatMap(overlay => overlay.members)
 				.filter(member => member.role === 'server');
-			return [...new Set(servers.map(member => member.device))].map(device =>
+			return unique(servers.map(member => member.device)).map(device =>
 				nodeTarget(network, device),
 			);
 		},

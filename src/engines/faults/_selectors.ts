@@ -13,6 +13,7 @@ import {invalidInput} from '../../core/errors.ts';
 import {nearest, suggest} from '../../core/nearest.ts';
 import type {Prng} from '../../core/prng.ts';
 import {expandRanges} from '../../core/ranges.ts';
+import {intersects} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {cablesBeneathLinks} from '../../model/network/queries/ports-beneath.ts';
@@ -146,7 +147,7 @@ function remedyFor(text: string, nodes: readonly string[], words?: readonly stri
 
 /** A word that names no node may as well be a misspelt role. */
 const isUnknownWord = (text: string, nodes: readonly string[]): boolean =>
-	!SELECTOR_PATTERN.test(text) && !namesIn(text).some(name => nodes.includes(name));
+	!SELECTOR_PATTERN.test(text) && !intersects(namesIn(text), nodes);
 
 function parseSelector(text: string): Parsed | undefined {
 	const [, word = '', name] = /^([a-z-]+)(?::(.+))?$/.exec(text) ?? [];
@@ -242,7 +243,7 @@ function allOfKind(
 	const targets = targetsOfKind(network, kind);
 	if (kind === 'node' && network.cluster !== null) {
 		const members = memberIds(network);
-		return targets.filter(({devices}) => devices.some(device => members.includes(device)));
+		return targets.filter(({devices}) => intersects(devices, members));
 	}
 	if (kind === 'provider') {
 		const internet = new Set(

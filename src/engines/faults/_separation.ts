@@ -10,6 +10,7 @@
  */
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {unorderedPairs} from '../../core/lists.ts';
+import {unique, without} from '../../core/sets.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {mlagState, switchGroups} from '../../model/network/queries/mlag.ts';
@@ -130,7 +131,7 @@ function withEachActivePart(network: Network, cut: Removal): readonly Removal[] 
 	});
 	return (isDualActive ? switchGroups(network) : []).reduce(
 		(cases, {members}) => {
-			const parts = [...new Set(members.flatMap(id => leaders.get(id) ?? []))];
+			const parts = unique(members.flatMap(id => leaders.get(id) ?? []));
 			const alone = (parts.length > 1 ? parts : []).flatMap(leader => {
 				const unused = members.filter(id => leaders.get(id) !== leader);
 				return cases.map(gone => removal({...gone, devices: [...gone.devices, ...unused]}));
@@ -210,7 +211,7 @@ function outwardFrom(network: Network, devices: readonly DeviceId[]): readonly D
 			}
 		}
 	}
-	return [...reached].filter(device => !devices.includes(device));
+	return without([...reached], devices);
 }
 
 /** Orders the sides by how many of a forwarder's neighbours are on each, so that the first cuts the fewest cables. */
@@ -224,7 +225,7 @@ function sidesByAttachment(
 		.filter(device => device !== undefined);
 	const count = (side: Side): number =>
 		neighbours.filter(device => sides.get(device) === side).length;
-	return [...new Set(sides.values())].sort((a, b) => count(b) - count(a) || a - b);
+	return unique(sides.values()).sort((a, b) => count(b) - count(a) || a - b);
 }
 
 function forwards(network: Network, id: DeviceId): boolean {

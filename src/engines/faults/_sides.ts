@@ -1,6 +1,7 @@
 /** Parts groups of servers: by cutting cables, or by firewall rules where no cables give exactly these sides. */
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {unorderedPairs} from '../../core/lists.ts';
+import {intersection, intersects, isSubset} from '../../core/sets.ts';
 import {slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
@@ -27,11 +28,10 @@ export type Means = {
 export function inFixedOrder(network: Network, groups: Separation['groups']): Separation['groups'] {
 	const ids = network.devices.map(({id}) => id);
 	const members = memberIds(network);
-	const nodesIn = (group: readonly DeviceId[]): number =>
-		group.filter(server => members.includes(server)).length;
+	const nodesIn = (group: readonly DeviceId[]): number => intersection(group, members).length;
 	const firstOf = (group: readonly DeviceId[]): number => ids.findIndex(id => group.includes(id));
 	const [largest = [], next = [], ...others] = groups
-		.map(group => ids.filter(id => group.includes(id)))
+		.map(group => intersection(ids, group))
 		.sort((a, b) => nodesIn(b) - nodesIn(a) || b.length - a.length || firstOf(a) - firstOf(b));
 	return [next, largest, ...others];
 }
@@ -84,7 +84,7 @@ function findStuckBonds(
 		deviceOf(network, device)
 			.ports.filter(({over}) => over?.kind === 'bond' && slowerLacpRate(over) !== 'fast')
 			.map(({name: port}) => plugsBeneath(network, {device, port}).map(({cable}) => cable.id))
-			.filter(cables => cables.some(cable => silent.includes(cable)))
+			.filter(cables => intersects(cables, silent))
 			.flat(),
 	);
 }
@@ -125,7 +125,7 @@ export function firewallRules({network, groups, networks}: Separation): readonly
 	const members = memberIds(network);
 	const ringEnds = (network.cluster?.rings ?? []).flatMap(({addresses}) => addresses);
 	const addressesBetween = (servers: readonly DeviceId[]): string[] =>
-		networks === 'corosync' && servers.every(server => members.includes(server))
+		networks === 'corosync' && isSubset(servers, members)
 			? ringEnds.filter(({device}) => servers.includes(device)).map(({address}) => address)
 			: servers.flatMap(server => deviceAddressesOf(network, server));
 	return acrossGroups(groups).map(servers => ({

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import {unique, without} from '../../core/sets.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 
 import {defineFault, notRealisable} from './_fault.ts';
@@ -14,14 +15,15 @@ export const firewallDrops = defineFault({
 	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({}),
 	start({network, targets}) {
-		const withRule = [...new Set(targets.flatMap(({devices}) => devices))];
+		const withRule = unique(targets.flatMap(({devices}) => devices));
 		const members = nodesOf(network);
 		const pairs = withRule.flatMap((device, index) => {
 			// Two nodes that both have the rule are one pair.
 			const done = members.includes(device) ? withRule.slice(0, index + 1) : [];
-			return members
-				.filter(member => !done.includes(member))
-				.map(member => ({kind: 'part' as const, servers: [device, member] as const}));
+			return without(members, done).map(member => ({
+				kind: 'part' as const,
+				servers: [device, member] as const,
+			}));
 		});
 		if (pairs.length === 0) {
 			throw notRealisable('The design has no other node to be cut off from.');

@@ -10,6 +10,7 @@ import * as z from 'zod';
 
 import {share, lineQueueBytes} from '../../core/quantity-schemas.ts';
 import type {CableId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {defineFault} from './_fault.ts';
@@ -37,7 +38,7 @@ export const fullQueue = defineFault({
 		...setting('loss', loss, shareText),
 	],
 	start({network, targets, params: settings}) {
-		const cables = [...new Set(targets.flatMap(target => target.cables))];
+		const cables = unique(targets.flatMap(target => target.cables));
 		return cables.flatMap(cable => filled(network, cable, settings));
 	},
 });

@@ -1,11 +1,13 @@
 import * as z from 'zod';
 
 import type {DeviceId} from '../../core/ids.ts';
+import {isSubset, without} from '../../core/sets.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import {defineFault, type FaultRequest, Mistake, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
 import {firewallRules, inFixedOrder, parting} from './_sides.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {serversOf} from '../../model/network/queries/lookup.ts';
 
 export const partition = defineFault({
 	kind: 'partition',
@@ -64,13 +66,11 @@ function groupsOf({
 	targets,
 	hasVaryingTarget,
 }: FaultRequest<unknown>): readonly (readonly DeviceId[])[] {
-	const servers = new Set(
-		network.devices.filter(device => device.kind === 'server').map(device => device.id),
-	);
+	const servers = new Set(serversOf(network).map(device => device.id));
 	const groups = targets.map(({devices}) => devices.filter(device => servers.has(device)));
 	const named = groups.flat();
 	const twice = named.find((device, index) => named.indexOf(device) !== index);
-	const hasAllNodes = groups.some(group => nodesOf(network).every(node => group.includes(node)));
+	const hasAllNodes = groups.some(group => isSubset(nodesOf(network), group));
 	if (twice !== undefined) {
 		const message = `"${twice}" cannot be on two sides of a partition.`;
 		// Of the runs for `each:node`, only some may have the overlap.
@@ -80,7 +80,7 @@ function groupsOf({
 	}
 	if (groups.length === 1) {
 		const members = network.cluster?.members.map(member => member.device) ?? [...servers];
-		groups.push(members.filter(device => !named.includes(device)));
+		groups.push(without(members, named));
 	}
 	if (groups.some(group => group.length === 0)) {
 		const message = 'A partition needs a server on each side.';

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {switchesOf} from '../../model/network/queries/lookup.ts';
 
 export const portShut = defineFault({
 	kind: 'port-shut',
@@ -12,9 +13,7 @@ export const portShut = defineFault({
 	unseen: OF_OUTAGE,
 	params: z.strictObject({}),
 	start({network, targets}) {
-		const switches = new Set(
-			network.devices.filter(({kind}) => kind === 'switch').map(({id}) => id),
-		);
+		const switches = new Set(switchesOf(network).map(({id}) => id));
 		return targets.flatMap(({cables, selector}) =>
 			cables.flatMap(cable => {
 				const found = network.cables.find(({id}) => id === cable);

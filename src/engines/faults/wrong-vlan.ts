@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {defineFault, notRealisable} from './_fault.ts';
 import {silentCuts} from './_effects.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {switchesOf} from '../../model/network/queries/lookup.ts';
 
 export const wrongVlan = defineFault({
 	kind: 'wrong-vlan',
@@ -13,9 +14,7 @@ export const wrongVlan = defineFault({
 	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({}),
 	start({network, targets}) {
-		const switches = new Set(
-			network.devices.filter(({kind}) => kind === 'switch').map(({id}) => id),
-		);
+		const switches = new Set(switchesOf(network).map(({id}) => id));
 		for (const {cables, selector} of targets) {
 			const ends = network.cables.filter(({id}) => cables.includes(id)).flatMap(({a, b}) => [a, b]);
 			if (!ends.some(({device}) => switches.has(device))) {

@@ -4,6 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {suggest} from '../../core/nearest.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {intersection, unique, without} from '../../core/sets.ts';
 import {namesIn} from '../faults/_selectors.ts';
 import type {Claim, ClaimBody, Expectation, WrittenClaim} from '../interface/expectation.types.ts';
 import {sharedStoresOf} from '../interface/workload-state.ts';
@@ -219,7 +220,7 @@ function membersIn(
 	) {
 		throw wrongName(`\`${key}\`: "${stranger}" is not a node of the cluster.`, stranger, members);
 	}
-	return members.filter(member => found.includes(member));
+	return intersection(members, found);
 }
 
 function serversIn(
@@ -229,13 +230,11 @@ function serversIn(
 ): readonly DeviceId[] {
 	const others = (): readonly DeviceId[] =>
 		nodesOf(network).filter(device => waitsForStep || !hit.has(device));
-	return [
-		...new Set(
-			selectors.flatMap(selector =>
-				selector === OTHERS ? others() : devicesOf(selector, [...words, OTHERS]),
-			),
+	return unique(
+		selectors.flatMap(selector =>
+			selector === OTHERS ? others() : devicesOf(selector, [...words, OTHERS]),
 		),
-	];
+	);
 }
 
 /** Lists the fault targets that only `others` names. The driver takes them out of the claim if a fault still hits them at the step. */
@@ -246,7 +245,7 @@ function pendingOthers(selectors: readonly string[], aim: ExpectedAim): Pick<Cla
 	const named = selectors
 		.filter(selector => selector !== OTHERS && selector !== 'none')
 		.flatMap(selector => aim.devicesOf(selector));
-	return {unlessHit: [...aim.hit].filter(device => !named.includes(device))};
+	return {unlessHit: without([...aim.hit], named)};
 }
 
 function wrongName(message: string, name: string, valid: readonly string[]): Error {

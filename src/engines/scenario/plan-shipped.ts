@@ -1,4 +1,5 @@
 /** The runs that a design adds to a shipped scenario, and the test that gathers the shipped partitions. */
+import {intersects, unique} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arbiterReach} from '../../model/network/queries/arbiter.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
@@ -61,7 +62,7 @@ function planStoresApart(partition: Scenario, {network, plan}: Planner): readonl
 		const guest = guests.find(({highlyAvailable}) => highlyAvailable) ?? guests[0];
 		return splitBrain === null ? [] : (guest?.server ?? serverDaemons[0]?.device ?? []);
 	});
-	return [...new Set(writers)].flatMap(server =>
+	return unique(writers).flatMap(server =>
 		plan(
 			changeFaults(partition, ({params}) => ({
 				targets: [`node:${server}`],
@@ -111,7 +112,7 @@ function sparesQdevice(network: Network, {refusal, steps}: PlannedRun, address: 
 	const paths = memberIds(network).flatMap(from => pathTo(network, {from, address}) ?? []);
 	return (
 		refusal === null &&
-		!paths.flatMap(cablesOf).some(cable => cables.includes(cable)) &&
+		!intersects(paths.flatMap(cablesOf), cables) &&
 		arbiterReach(network, removal({cables})).size === paths.length
 	);
 }

@@ -1,4 +1,5 @@
 /** Plans the scenarios that somebody named: a test runs once for each of its seeds, and may take its targets in turn. */
+import {without} from '../../core/sets.ts';
 import type {TestRun} from '../interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {withTimeToNotice} from './driver/version-1.ts';
@@ -125,7 +126,7 @@ function inTurn(
 	const steps = turns.flatMap(plan =>
 		withBegin(plan.steps).map(step => forTurn(step, targetOf(plan) ?? '')),
 	);
-	return [{...last, id: name, title, tags, steps}, ...plans.filter(plan => !turns.includes(plan))];
+	return [{...last, id: name, title, tags, steps}, ...without(plans, turns)];
 }
 
 /** Marks the first step that is no wait as the start of a turn, which is the pass for one target. A wait before it is for the previous turn's recovery. */

@@ -7,6 +7,7 @@ import {RingproofError, invalidInput, type Problem} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {createPrng} from '../../core/prng.ts';
+import {intersects} from '../../core/sets.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
@@ -333,7 +334,7 @@ function membersAmong(
 		.flatMap(text =>
 			isAllSelector(text) || isEachSelector(text) ? [] : resolveAt(text, step, aim),
 		)
-		.find(({devices}) => !devices.some(device => members.includes(device)));
+		.find(({devices}) => !intersects(devices, members));
 	if (outsider !== undefined) {
 		throw new Unanswerable(`No corosync runs at "${outsider.selector}".`);
 	}

@@ -1,5 +1,6 @@
 /** The types of advice: a `RepairKind` proposes `Repair`s for a design, and each becomes a `Proposal` once its words and parts are derived. */
 import type {DeviceId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type CommonNetwork, listCommonNetworks} from '../../model/workload/common-networks.ts';
@@ -99,6 +100,6 @@ export const listWrittenNetworks = (
 
 /** The field `formerIds` of a step, a finding or an advised change. It is left out if no id has changed. */
 export function formerIdsOf(proposals: readonly Proposal[]): Pick<Proposal, 'formerIds'> {
-	const formerIds = [...new Set(proposals.flatMap(proposal => proposal.formerIds ?? []))];
+	const formerIds = unique(proposals.flatMap(proposal => proposal.formerIds ?? []));
 	return formerIds.length === 0 ? {} : {formerIds};
 }

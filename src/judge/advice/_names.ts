@@ -2,20 +2,21 @@
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {asName, joined} from '../../core/text.ts';
+import {unique, without} from '../../core/sets.ts';
 import {deviceOfEnd, nicOf} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {portRole} from '../../model/workload/roles.ts';
 import {type Lead, trunksAt} from './cabling/_cabling.ts';
 import type {DesignAsWritten} from './_change.ts';
-import {formatNamesBriefly, unique} from './_repair.ts';
+import {formatNamesBriefly} from './_repair.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};
 
 /** Returns a text such as `each node and backup1`, or lists the names if some node is not among the servers. */
 export function serversText(network: Network, servers: readonly string[]): string {
 	const nodes: readonly string[] = memberIds(network);
-	const others = servers.filter(server => !nodes.includes(server));
+	const others = without(servers, nodes);
 	if (nodes.length < 2 || nodes.some(node => !servers.includes(node))) {
 		return formatNamesBriefly(servers);
 	}

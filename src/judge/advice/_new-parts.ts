@@ -1,6 +1,7 @@
 /** What has to be bought or rented to get from one design to another. A "line" is any cable or uplink, and the part `lines` is one between sites. */
 import {sum} from '../../core/lists.ts';
 import {parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.ts';
+import {unique, without} from '../../core/sets.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {listingControllers} from '../../model/edit/arrays.ts';
 import {poweredDevices} from '../../model/edit/power.ts';
@@ -56,7 +57,7 @@ export function listNewParts(
 			!oldMachines.includes(name) ||
 			(siteOf(before, name) !== siteOf(after, name) && isRented(network)),
 	);
-	const keptMachines = machines.filter(name => !newMachines.includes(name));
+	const keptMachines = without(machines, newMachines);
 	const difference = {before, after, suffices, newMachines, keptMachines, lines: listLines(after)};
 	return [
 		...[buyMachines, buySwitches, buyLines, buyPorts, buyCapacity, buyPower, buyPlaces].flatMap(
@@ -104,21 +105,19 @@ export const switchRateBps = (spec: DesignSpec, name: string): number =>
 function buyMachines({before, after, newMachines}: Difference): readonly PartToBuy[] {
 	const arrays = Object.entries(after.arrays ?? {});
 	const controllers = arrays.flatMap(([, array]) => Object.keys(array.controllers));
-	const servers = newMachines
-		.filter(name => !controllers.includes(name))
-		.map(name => {
-			const isPresent = Object.hasOwn(before.servers, name);
-			const {role = 'member', monthlyPriceEur: monthlyEur} = after.servers[name] ?? {};
-			if (role === 'member') {
-				// A node that was a guest replaces no machine.
-				const replaces = listMachines(before).includes(name);
-				const rent = !replaces && monthlyEur !== undefined && {monthlyEur};
-				return {...onePiece(replaces ? 'replacements' : 'servers'), ...rent};
-			}
-			return onePiece(
-				!isPresent && deviceKindInSpec(after, name) === 'firewall' ? 'firewalls' : 'smallMachines',
-			);
-		});
+	const servers = without(newMachines, controllers).map(name => {
+		const isPresent = Object.hasOwn(before.servers, name);
+		const {role = 'member', monthlyPriceEur: monthlyEur} = after.servers[name] ?? {};
+		if (role === 'member') {
+			// A node that was a guest replaces no machine.
+			const replaces = listMachines(before).includes(name);
+			const rent = !replaces && monthlyEur !== undefined && {monthlyEur};
+			return {...onePiece(replaces ? 'replacements' : 'servers'), ...rent};
+		}
+		return onePiece(
+			!isPresent && deviceKindInSpec(after, name) === 'firewall' ? 'firewalls' : 'smallMachines',
+		);
+	});
 	return [
 		...servers,
 		...listAsParts({
@@ -183,7 +182,7 @@ function buyLines(difference: Difference): readonly PartToBuy[] {
 	const upgraded = lines.filter(line =>
 		needsFasterPorts(difference, oldLines.get(line.name), line),
 	);
-	const ends = [...new Set(upgraded.flatMap(line => line.ends))];
+	const ends = unique(upgraded.flatMap(line => line.ends));
 	// A switch that serves other servers at this speed has such ports.
 	const hasSuchPorts = (end: string): boolean =>
 		(parseRateBps(serverRateAt(before, [end]) ?? '') ?? 0) >= fastestAt(upgraded, end);
@@ -243,8 +242,7 @@ function buyPorts({before, after, keptMachines, lines}: Difference): readonly Pa
 	return keptMachines.flatMap(machine =>
 		(['card', 'hba'] as const).flatMap(kind => {
 			const [old, ports] = [portsOf(before, machine, kind), portsOf(after, machine, kind)];
-			return ports
-				.filter(port => !old.includes(port))
+			return without(ports, old)
 				.slice(0, Math.max(0, ports.length - old.length))
 				.map(port =>
 					onePiece(kind === 'hba' ? 'hbas' : 'nics', fastestAt(lines, `${machine}.${port}`)),

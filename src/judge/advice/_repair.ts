@@ -1,4 +1,5 @@
 /** Helpers for defining a repair, and for listing names in its title. */
+import {unique} from '../../core/sets.ts';
 import {asName, folded, joined} from '../../core/text.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
@@ -20,5 +21,3 @@ export function formatNamesBriefly(names: readonly string[]): string {
 	const ranges = nameRanges(all);
 	return joined((ranges.length <= NAMED_MAX ? ranges : folded(all)).map(asName));
 }
-
-export const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)];

@@ -1,4 +1,5 @@
 /** Every change that `ringproof advise` knows, and which of them are tried for which problem. */
+import {unique} from '../../core/sets.ts';
 import {unlessRefused} from '../../model/edit/spec.ts';
 import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
 import type {Cause} from '../impact/index.ts';
@@ -350,9 +351,11 @@ const NO_REPAIR: Readonly<Partial<Record<Cause | CheckId, string>>> = {
 
 export const checkHasRepairs = (id: string): boolean => Object.hasOwn(BY_CHECK, id);
 
-export const CHANGES: readonly RepairKind[] = [
-	...new Set([...GENERAL, ...Object.values(BY_CAUSE).flat(), ...Object.values(BY_CHECK).flat()]),
-];
+export const CHANGES: readonly RepairKind[] = unique([
+	...GENERAL,
+	...Object.values(BY_CAUSE).flat(),
+	...Object.values(BY_CHECK).flat(),
+]);
 
 export function repairsFor(design: DesignAsWritten, problem: ProblemToRepair): readonly Proposal[] {
 	const {cause} = problem;

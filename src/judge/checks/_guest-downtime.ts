@@ -2,6 +2,7 @@
 import {formatCommand} from '../../core/design-commands.ts';
 import {acceptedRuns, observationsOf, type ObservedFault} from '../impact/judging.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {unique} from '../../core/sets.ts';
 import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {recordsGuests} from '../../engines/interface/guest-spans.ts';
@@ -126,7 +127,7 @@ function listResetsInRun({cluster}: Network, run: ScenarioRun): readonly Watchdo
 
 /** Describes each distinct reset, such as `node1 in uplink-down:uplink1`. */
 export function labelResets(found: readonly WatchdogReset[]): readonly string[] {
-	return [...new Set(found.map(({node, run}) => `${node} in ${run.id}`))];
+	return unique(found.map(({node, run}) => `${node} in ${run.id}`));
 }
 
 /** A period in which one guest ran on several nodes at once. */

@@ -1,5 +1,6 @@
 /** Turns missing paths into a check's outcome, which names the node and the port. It blocks the design if a guest needs the path. */
 import {listed} from '../../core/text.ts';
+import {intersects, unique} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {portKey} from '../../model/network/queries/lookup.ts';
 import {isNic} from '../../model/network/queries/nics.ts';
@@ -47,7 +48,7 @@ export function missingPathOutcome(network: Network, check: CheckId): CheckOutco
 	const followsFrom = findEarlierCheck(network, paths, check);
 	const words = {
 		reason: `Even before anything fails, ${first.text}.${describeConsequence(first)}`,
-		remedy: [...new Set(paths.map(({remedy}) => remedy))].join(' '),
+		remedy: unique(paths.map(({remedy}) => remedy)).join(' '),
 	};
 	return {
 		...failed(
@@ -84,7 +85,7 @@ function findEarlierCheck(
 	const checkIndex = REPORTED_BY.findIndex(([, id]) => id === check);
 	return REPORTED_BY.slice(0, checkIndex).find(([use]) => {
 		const reportedNics = missingPaths(network, use).filter(isNeeded).flatMap(nicsOf);
-		return paths.every(path => nicsOf(path).some(nic => reportedNics.includes(nic)));
+		return paths.every(path => intersects(nicsOf(path), reportedNics));
 	})?.[1];
 }
 

@@ -1,4 +1,5 @@
 /** Finds the parts, such as a switch, that all corosync links between two nodes depend on. */
+import {intersects} from '../../core/sets.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 import {removalOf} from '../../model/network/queries/removal.ts';
 import {strangersAmong} from '../../model/network/queries/strangers.ts';
@@ -10,7 +11,7 @@ import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
 export function sharedParts(network: Network): readonly FailureDomain[] {
 	const members = memberIds(network);
 	return singleFailures(network).filter(domain => {
-		if (members.some(device => domain.devices.includes(device))) {
+		if (intersects(members, domain.devices)) {
 			return false;
 		}
 		const strangers = strangersAmong(network, removalOf([domain]));

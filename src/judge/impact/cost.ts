@@ -9,7 +9,7 @@ import {
 } from './forecast/surviving-states.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {awaitsFence, fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.ts';
-import {deviceOf} from '../../model/network/queries/lookup.ts';
+import {deviceOf, serverIds} from '../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {addressLosses} from './addresses.ts';
@@ -105,7 +105,7 @@ function statesWithoutCluster(
 	if (cluster !== null || workload.addresses.length === 0) {
 		return null;
 	}
-	const servers = network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
+	const servers = serverIds(network);
 	const without = (dead: ReadonlySet<DeviceId>): SurvivingState => ({
 		powered: new Set(servers.filter(id => !dead.has(id))),
 		quorate: null,

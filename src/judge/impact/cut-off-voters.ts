@@ -1,6 +1,7 @@
 /** Which voters a failure leaves behind a dead switch or a cut cable. */
 import type {DeviceId} from '../../core/ids.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {unique} from '../../core/sets.ts';
 import {createUnion} from '../../model/network/compile/union.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
@@ -39,13 +40,11 @@ export function cutOffVoters(
 	}
 	const inLargestPart = networks.flatMap(ends => {
 		const places = ends.flatMap(end =>
-			[
-				...new Set(
-					plugsBeneath(network, end).flatMap(({cable, to}) =>
-						isUp(cable) ? islands.find(to.device) : [],
-					),
+			unique(
+				plugsBeneath(network, end).flatMap(({cable, to}) =>
+					isUp(cable) ? islands.find(to.device) : [],
 				),
-			].map(island => ({island, device: end.device})),
+			).map(island => ({island, device: end.device})),
 		);
 		const [largest = [], second = []] = [...groupBy(places, ({island}) => island).values()].sort(
 			(a, b) => b.length - a.length,

@@ -4,6 +4,7 @@
  */
 import {keyJoiner} from '../../core/key-joiner.ts';
 import {maxOf} from '../../core/lists.ts';
+import {unique} from '../../core/sets.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import {fillInOf} from '../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -187,7 +188,7 @@ export function costByAnalogy(forecast: Forecast, tested: FailureCost): FailureC
 	const predicted = bySubject(tested.forecast.losses);
 	const predictedKinds = new Set(tested.forecast.losses.map(kindOf));
 	const seenByKind = new Map(
-		[...new Set(tested.losses.map(kindOf))].map(kind => {
+		unique(tested.losses.map(kindOf)).map(kind => {
 			const sameKind = tested.losses.filter(loss => kindOf(loss) === kind);
 			return [
 				kind,

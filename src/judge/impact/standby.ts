@@ -1,5 +1,6 @@
 /** The standby of a router VM serves nobody, so it needs no restart. */
 import {memoize} from '../../core/memoize.ts';
+import {without} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
@@ -16,9 +17,7 @@ export function withoutStandbys(network: Network, losses: readonly Loss[]): read
 		({aspect, consequence}) =>
 			(aspect === 'guests' || aspect === 'users') && consequence === 'down',
 	);
-	return down.every(loss => isStoppedStandby(network, loss))
-		? losses.filter(loss => !down.includes(loss))
-		: losses;
+	return down.every(loss => isStoppedStandby(network, loss)) ? without(losses, down) : losses;
 }
 
 export const isStoppedStandby = (

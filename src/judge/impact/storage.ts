@@ -1,5 +1,6 @@
 /** What a failure costs the shared stores, and why. */
 import type {DeviceId} from '../../core/ids.ts';
+import {intersects} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {Shortage, StorageState, Store} from '../../model/workload/storage/kind.ts';
@@ -121,7 +122,7 @@ function whyLost(
 	const cutOff = findCutOffVoters(network, store, failure);
 	return {
 		detail: {kind: 'store-lost', ...(cutOff !== null && {cutOff})},
-		cause: without.some(server => clients.includes(server)) ? 'storage-path' : 'storage-host',
+		cause: intersects(without, clients) ? 'storage-path' : 'storage-host',
 	};
 }
 

@@ -1,5 +1,6 @@
 /** What a reader needs beside the table: its worst outage, and the harm in runs that it has no row for. */
 import {maxOf} from '../../core/lists.ts';
+import {unique} from '../../core/sets.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {peakWords} from '../../engines/outcome/harm/outages.ts';
@@ -149,11 +150,9 @@ function notableLosses(
 		({aspect, cause, lastsMs}) =>
 			(aspect === 'storage' || cause === 'storage-path') && (lastsMs ?? 0) > longMs,
 	);
-	return [
-		...new Set([
-			...findViolatingLosses(losses, 'restart', requirements.survival),
-			...listManualStarts(losses, 'restart'),
-			...stalls,
-		]),
-	];
+	return unique([
+		...findViolatingLosses(losses, 'restart', requirements.survival),
+		...listManualStarts(losses, 'restart'),
+		...stalls,
+	]);
 }

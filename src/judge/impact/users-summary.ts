@@ -3,6 +3,7 @@ import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
+import {unique} from '../../core/sets.ts';
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, gatewayName, statesUsers} from '../../model/network/queries/users.ts';
@@ -137,7 +138,7 @@ function findBasis(network: Network): Basis {
 		return {basis: 'stated', assumption: null};
 	}
 	const attachments = accesses.flatMap(access => access.attachments);
-	const distinct = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
+	const distinct = (names: readonly string[]): readonly string[] => unique(names).sort();
 	const ports = distinct(attachments.map(({port}) => port.port));
 	const gateways = distinct(
 		attachments.flatMap(({gateway}) => (gateway === null ? [] : gatewayName(gateway))),

@@ -1,5 +1,6 @@
 /** Estimates a guest's yearly downtime from single failures. */
 import {maxOf, sum} from '../../core/lists.ts';
+import {unique} from '../../core/sets.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {
 	type RangeEnd,
@@ -54,11 +55,11 @@ export function estimateYearlyDowntime(
 	];
 	const away = awayTimes(network, outages);
 	const minutes = [...away.values()].map(outageMs => downtimeBy(outageMs).minutes);
-	const unrated = unratedAmong([...new Set(outages.map(({failure}) => failure))], away);
+	const unrated = unratedAmong(unique(outages.map(({failure}) => failure)), away);
 	return {
 		minutesPerYear: Number(Math.min(maxOf(minutes), MINUTES_A_YEAR).toFixed(3)),
 		range: rangeOf(network, away),
-		unrated: [...new Set(unrated.map(({failure}) => failure.title))],
+		unrated: unique(unrated.map(({failure}) => failure.title)),
 		hasUnknownCosts: (buildImpactTable(network, runs) ?? []).some(({cells}) =>
 			cells.some(({unknown}) => unknown === true),
 		),
@@ -70,9 +71,10 @@ export function estimateYearlyDowntime(
 
 /** Returns the range of the estimate. A cluster in one room is down when that room is, whether or not the design names the room. */
 function rangeOf(network: Network, away: AwayTimes): DowntimeRange {
-	const hosts = [
-		...new Set([...memberIds(network), ...network.workload.services.map(({server}) => server)]),
-	];
+	const hosts = unique([
+		...memberIds(network),
+		...network.workload.services.map(({server}) => server),
+	]);
 	const sites = failuresOf(network).filter(({kind}) => kind === 'site');
 	const room = sites.find(({dead}) => hosts.every(host => dead.has(host)));
 	const isUnnamed = !sites.some(({dead}) => hosts.some(host => dead.has(host)));

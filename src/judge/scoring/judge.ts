@@ -1,4 +1,5 @@
 /** Runs every check, and derives the verdict from the network and the histories. */
+import {without} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {listUsedAssumptions} from '../assumptions/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
@@ -173,11 +174,9 @@ function purposesMet(
 	const isRuledOut =
 		hasNothingToJudge(network) ||
 		results.some(({id, status}) => id === 'import-confirmed' && status === 'unknown') ||
-		results
-			.filter(result => !overloads.includes(result))
-			.some(
-				({id, gate, status}) => gate && status === 'fail' && id !== 'required-failures-survived',
-			);
+		without(results, overloads).some(
+			({id, gate, status}) => gate && status === 'fail' && id !== 'required-failures-survived',
+		);
 	const isOpen = results.some(
 		({id, gate, status}) => gate && status === 'unknown' && id !== 'required-failures-survived',
 	);

@@ -20,6 +20,7 @@ import type {CheckResult} from './result.types.ts';
 import {missesTarget} from '../../model/network/two-ms.ts';
 import {readCheckFigures, findCheckFigures} from '../checks/_figures.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
+import {unique} from '../../core/sets.ts';
 import {fallbackLinks} from '../checks/latency/_fallback.ts';
 import {exceedsForecast, forecastRttMs} from '../checks/latency/_forecast.ts';
 import {
@@ -85,7 +86,7 @@ function otherPingsOf(
 	slowest: PairBudget,
 	all: readonly PairBudget[],
 ): Pick<Latency, 'otherPings'> {
-	const used = slowest.pings.length > 0 ? [] : [...new Set(all.flatMap(({pings}) => pings))];
+	const used = slowest.pings.length > 0 ? [] : unique(all.flatMap(({pings}) => pings));
 	const otherPings = used.map(({between, usualMs}) => ({between, usualMs: roundedMs(usualMs)}));
 	return otherPings.length === 0 ? {} : {otherPings};
 }

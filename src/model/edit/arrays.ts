@@ -1,4 +1,5 @@
 /** Edits that add storage arrays and their controllers, or replace storage servers with an array. */
+import {isSubset} from '../../core/sets.ts';
 import type {ArraySpec, DesignSpec, ServerSpec} from '../design/design.types.ts';
 import type {InterfaceChoice} from '../network/interface-choice.ts';
 import {type WrittenDisk, WRITTEN_KINDS, writtenDisks, writtenStores} from '../design/storage.ts';
@@ -103,11 +104,7 @@ function replaceWithArray(spec: DesignSpec, server: string): void {
 export function replaceAllWithArray(spec: DesignSpec, servers: readonly string[]): void {
 	const [first = '', ...others] = servers;
 	for (const [name, {devices = [], cables}] of Object.entries(spec.sharedRisks ?? {})) {
-		if (
-			cables === undefined &&
-			devices.length > 1 &&
-			devices.every(device => servers.includes(device))
-		) {
+		if (cables === undefined && devices.length > 1 && isSubset(devices, servers)) {
 			drop(spec.sharedRisks, name);
 		}
 	}

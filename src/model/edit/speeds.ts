@@ -1,6 +1,7 @@
 /** The speed of a new cable: that of the servers' ports on its network. A link that is slower than its peers is never the model. */
 import {groupBy} from '../../core/group-by.ts';
 import {parseRateBps} from '../../core/units.ts';
+import {intersects} from '../../core/sets.ts';
 import type {CableSpec, DesignSpec} from '../design/design.types.ts';
 import {parseAddress, subnetOf} from '../network/subnet.ts';
 import {joinsSites} from './routes.ts';
@@ -32,7 +33,7 @@ function listLocalCables(spec: DesignSpec): readonly CableSpec[] {
 export const serverRateAt = (spec: DesignSpec, switches: readonly string[]): string | undefined =>
 	fastestOf(
 		listLocalCables(spec)
-			.filter(({ends}) => ends.some(end => switches.includes(end)))
+			.filter(({ends}) => intersects(ends, switches))
 			.filter(({ends}) => ends.some(end => !isSwitch(spec, end)))
 			.map(({rate}) => rate),
 	);
@@ -42,7 +43,7 @@ export const switchRate = (spec: DesignSpec, switches: readonly string[]): strin
 	serverRateAt(spec, switches) ??
 	fastestOf(
 		Object.values(spec.cables ?? {})
-			.filter(({ends}) => ends.some(end => switches.includes(end)))
+			.filter(({ends}) => intersects(ends, switches))
 			.map(({rate}) => rate),
 	);
 

@@ -6,6 +6,7 @@
  */
 import {groupBy} from '../../core/group-by.ts';
 import {parseLengthKm} from '../../core/units.ts';
+import {unique} from '../../core/sets.ts';
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../design/design.types.ts';
 import {PROVIDER_PRESETS} from '../design/presets/providers.ts';
 import {overlaps} from '../network/subnet.ts';
@@ -121,9 +122,8 @@ export function siteWithoutNodes(spec: DesignSpec): string | undefined {
 export const thirdSite = (spec: DesignSpec): string =>
 	siteWithoutNodes(spec) ?? freeName('third-site', Object.keys(spec.sites ?? {}));
 
-const sitesOf = (spec: DesignSpec, ends: readonly WrittenEnd[]) => [
-	...new Set(ends.map(({device}) => siteOf(spec, device))),
-];
+const sitesOf = (spec: DesignSpec, ends: readonly WrittenEnd[]) =>
+	unique(ends.map(({device}) => siteOf(spec, device)));
 
 /** The voters' own site, or a third one if they have several. */
 function siteBeside(spec: DesignSpec, ends: readonly WrittenEnd[]): string | undefined {
@@ -251,7 +251,7 @@ function inVpn(
 				}),
 			);
 			Object.assign(entryOf(draft.overlays, vpn), {
-				members: [...new Set([...overlay.members, name])],
+				members: unique([...overlay.members, name]),
 				addresses: {...addresses, [name]: address},
 				...(overlay.underlay !== undefined && {
 					underlay: {...byServer(overlay.underlay, peers), [name]: 'eth0'},

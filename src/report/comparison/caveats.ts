@@ -1,4 +1,5 @@
 /** The guesses that a verdict rests on and what it does not cover, in the words of the design's own report. */
+import {intersection, without} from '../../core/sets.ts';
 import {decidesVerdict} from '../../judge/scoring/deciding-guess.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
@@ -27,9 +28,9 @@ export function describeGaps(pair: Side<ReportInput>, names: Side<string>): stri
 	const [first = [], second = []] = pair.map(({result}) =>
 		[describeTableGap(result), ...describeLimits(result)].filter(text => text !== null),
 	);
-	const shared = first.filter(text => second.includes(text));
+	const shared = intersection(first, second);
 	const own = [first, second].flatMap((texts, side) => {
-		const words = texts.filter(text => !shared.includes(text)).join(' ');
+		const words = without(texts, shared).join(' ');
 		return words === '' ? [] : `${names[side] ?? ''}: ${words}`;
 	});
 	return [...shared, ...own].join(' ');

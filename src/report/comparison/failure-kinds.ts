@@ -1,5 +1,6 @@
 /** What the failure of each kind of part does in two designs. Two quotes seldom name their parts alike, so they are matched by kind. */
 import {groupBy} from '../../core/group-by.ts';
+import {unique} from '../../core/sets.ts';
 import type {Row} from '../../judge/impact/index.ts';
 import {
 	chooseEffectColumn,
@@ -61,7 +62,7 @@ type Outcomes = ReadonlyMap<string, Outcome>;
 function sideBySide(first: Outcomes, second: Outcomes): readonly ComparedFailureKind[] {
 	const worstRank = ({outcomes}: ComparedFailureKind): number =>
 		Math.min(...outcomes.map(outcome => toneRank(outcome?.tone ?? 'rare')));
-	return [...new Set([...first.keys(), ...second.keys()])]
+	return unique([...first.keys(), ...second.keys()])
 		.map((part): ComparedFailureKind => ({
 			part,
 			outcomes: [first.get(part) ?? null, second.get(part) ?? null],

@@ -1,5 +1,6 @@
 /** The errors of a comparison that are about the design: one for each cause, which speaks only of what got worse. */
 import {counted} from '../../core/text.ts';
+import {unique, without} from '../../core/sets.ts';
 import {
 	awaitsRun,
 	type Finding,
@@ -68,7 +69,10 @@ export const listCauseAlerts = (result: Result) =>
 					: first.id,
 			title: finding && isOpenFinding(finding) ? findingTitle(finding) : titleOf(first, result),
 			reason: describeBlockers(first, others, result),
-			remedy: [...new Set([...repairs, toAccept])].filter(Boolean).join(' ') || null,
+			remedy:
+				unique([...repairs, toAccept])
+					.filter(Boolean)
+					.join(' ') || null,
 		};
 	});
 
@@ -87,9 +91,7 @@ function listCausesOfDesign(result: Result): readonly Cause[] {
 		.map(cause => ({...cause, blockers: cause.blockers.filter(({id}) => !ofTests.has(id))}))
 		.filter(cause => cause.blockers.length > 0);
 	const untested = all.filter(cause => cause.blockers.every(one => isUntested(one, result)));
-	const [first = {blockers: [], findings: []}, ...others] = all.filter(
-		cause => !untested.includes(cause),
-	);
+	const [first = {blockers: [], findings: []}, ...others] = without(all, untested);
 	return [
 		{...first, blockers: [...first.blockers, ...untested.flatMap(cause => cause.blockers)]},
 		...others,
@@ -110,9 +112,7 @@ function titleOf({id, status}: Blocker, result: Result): string {
 
 function describeBlockers(first: Blocker, others: readonly Blocker[], result: Result): string {
 	const untested = others.filter(one => isUntested(one, result));
-	const reasons = [
-		...new Set([first, ...others.filter(one => !untested.includes(one))].map(({reason}) => reason)),
-	];
+	const reasons = unique([first, ...without(others, untested)].map(({reason}) => reason));
 	const more = reasons.length - REASONS_MAX;
 	return [
 		...reasons.slice(0, REASONS_MAX),

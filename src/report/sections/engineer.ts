@@ -1,4 +1,5 @@
 /** The engineer's part of a report, in the order of the page and of Markdown. Each fact has one section. */
+import {without} from '../../core/sets.ts';
 import {list, section} from '../document/blocks.ts';
 import type {Blocks, SectionBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -40,10 +41,7 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 		{
 			...section(
 				'Notes on this run',
-				list([
-					...result.engine.notes.filter(note => !untested.includes(note)),
-					...(result.engine.disagreements ?? []),
-				]),
+				list([...without(result.engine.notes, untested), ...(result.engine.disagreements ?? [])]),
 			),
 			id: 'notes',
 		},

@@ -1,5 +1,6 @@
 /** Where the figures come from, and the command that repeats the run. */
 import {formatDurationMs} from '../../core/units.ts';
+import {unique} from '../../core/sets.ts';
 import {daemonsIn} from '../../model/network/queries/daemons-in.ts';
 import {EVIDENCE_MEANINGS, valueEntries} from '../words.ts';
 import {commands, facts, list, section} from '../document/blocks.ts';
@@ -17,11 +18,9 @@ export function provenanceSection({result, network, runs}: ReportInput): Section
 	const run = `It took ${formatDurationMs(durationMs)}. The same design and seed ${seed} inject the same faults in the same places.`;
 	// The engine's notes report how late the lab delivered packets, and which processes died unexpectedly.
 	const notes = runs.flatMap(({title, events}) =>
-		[
-			...new Set(
-				events.flatMap(event => (event.kind === 'note' ? `${event.text} \`${event.topic}\`` : [])),
-			),
-		].map(text => ({label: title, text})),
+		unique(
+			events.flatMap(event => (event.kind === 'note' ? `${event.text} \`${event.topic}\`` : [])),
+		).map(text => ({label: title, text})),
 	);
 	const about = facts([
 		{label: 'Evidence', text: evidenceText(result)},

@@ -3,11 +3,12 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
 import {asName, counted, joined, oneOrMany} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 import {STACK_PRESETS} from '../../model/design/presets/stacks.ts';
 import {greatCircleKm} from '../../model/network/delays/distance.ts';
 import {LIGHT_MS_PER_KM} from '../../model/network/delays/table.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
+import {deviceOf, memberIds, serversOf} from '../../model/network/queries/lookup.ts';
 import {applyAdapters} from '../../model/workload/storage/index.ts';
 import type {StorageAdapters} from '../../model/workload/storage/kind.ts';
 import {aside, section, table, text} from '../document/blocks.ts';
@@ -33,7 +34,7 @@ export function describeClusterPurchase(network: Network): string {
 	const {services} = workload;
 	const platform = Object.entries(STACK_PRESETS).find(([name]) => name === cluster?.preset)?.[1]
 		.platform;
-	const servers = network.devices.filter(({kind}) => kind === 'server');
+	const servers = serversOf(network);
 	const subject =
 		cluster === null
 			? `network of ${counted(servers.length, 'server')}`
@@ -93,7 +94,7 @@ function witnessText(network: Network): string {
 			? sites.filter(candidate => candidate !== null).filter(candidate => used.has(candidate))
 			: [];
 	});
-	const to = [...new Set(lines)].map(asName);
+	const to = unique(lines).map(asName);
 	const way =
 		to.length === 0 ? '' : `, with ${counted(lines.length, 'line')} of its own to ${joined(to)}`;
 	return ` The witness, which breaks a tie between them, needs a third site (${asName(site)})${way}.`;
@@ -145,7 +146,7 @@ function itemText([{item, specification, ports, names}, ...others]: readonly [
 		? `${item} (${namesText([...names, ...others.flatMap(other => other.names)])})`
 		: item;
 	const nodePorts = isItem('node', item)
-		? [...new Set([ports, ...others.map(other => other.ports)])].filter(Boolean)
+		? unique([ports, ...others.map(other => other.ports)]).filter(Boolean)
 		: [];
 	const details = [
 		...(isShared ? [specification] : []),

@@ -1,5 +1,6 @@
 /** What a result assumed, and whether its answer depends on that. */
 import {joined, oneOrMany} from '../../core/text.ts';
+import {intersects, unique, without} from '../../core/sets.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {weightyGuesses} from '../../model/network/compile/answered.ts';
@@ -17,8 +18,7 @@ type Guess = {
 const defineGuess = (name: string, ids: readonly CheckId[]): Guess => ({
 	name,
 	affects: ({checks, questions}) =>
-		ids.some(id => checks.includes(id)) ||
-		(ids.includes('ring-latency') && questions.includes('latency')),
+		intersects(ids, checks) || (ids.includes('ring-latency') && questions.includes('latency')),
 });
 
 const BUFFERS = defineGuess('buffers', ['ring-under-load']);
@@ -51,9 +51,8 @@ const TRIED: Readonly<Record<string, Guess>> = {
 
 type Assumed = NonNullable<Result['assumed']>;
 
-const names = (assumed: Assumed): string[] => [
-	...new Set(assumed.flatMap(({id}) => TRIED[id]?.name ?? [])),
-];
+const names = (assumed: Assumed): string[] =>
+	unique(assumed.flatMap(({id}) => TRIED[id]?.name ?? []));
 
 /** Names the guesses, such as `guessed buffers and delays`, or returns `null` if there are none. */
 const guessedText = (assumed: Assumed): string | null =>
@@ -89,7 +88,7 @@ export function dependenceText(
 				findings.some(finding => TRIED[id]?.affects(finding) === true),
 		),
 	);
-	const harmless = names(assumed).filter(name => !doubted.includes(name));
+	const harmless = without(names(assumed), doubted);
 	return harmless.length === 0
 		? null
 		: `${subject} does not depend on guessed ${joined(harmless, 'or')}.`;
@@ -114,7 +113,7 @@ export function decidingGuessText({
 
 function premisesText(assumed: Assumed, blockers: Result['findings']): string | null {
 	const sentences = assumed.flatMap(({text, checks = []}) => {
-		const blocker = blockers.find(finding => finding.checks.some(id => checks.includes(id)));
+		const blocker = blockers.find(finding => intersects(finding.checks, checks));
 		return blocker === undefined ? [] : `“${blocker.title}” rests on an assumption: ${text}`;
 	});
 	return sentences.join(' ') || null;

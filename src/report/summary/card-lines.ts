@@ -2,6 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {joined, listed} from '../../core/text.ts';
+import {isSubset, unique} from '../../core/sets.ts';
 import type {Row} from '../../judge/impact/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
@@ -50,7 +51,7 @@ function nameServers(group: LikeCards, all: readonly Row[]): string {
 	if (servers.length <= 2) {
 		return joined(servers, 'or');
 	}
-	if (!servers.every(server => nodes.includes(server))) {
+	if (!isSubset(servers, nodes)) {
 		return `one of ${servers.length} servers`;
 	}
 	return servers.length === nodes.length ? 'a node' : `one of ${servers.length} nodes`;
@@ -68,8 +69,7 @@ export function describeCardRemedies(
 			failure => joined(failure.swaps?.map(pair => pair.join(' with ')) ?? []),
 		),
 	].map(
-		([pairs, group]) =>
-			`${pairs} in ${listed(nameRanges([...new Set(group.map(({node}) => node))]))}`,
+		([pairs, group]) => `${pairs} in ${listed(nameRanges(unique(group.map(({node}) => node))))}`,
 	);
 	const left = shown.find(failure => failure.swaps === undefined);
 	const texts = [

@@ -1,6 +1,7 @@
 /** The harm that the table of failures does not show: what depends on timing, and what other scenarios did. */
 import {capital} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {unique} from '../../core/sets.ts';
 import {damagesData} from '../../judge/impact/index.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, scenarioTitle} from '../words.ts';
@@ -82,6 +83,8 @@ export const joinAlike = (harms: readonly ListedHarm[]): readonly ListedHarm[] =
 		group => ({
 			...group[0],
 			title: group.map(({title}) => title).join('; '),
-			background: [...new Set(group.map(({background}) => background))].join(' ').trim(),
+			background: unique(group.map(({background}) => background))
+				.join(' ')
+				.trim(),
 		}),
 	);

@@ -1,6 +1,7 @@
 /** Says what a line of the table of failures rests on. */
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
+import {unique} from '../../core/sets.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ImpactAspect, Row} from '../../judge/impact/index.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
@@ -27,7 +28,7 @@ export function describeEvidence(rows: readonly Shown[], showsStops = false): st
 		),
 	].map(
 		([evidence, group]) =>
-			`${joined([...new Set(group.map(({name}) => name))])} ${EVIDENCE_TAGS[evidence]}`,
+			`${joined(unique(group.map(({name}) => name)))} ${EVIDENCE_TAGS[evidence]}`,
 	);
 	return [kinds.map(kind => EVIDENCE_TAGS[kind]).join(', partly '), ...exceptions].join('; ');
 }

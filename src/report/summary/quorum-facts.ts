@@ -2,6 +2,7 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {without} from '../../core/sets.ts';
 import {type Row, splitsQuorum} from '../../judge/impact/index.ts';
 import {failuresText, kindName, partName} from '../../judge/impact/words/index.ts';
 import {findFailedSplitBrainCheck} from '../../judge/scoring/answers/quorum.ts';
@@ -21,7 +22,7 @@ export function quorumFacts(
 	}
 	const lost = consequences.filter(({id}) => answer.exceptions.includes(id));
 	const gone = lost.filter(row => !splitsQuorum(row));
-	const others = consequences.filter(row => !lost.includes(row));
+	const others = without(consequences, lost);
 	const unclear = others.filter(({status}) => status === 'unclear');
 	const atRisk = others.filter(row => !unclear.includes(row) && row.warning?.cutsOffNodes === true);
 	const kept = others.filter(row => !unclear.includes(row) && !atRisk.includes(row));

@@ -1,4 +1,5 @@
 /** Decides where the first screen reports each risk. A risk counts as reported only if its own words are printed. */
+import {isSubset} from '../../core/sets.ts';
 import {
 	type Finding,
 	gistOf,
@@ -51,7 +52,7 @@ export function isInTable(finding: Finding, result: Result): boolean {
 	return (
 		finding.id.startsWith('failures:') &&
 		isOfFailures(finding) &&
-		finding.failures.every(id => listed.includes(id))
+		isSubset(finding.failures, listed)
 	);
 }
 

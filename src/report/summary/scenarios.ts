@@ -1,5 +1,6 @@
 /** The scenarios that ran, each with the mark of what it showed. */
 import {maxOf} from '../../core/lists.ts';
+import {unique} from '../../core/sets.ts';
 import {countMostHit, type Row, severityOf} from '../../judge/impact/index.ts';
 import {describeUnreachable} from '../../judge/impact/words/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
@@ -107,5 +108,5 @@ export function rankedIds(result: Result): readonly string[] {
 		findWorstTestedRun(result) ?? [],
 		listHarmsBeyondTable(result).map(harm => harm.scenario),
 	].flat();
-	return [...new Set([...named.filter(id => ids.has(id)), ...ids])];
+	return unique([...named.filter(id => ids.has(id)), ...ids]);
 }

@@ -1,6 +1,7 @@
 /** The one table of failures. The first screen, page 1 and the studio leave lines out, and change no word. */
 import {groupBy} from '../../core/group-by.ts';
 import {memoize} from '../../core/memoize.ts';
+import {intersects, unique, without} from '../../core/sets.ts';
 import {
 	type Cell,
 	countMostHit,
@@ -103,7 +104,7 @@ export const shortTable = memoize((result: Result): ShortTable => {
 			...(layout.effect === null ? [] : [layout.effect.title]),
 		],
 		lines: lines.filter(line => !isOutside(line)).sort(gravestFirst),
-		minorLines: linesOf(all.filter(row => !major.includes(row))).toSorted(gravestFirst),
+		minorLines: linesOf(without(all, major)).toSorted(gravestFirst),
 		outsideLines: lines.filter(isOutside),
 	};
 });
@@ -151,7 +152,7 @@ function toSilentLine(result: Result, group: SilentGroup, {hasQuorum, effect}: L
 	const gates = scenarios.flatMap(({id, failedGates = []}) => (runs.has(id) ? failedGates : []));
 	const isDamaging = otherHarm.some(harm => runs.has(harm.scenario) && damagesData(harm));
 	const finding = findings.find(
-		candidate => isFatal(candidate) && candidate.checks.some(id => gates.includes(id)),
+		candidate => isFatal(candidate) && intersects(candidate.checks, gates),
 	);
 	// The silent costs of earlier releases do not record damage.
 	const damage = isDamaging && group[0].silent.damage === undefined ? [FORMS.dataAtRisk({})] : [];
@@ -286,14 +287,10 @@ function describeFurtherStops(
 	{guests}: EffectColumn,
 ): readonly string[] {
 	const stopsOf = (row: Row): ShortCell => listFurtherStops(row, guests);
-	const common = [...new Set(rows.flatMap(stopsOf))].filter(text =>
+	const common = unique(rows.flatMap(stopsOf)).filter(text =>
 		rows.every(row => stopsOf(row).includes(text)),
 	);
-	const others = groupBy(rows, row =>
-		stopsOf(row)
-			.filter(text => !common.includes(text))
-			.join(', '),
-	);
+	const others = groupBy(rows, row => without(stopsOf(row), common).join(', '));
 	return [
 		...common,
 		...[...others].flatMap(([text, group]) => {

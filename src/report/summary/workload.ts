@@ -3,6 +3,7 @@ import {counted, joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {sum} from '../../core/lists.ts';
+import {intersects} from '../../core/sets.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arraysOf, arraysServing} from '../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
@@ -93,7 +94,7 @@ function arrayReserves(network: Network): readonly string[] {
 				.filter(
 					disk =>
 						arraysServing(workload, disk).includes(array) ||
-						controllersOf(disk).some(id => array.controllers.includes(id)),
+						intersects(controllersOf(disk), array.controllers),
 				)
 				.map(({store}) => store),
 		);

@@ -1,5 +1,6 @@
 /** Each scenario of a run's tests, with its expectations. */
 import {visibleLine} from '../../core/visible.ts';
+import {without} from '../../core/sets.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {
 	type ClaimResult,
@@ -50,9 +51,9 @@ export function testSections(result: Result, isBrief = false): Blocks {
 	const isShown = ({key, status}: ClaimResult): boolean =>
 		status !== 'pass' || key === REQUIREMENTS_KEY || key === ROUND_TRIP_KEY;
 	return [
-		...tests
-			.filter(test => !passed.includes(test))
-			.map(test => testSection({...test, claims: test.claims.filter(isShown)})),
+		...without(tests, passed).map(test =>
+			testSection({...test, claims: test.claims.filter(isShown)}),
+		),
 		list(passed.map(test => ({...testItem(test), details: [factsOf(faultFacts(test))]}))),
 	];
 }

@@ -1,6 +1,7 @@
 /** What every format says of a run's tests, so that an outcome reads the same everywhere. */
 
 import {counted, joined, oneOrMany} from '../../core/text.ts';
+import {unique, without} from '../../core/sets.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import {testTimeText} from '../../engines/outcome/faults/fault-words.ts';
 import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
@@ -62,9 +63,9 @@ function summaryOf(tests: readonly TestResult[]): string {
 		claims.filter(({status}) => status === wanted).length;
 	const [failed, open] = [count('fail'), count('unknown')];
 	const alwaysTrue = claims.filter(({cannotFail}) => cannotFail === true).length;
-	const withoutEffect = tests.flatMap(({faults = []}) => [
-		...new Set(faults.filter(fault => fault.touchedNothing).map(({title}) => title)),
-	]);
+	const withoutEffect = tests.flatMap(({faults = []}) =>
+		unique(faults.filter(fault => fault.touchedNothing).map(({title}) => title)),
+	);
 	const unfinished = tests.filter(
 		test => test.outcome === 'could-not-tell' && test.reason !== null,
 	);
@@ -173,7 +174,7 @@ function seedsText({tried, passed}: NonNullable<TestResult['seeds']>): string {
 	if (tried.length === 1) {
 		return `only seed ${tried.join('')} was tried; \`--seeds\` tries more`;
 	}
-	const others = tried.filter(seed => !passed.includes(seed));
+	const others = without(tried, passed);
 	const names = others.slice(0, SEEDS_NAMED_MAX).join(', ');
 	const more = others.length > SEEDS_NAMED_MAX ? ' and more' : '';
 	const not = others.length === 0 || passed.length === 0 ? '' : `; not with ${names}${more}`;

@@ -1,4 +1,5 @@
 /** Edits a design's guests: how many there are, where they run, and where their disks are. */
+import {intersection} from '../../core/sets.ts';
 import type {DesignSpec, ServiceSpec} from '../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../model/design/limits.ts';
 import type {StudioEdit} from './edit.types.ts';
@@ -83,11 +84,7 @@ export function moveGuestsOffServer(spec: DesignSpec, server: string): readonly 
 	for (const [name, guest] of Object.entries(spec.services ?? {})) {
 		if (guest.server === server) {
 			const preferred = guest.replication?.to ?? groupOf(guest);
-			const next =
-				emptiest(
-					spec,
-					others.filter(node => preferred.includes(node)),
-				) ?? emptiest(spec, others);
+			const next = emptiest(spec, intersection(others, preferred)) ?? emptiest(spec, others);
 			move(guest, next ?? refuseEdit(`\`${server}\` is the only node for the guest \`${name}\`.`));
 			moved += 1;
 		}

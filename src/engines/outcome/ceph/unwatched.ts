@@ -5,6 +5,7 @@
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {unorderedPairs} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
@@ -32,7 +33,9 @@ export function monitorsInQuorum(
 	const members = [...views].flatMap(([node, view]) =>
 		view.state === 'available' && !downDevices.has(node) ? view.members : [],
 	);
-	return [...new Set(members)].filter(monitor => !downDevices.has(monitor)).sort();
+	return unique(members)
+		.filter(monitor => !downDevices.has(monitor))
+		.sort();
 }
 
 /** The servers that hold Ceph's data or may run one of its guests, as far as the design gives them a way to it. */
@@ -41,7 +44,7 @@ export const cephClients = memoize((network: Network): readonly DeviceId[] => {
 	const hosts = guestsOn(network.workload, 'ceph').flatMap(possibleHosts);
 	return store === undefined
 		? []
-		: [...new Set([...store.dataHosts, ...hosts])].filter(server =>
+		: unique([...store.dataHosts, ...hosts]).filter(server =>
 				usersAsBuilt(network)(store).has(server),
 			);
 });

@@ -1,5 +1,6 @@
 /** Ceph as the guests of each node experience it, from what was reported and, where nothing was, from the paths. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {CEPH_POOL} from '../../../model/network/queries/ceph-pool.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
@@ -45,9 +46,9 @@ export function withCephViews(
 	const migrationHosts = [...byHand.hosts].flatMap(([name, host]) =>
 		guestNamed(network, name)?.storage === 'ceph' ? host : [],
 	);
-	const unwatched = [
-		...new Set([...views.keys(), ...cephClients(network), ...migrationHosts]),
-	].filter(node => !idle.has(node) && (pool === undefined || !views.has(node)));
+	const unwatched = unique([...views.keys(), ...cephClients(network), ...migrationHosts]).filter(
+		node => !idle.has(node) && (pool === undefined || !views.has(node)),
+	);
 	const unproven: DeviceId[] = [];
 	if (unwatched.length > 0) {
 		const members = monitorsInQuorum(monitors, idle);

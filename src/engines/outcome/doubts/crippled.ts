@@ -3,6 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {CableId} from '../../../core/ids.ts';
 import {maxOf, sum} from '../../../core/lists.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Impairment, Network} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
@@ -56,7 +57,7 @@ export function cripplingBy(
 		}),
 	);
 	const along = (cables: readonly CableId[]): string | null => {
-		const ids = [...new Set(cables)].filter(id => costs.has(id));
+		const ids = unique(cables).filter(id => costs.has(id));
 		const cableCosts = ids.flatMap(id => costs.get(id) ?? []);
 		const say = (singular: string, plural: string): string =>
 			oneOrMany(
@@ -80,7 +81,7 @@ export function cripplingBy(
 			: null;
 	};
 	const longestWaitMs: Crippling['longestWaitMs'] = (cables, durationMs) => {
-		const alive = [...new Set(cables)]
+		const alive = unique(cables)
 			.flatMap(id => costs.get(id) ?? [])
 			.filter(({isDead}) => !isDead);
 		const ways = alive.flatMap(({directionCosts}) => directionCosts);

@@ -6,6 +6,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {minOf, sum} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {intersection, without} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {GlusterVolume} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds, guestsOn} from '../../../model/workload/storage/kind.ts';
@@ -70,8 +71,8 @@ function followBricks(
 	const backMs = new Map<DeviceId, number>();
 	const found: Reliance[] = [];
 	for (const {atMs, members} of listWrites(events, store)) {
-		const reached = withData.filter(brick => members.includes(brick));
-		const missed = withData.filter(brick => !members.includes(brick));
+		const reached = intersection(withData, members);
+		const missed = without(withData, members);
 		const sinceMs = minOf(reached.map(brick => backMs.get(brick) ?? -Infinity));
 		if (missed.some(brick => backMs.get(brick) !== Infinity) && Number.isFinite(sinceMs)) {
 			const before = events.filter(other => other.atMs <= atMs);

@@ -25,6 +25,7 @@ import {showsFailovers} from '../harm/remaining-network.ts';
 import type {RunSituation} from '../situation.ts';
 import {cripplingBy, losesAll, NEEDED_BYTES} from './crippled.ts';
 import {maxOf} from '../../../core/lists.ts';
+import {intersects, isSubset} from '../../../core/sets.ts';
 
 export type Doubt = Pick<ClaimAnswer, 'found' | 'needsSimulator'>;
 
@@ -69,7 +70,7 @@ export function doubtAboutUsers(
 		.filter(effect =>
 			'cable' in effect || 'cables' in effect
 				? ('cable' in effect ? [effect.cable] : effect.cables).some(id => isNear(id) || isFar(id))
-				: isTunnelled || ('servers' in effect && effect.servers.every(id => ends.includes(id))),
+				: isTunnelled || ('servers' in effect && isSubset(effect.servers, ends)),
 		);
 	if (onTheWay.length === 0) {
 		return null;
@@ -131,7 +132,7 @@ function doubtAboutHash(
 		.filter(id => {
 			const {a, b} = cableOf(network, id);
 			const nics = [a, b].map(portKey);
-			return nics.some(spreads) && !nics.some(nic => situation.ports.idle.includes(nic));
+			return nics.some(spreads) && !intersects(nics, situation.ports.idle);
 		});
 	const way = inUse.length === 0 ? null : wayOf(network, running, situation);
 	const cable = inUse.find(id => way?.isNear(id) === true || way?.isFar(id) === true);

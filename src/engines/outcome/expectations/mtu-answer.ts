@@ -4,7 +4,7 @@ import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveCable, effectiveMtuBytes} from '../../interface/effective.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
-import {cableOf, portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {cableOf, portKey, portOf, serversOf} from '../../../model/network/queries/lookup.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
@@ -99,21 +99,19 @@ export function hasMtuPair(network: Network): boolean {
 }
 
 function endsOf(network: Network, effects: readonly Effect[]): readonly End[] {
-	return network.devices
-		.filter(({kind}) => kind === 'server')
-		.flatMap(({id: device, ports}) =>
-			ports
-				.filter(({overlay}) => overlay === null)
-				.flatMap(port =>
-					port.addresses.map(address => ({
-						device,
-						port: port.name,
-						address: address.address,
-						subnet: subnetOf(address),
-						mtuBytes: sendingBytes(network, {device, port: port.name}, effects),
-					})),
-				),
-		);
+	return serversOf(network).flatMap(({id: device, ports}) =>
+		ports
+			.filter(({overlay}) => overlay === null)
+			.flatMap(port =>
+				port.addresses.map(address => ({
+					device,
+					port: port.name,
+					address: address.address,
+					subnet: subnetOf(address),
+					mtuBytes: sendingBytes(network, {device, port: port.name}, effects),
+				})),
+			),
+	);
 }
 
 /** Linux lowers a VLAN's MTU with that of the interface beneath it. */

@@ -1,5 +1,6 @@
 /** Judges `roundTripMax` by the probes that follow its expectation. */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
+import {intersection} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
@@ -99,7 +100,7 @@ export function impairedCables(
 			// A bond may use any of its NICs.
 			const cables =
 				way === null ? [] : [...cablesOf(way), ...cablesBeneath(network, device, port)];
-			return cables.filter(cable => impaired.includes(cable));
+			return intersection(cables, impaired);
 		});
 	};
 }

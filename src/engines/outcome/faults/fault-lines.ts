@@ -3,6 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {TIME_ASSUMPTIONS} from '../../../model/network/times.ts';
@@ -128,9 +129,7 @@ const isUnused = ({network, run: {events}, event, span}: Injected): boolean =>
 
 function downSentence({network, event, earlier}: Injected): string | null {
 	const inForce = earlier.flatMap(({effects}) => effects);
-	const down = [
-		...new Set(event.effects.flatMap(effect => alreadyDown(network, effect, inForce) ?? [])),
-	];
+	const down = unique(event.effects.flatMap(effect => alreadyDown(network, effect, inForce) ?? []));
 	return down.length === 0
 		? null
 		: `${formatNameList(down)} ${oneOrMany(down, 'was', 'were')} already down`;
@@ -171,7 +170,7 @@ function bootSentence({network, run, event, span}: Injected): string | null {
 					: ('switch-boot' as const),
 		)
 		.filter(time => network.times?.[time] === undefined);
-	const keys = [...new Set(unstated)].map(time => `\`${TIME_ASSUMPTIONS[time].key}\``);
+	const keys = unique(unstated).map(time => `\`${TIME_ASSUMPTIONS[time].key}\``);
 	if (boots.length > 0) {
 		return `The boot took ${formatDurationMs(maxOf(boots.map(({durationMs}) => durationMs)))} more`;
 	}

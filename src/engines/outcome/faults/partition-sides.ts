@@ -4,6 +4,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {unorderedPairs} from '../../../core/lists.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {isSubset, unique, without} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
@@ -49,9 +50,7 @@ const partedBy = memoize((network: Network) =>
 				.ports.filter(({addresses}) => addresses.some(({address}) => reaches(from, address)))
 				.map(({name}) => name);
 		const isLost = (pair: Pair): boolean =>
-			effects.some(
-				effect => effect.kind === 'drop' && pair.every(node => effect.servers.includes(node)),
-			) ||
+			effects.some(effect => effect.kind === 'drop' && isSubset(pair, effect.servers)) ||
 			(network.cluster === null
 				? openPorts(pair).length === 0
 				: !canExchangeMessages(network, pair, cut));
@@ -59,10 +58,7 @@ const partedBy = memoize((network: Network) =>
 		const lostBy = (node: DeviceId): readonly DeviceId[] =>
 			lost.flatMap(([a, b]) => (a === node ? b : b === node ? a : []));
 		const between = nodes.filter(node => lostBy(node).length === 0);
-		const sides = groupBy(
-			nodes.filter(node => !between.includes(node)),
-			node => lostBy(node).join(' '),
-		);
+		const sides = groupBy(without(nodes, between), node => lostBy(node).join(' '));
 		const stores = storagePaths(network)
 			.filter(
 				({from, to}) => lostBy(from.device).includes(to.device) && reaches(from.device, to.address),
@@ -72,8 +68,8 @@ const partedBy = memoize((network: Network) =>
 		return {
 			sides: [...sides.values()],
 			between,
-			ports: [...new Set(ports)],
-			stores: [...new Set(stores)],
+			ports: unique(ports),
+			stores: unique(stores),
 		};
 	}),
 );
@@ -103,7 +99,7 @@ export function withUnpartedStores(answer: ClaimAnswer, claim: Claim, context: C
 	const unparted = runTimeline(network, run)
 		.faults.filter(fault => isPartition(fault) && fault.fromMs <= mark.atMs)
 		.map(({effects}) => partedBy(network)(effects).stores);
-	const stores = [...new Set(storesBehind(network, claim, answer))].filter(
+	const stores = unique(storesBehind(network, claim, answer)).filter(
 		store => unparted.length > 0 && unparted.every(left => left.includes(store)),
 	);
 	return stores.length === 0

@@ -5,6 +5,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {unique} from '../../../core/sets.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {migrationKey} from '../../interface/migrations.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
@@ -135,7 +136,7 @@ function twiceIn(spans: readonly Held[], harmlessMs: number): readonly Held[] {
 		.filter(joinedSpan => lengthOf(joinedSpan) > harmlessMs)
 		.map(joinedSpan => {
 			const parts = several.filter(part => clip([part], joinedSpan).length > 0);
-			return {...joinedSpan, nodes: [...new Set(parts.flatMap(({nodes}) => nodes))]};
+			return {...joinedSpan, nodes: unique(parts.flatMap(({nodes}) => nodes))};
 		});
 }
 

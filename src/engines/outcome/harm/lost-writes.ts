@@ -2,6 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {intersects} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {GuestMove} from '../../../model/workload/traffic/networks.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
@@ -70,9 +71,7 @@ function lostByDrbd(network: Network, run: ScenarioRun, {move, failover}: Failov
 		node => !hasCrashed || node !== from,
 	);
 	const views = viewsOf(from).filter(({atMs}) => atMs < failover.fromMs);
-	const apart = views.slice(
-		views.findLastIndex(({members}) => members.some(node => newSide.includes(node))) + 1,
-	);
+	const apart = views.slice(views.findLastIndex(({members}) => intersects(members, newSide)) + 1);
 	const {atMs: aloneSinceMs = failover.fromMs} =
 		apart.find(({state}) => state === 'available') ?? {};
 	const behindMs = failover.fromMs - aloneSinceMs;

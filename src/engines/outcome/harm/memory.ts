@@ -1,4 +1,5 @@
 /** Both engines start a guest wherever the HA manager puts it. Whether it fits there is worked out from the design. */
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatGiB, memoryLoads} from '../../../model/workload/capacity.ts';
 import {guestHosts} from '../expectations/claims.ts';
@@ -42,7 +43,7 @@ export function worstMemoryShortage(
 		.flat()
 		.filter(stay => hosts.has(stay.host) && stay.fromMs < toMs)
 		.map(stay => Math.max(fromMs, stay.fromMs));
-	return [...new Set(startsMs)]
+	return unique(startsMs)
 		.flatMap(atMs =>
 			shortagesWith(network, guest => hostAt(guest, atMs)).map(shortage => ({...shortage, atMs})),
 		)

@@ -3,6 +3,7 @@
  * the remaining paths.
  */
 import type {DeviceId} from '../../../core/ids.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {
 	addressTieAt,
@@ -82,7 +83,7 @@ export function someUsers(
 	const places = missed.map(id =>
 		siteOf(id) === siteOf(running.server) ? id : (siteOf(id) ?? id),
 	);
-	return `users at ${formatNameList([...new Set(places)])}`;
+	return `users at ${formatNameList(unique(places))}`;
 }
 
 /** Sums up `someUsers` for several guests. */

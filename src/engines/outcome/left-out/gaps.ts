@@ -4,6 +4,7 @@
  */
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {isSubset} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {guestNamed, movedGuests} from '../../../model/network/queries/moved-guests.ts';
@@ -116,7 +117,7 @@ function unseenStalls(claim: Claim, {network, run, events}: Case): readonly Gap[
 				'cable' in effect
 					? cablesOf(path).includes(effect.cable)
 					: 'servers' in effect
-						? effect.servers.every(server => path.devices.includes(server))
+						? isSubset(effect.servers, path.devices)
 						: 'device' in effect && !isOfCorosync(effect) && path.devices.includes(effect.device),
 			),
 		)

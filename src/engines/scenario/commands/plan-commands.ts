@@ -2,7 +2,9 @@
 import {invalidInput} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {suggest} from '../../../core/nearest.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {serverIds} from '../../../model/network/queries/lookup.ts';
 import {containersNamed} from '../../faults/_containers.ts';
 import {namesIn} from '../../faults/_selectors.ts';
 import type {ComposeRequest, ContainerOnNode} from '../../interface/containers.ts';
@@ -23,7 +25,7 @@ type Run = Extract<Step, {kind: 'run'}>;
 
 /** @throws RingproofError (65) for a server that the design lacks */
 export function placedNodes(network: Network, placement: Placement): ComposeRequest['nodes'] {
-	const servers = network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
+	const servers = serverIds(network);
 	const serverNamed = (name: string): DeviceId => {
 		const found = servers.find(id => id === name);
 		if (found === undefined) {
@@ -37,7 +39,7 @@ export function placedNodes(network: Network, placement: Placement): ComposeRequ
 	return new Map(
 		Object.entries(placement).map(([service, names]) => [
 			service,
-			[...new Set([names].flat().flatMap(namesIn).map(serverNamed))],
+			unique([names].flat().flatMap(namesIn).map(serverNamed)),
 		]),
 	);
 }

@@ -9,6 +9,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {sum} from '../../../core/lists.ts';
 import {stableJson} from '../../../core/stable-json.ts';
+import {intersection, unique, without} from '../../../core/sets.ts';
 import type {ConfigChange, ConfigSurvey, CorosyncFiles} from '../../interface/corosync-files.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Engine} from '../../interface/engine.types.ts';
@@ -61,7 +62,7 @@ export async function openClusterFiles(
 		upToDate: new Set(first.nodes),
 	};
 	for (const {device} of network.cluster.members) {
-		const nodes = [...new Set([...first.nodes, device])];
+		const nodes = unique([...first.nodes, device]);
 		const localFile = {
 			...first,
 			nodes,
@@ -87,7 +88,7 @@ export async function editShared(
 	namedNodes: readonly DeviceId[],
 ): Promise<void> {
 	const {engine, shared: before} = files;
-	const staying = before.nodes.filter(node => !edit.removeNodes.includes(node));
+	const staying = without(before.nodes, edit.removeNodes);
 	const candidates =
 		namedNodes.length > 0 ? namedNodes : staying.length > 0 ? staying : before.nodes;
 	const writingNode =
@@ -114,9 +115,9 @@ export async function editShared(
 	});
 	await engine.stopCluster(edit.removeNodes.filter(node => !files.now().idle.has(node)));
 	files.shared = file;
-	files.upToDate = new Set(powered.filter(node => reached.includes(node)));
+	files.upToDate = new Set(intersection(powered, reached));
 	// A joining node's own file is forgotten, so that it gets the shared one even if its version is higher.
-	for (const node of edit.addNodes.filter(added => !before.nodes.includes(added))) {
+	for (const node of without(edit.addNodes, before.nodes)) {
 		files.local.delete(node);
 	}
 	await Promise.all([...files.upToDate].map(node => copyShared(files, node)));
@@ -213,7 +214,7 @@ export async function restartDaemons(
 }
 
 export function noteUnlisted(files: ClusterFiles, started: readonly DeviceId[]): void {
-	for (const node of started.filter(candidate => !files.shared.nodes.includes(candidate))) {
+	for (const node of without(started, files.shared.nodes)) {
 		record(files, node, {
 			state: 'unlisted',
 			text: 'started corosync without being in the cluster’s node list',

@@ -1,9 +1,9 @@
 /** Chooses the bond mode that suits the switches which a bond is cabled to. */
+import {unique} from '../../../core/sets.ts';
 import type {DesignSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
 import {deviceOfEnd} from '../../../model/edit/spec.ts';
 import {lacpModeOf} from '../../../model/network/bond-modes.ts';
 import type {listWrittenBonds} from './_bond.ts';
-import {unique} from '../_repair.ts';
 
 export const ONE_NIC_CARRIES = 'Only one NIC of each bond carries traffic.';
 

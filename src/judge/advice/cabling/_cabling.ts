@@ -1,11 +1,11 @@
 /** Follows the cables of a design as written, and edits the spanning tree and the VLANs on them. */
+import {unique} from '../../../core/sets.ts';
 import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import {createUnion} from '../../../model/network/compile/union.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {lookupOf, portKey, namesBelow} from '../../../model/network/queries/lookup.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {unique} from '../_repair.ts';
 
 export {siteOf} from '../../../model/edit/routes.ts';
 

@@ -1,4 +1,5 @@
 /** The cables and uplinks that corosync or storage crosses. */
+import {unique} from '../../../core/sets.ts';
 import type {CableSpec, DesignSpec, UplinkSpec} from '../../../model/design/design.types.ts';
 import type {Cable, Network} from '../../../model/network/network.types.ts';
 import {ringDetours} from '../../../model/network/queries/detours.ts';
@@ -8,7 +9,6 @@ import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths, storageDetours} from '../../../model/workload/storage-paths.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {unique} from '../_repair.ts';
 
 /** The round-trip limit for a design that states none. It is Proxmox VE's limit for corosync, and the usual one for synchronous replication. */
 export const RTT_MS_MAX = 5;

@@ -1,4 +1,5 @@
 /** Tells which NICs of different servers do the same job, from the networks that run over them. */
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
@@ -7,7 +8,6 @@ import {accessOf, differentlyAttached} from '../../../model/network/queries/user
 import {subnetOf} from '../../../model/network/subnet.ts';
 import {listCommonNetworks} from '../../../model/workload/common-networks.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {unique} from '../_repair.ts';
 import {nicKeysBeneath} from './_cabling.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** The plan of `second-switch`, and how it is written into a design. */
+import {isSubset} from '../../../core/sets.ts';
 import type {CableSpec, DesignSpec, SwitchSpec} from '../../../model/design/design.types.ts';
 import {addCableLike, freeLag, leaveLag} from '../../../model/edit/cables.ts';
 import {
@@ -41,7 +42,7 @@ export type Plan = {
 };
 
 export const isSpared = ({sparedLines}: Plan, pair: readonly string[]): boolean =>
-	sparedLines.some(ends => ends.every(end => pair.includes(end)));
+	sparedLines.some(ends => isSubset(ends, pair));
 
 export const uplinksAt = (spec: DesignSpec, name: string) =>
 	Object.entries(spec.uplinks ?? {}).filter(([, {from}]) => from === name);

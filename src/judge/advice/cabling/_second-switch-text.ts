@@ -1,4 +1,5 @@
 /** Writes the title of `second-switch`: all that it takes to add a second switch, or to cable servers to one that the design has. */
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
@@ -8,7 +9,7 @@ import {findMovableLine, isSwitch} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {switchRateBps} from '../_new-parts.ts';
-import {formatNamesBriefly, unique} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 
 /** A switch that is bought to stand beside a present one. */
 export type NewPartnerSwitch = {

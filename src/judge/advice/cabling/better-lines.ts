@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {joined} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
 import {siteOf} from '../../../model/edit/routes.ts';
@@ -9,7 +10,7 @@ import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed, pathsFor, withSiblings} from './_lines.ts';
 
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {proposeFasterCables} from './_upgrade.ts';
 
 const STORAGE_RATE_BPS = 10e9;

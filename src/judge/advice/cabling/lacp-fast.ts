@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
@@ -11,7 +12,7 @@ import {listWrittenBonds, type WrittenBonds} from './_bond.ts';
 import {findBetterBondMode} from './_bond-modes.ts';
 import type {DesignAsWritten, Repair, RepairKind} from '../_change.ts';
 import {serversText} from '../_names.ts';
-import {formatNamesBriefly, unique} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 
 /** Sets the fast LACP rate, which detects a dead cable in 3 s. The slow rate takes 90 s, which is longer than a watchdog waits. */
 export const lacpFast: RepairKind = {

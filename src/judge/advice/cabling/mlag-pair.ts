@@ -1,9 +1,10 @@
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isSwitch, trunksAt} from './_cabling.ts';
 import type {RepairKind, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {mlagCondition} from './_other-switch.ts';
 import {listWrittenBonds} from './_bond.ts';
 

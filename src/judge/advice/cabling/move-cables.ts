@@ -1,4 +1,5 @@
 import {groupBy} from '../../../core/group-by.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {deviceOfEnd, writtenNodes} from '../../../model/edit/spec.ts';
 import {isSwitch, type CabledNic, plugsOf, switchIslands} from './_cabling.ts';
@@ -10,7 +11,7 @@ import {
 	findNodeCorrections,
 } from '../misconfigurations/_corrections.ts';
 import {isWithinReach, replug} from './_other-switch.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 type Move = {readonly plug: CabledNic; readonly to: string};
 
@@ -87,8 +88,7 @@ function proposeMoveOffLostSwitch(
 	const {spec} = design;
 	const islandOf = switchIslands(spec);
 	const nodes = writtenNodes(spec);
-	return Object.keys(spec.servers)
-		.filter(server => !nodes.includes(server))
+	return without(Object.keys(spec.servers), nodes)
 		.map(server => plugsOf(spec, server).filter(({far}) => isSwitch(spec, far)))
 		.flatMap(plugs => (plugs.length === 1 ? plugs : []))
 		.filter(({far}) => lost.includes(far))

@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {drop, nicOf} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
@@ -8,7 +9,7 @@ import {isSwitch, leadsAt, nicKeysBeneath} from './_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {multipathDisks} from '../storage/_disk-paths.ts';
 import {replug, listOtherSwitches} from './_other-switch.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {asName} from '../../../core/text.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';

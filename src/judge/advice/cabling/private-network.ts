@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenDevices, entryOf, freeName} from '../../../model/edit/spec.ts';
@@ -14,7 +15,7 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {hasKnet, switchToKnet} from '../corosync/_knet.ts';
 import {type MovableStores, storesToMove} from '../traffic/_movable-stores.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** What Proxmox VE's manual asks for Ceph (pveceph, Network). */
 const STORAGE_RATE = {key: '10Gbit', text: '10 Gbit/s'} as const;

@@ -1,4 +1,5 @@
 import {firstOfEach, groupBy} from '../../../core/group-by.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {
 	deviceOfEnd,
@@ -21,7 +22,6 @@ import type {AnyRepair, RepairKind, DesignAsWritten} from '../_change.ts';
 import {multipathDisks, usesBonds} from '../storage/_disk-paths.ts';
 import {withControllers} from './_machines.ts';
 import {networksByNic} from './_nic-networks.ts';
-import {unique} from '../_repair.ts';
 import {isWithinReach, mlagCondition} from './_other-switch.ts';
 import {
 	applyPlan,
@@ -199,7 +199,7 @@ function countRouterCables(
 					.flatMap(nic => legs.get(portKey(nic))?.to ?? [])
 					.filter(to => switches.some(name => partners.get(name) === to)),
 	);
-	return unique(added).filter(name => !present.includes(name)).length;
+	return without(unique(added), present).length;
 }
 
 function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): void {
@@ -210,11 +210,7 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 	// A port that is one path of a multipath disk gets no bond, since `second-path` repairs it. The exception is a port that also connects guests to their
 	// users, whom multipath does not help.
 	const forGuests = loss.cause === 'users' ? loss.ports.map(portKey) : [];
-	const multipathPorts = new Set(
-		portsOnDisks(false)
-			.map(portKey)
-			.filter(end => !forGuests.includes(end)),
-	);
+	const multipathPorts = new Set(without(portsOnDisks(false).map(portKey), forGuests));
 	const targets = network.workload.sharedDisks.flatMap(pathsOf).map(({target}) => target);
 	const controllers: readonly string[] = disks.flatMap(controllersOf);
 	const portalsOf = (server: string): readonly string[] | undefined =>

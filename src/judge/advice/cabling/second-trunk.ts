@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addCableLike, freeLag} from '../../../model/edit/cables.ts';
@@ -8,7 +9,7 @@ import {enableSpanningTree, isSwitch, siteOf, switchIslands, trunksAt} from './_
 import {type CausedLoss, isCut, isDeviceLost} from '../_caused-losses.ts';
 import {findUnusedTunnel} from '../../checks/_unused-tunnel.ts';
 import type {RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {listWrittenBonds} from './_bond.ts';
 
 const SENTENCES = {

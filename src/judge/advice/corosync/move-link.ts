@@ -1,3 +1,4 @@
+import {intersects} from '../../../core/sets.ts';
 import {editableLinks} from '../../../model/edit/switches.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import {type RepairKind, listWrittenNetworks} from '../_change.ts';
@@ -27,8 +28,7 @@ export const moveLink: RepairKind = {
 			sharedPort === undefined ? DELAY_SHARE_MAX * delayMsOf(network, ring.addresses) : Infinity;
 		const other = listWrittenNetworks(design).find(
 			({ends}) =>
-				!nicKeysBeneath(network, ends).some(nic => taken.includes(nic)) &&
-				delayMsOf(network, ends) < limitMs,
+				!intersects(nicKeysBeneath(network, ends), taken) && delayMsOf(network, ends) < limitMs,
 		);
 		return other === undefined
 			? []

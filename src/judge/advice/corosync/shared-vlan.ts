@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {freshSubnet} from '../../../model/edit/addresses.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
 import {editableLinks} from '../../../model/edit/switches.ts';
@@ -12,7 +13,7 @@ import {
 } from '../cabling/_cabling.ts';
 import type {RepairKind} from '../_change.ts';
 import {nameGuestNetwork} from '../routing/_guest-network.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** Moves a corosync link that is routed between nodes on the same switches into one VLAN, so that it needs no router. */
 export const sharedVlan: RepairKind = {

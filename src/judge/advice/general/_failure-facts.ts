@@ -1,4 +1,5 @@
 /** The facts about a finding's failures that general advice starts from. */
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
@@ -7,7 +8,7 @@ import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Cause, Row} from '../../impact/index.ts';
 import {partsText} from '../../impact/words/index.ts';
 import {findCausedLosses, listLostDevices} from '../_caused-losses.ts';
-import {formatNamesBriefly, unique} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 
 export type FailureFacts = {
 	readonly network: Network;

@@ -5,6 +5,7 @@
 import {maxOf} from '../../../core/lists.ts';
 import {asName, joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import {FAILOVER_IP_MOVES_MS} from '../../../model/design/presets/providers.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {confirmationMs} from '../../../model/network/queries/fencing.ts';
@@ -74,7 +75,7 @@ export function generalAdvice(
 	const facts = gatherFailureFacts(network, rows);
 	const causes = cause === undefined ? [] : [cause, ...facts.storageCauses];
 	const known = [...causes.map(knownCause => ADVICE[knownCause](facts)), witnessAdvice(facts)];
-	return [...new Set(known.filter(advice => advice !== null))].join(' ') || null;
+	return unique(known.filter(advice => advice !== null)).join(' ') || null;
 }
 
 /** Describes how a site without a majority is made to take over by hand, and the danger of doing so. */

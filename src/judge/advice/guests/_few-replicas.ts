@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {sum} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {deviceOf} from '../../../model/network/queries/lookup.ts';
+import {deviceOf, serversOf} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {diskUsage, highestHostBytes, typicalHostBytes} from '../../../model/workload/capacity.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
@@ -31,8 +31,7 @@ export function chooseFewReplicas(
 /** How much more than the guess each host may keep for itself. A host that states its share is left out. */
 const hostMemoryMargins = (network: Network): ReadonlyMap<DeviceId, number> =>
 	new Map(
-		network.devices
-			.filter(device => device.kind === 'server')
+		serversOf(network)
 			.filter(({resources}) => resources?.hostMemoryBytes === null)
 			.map(host => [host.id, highestHostBytes(network, host) - typicalHostBytes(network, host.id)]),
 	);

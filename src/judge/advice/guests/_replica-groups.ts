@@ -1,5 +1,6 @@
 /** Chooses the nodes that hold each guest's disk under ZFS replication. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersection, unique} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -7,7 +8,6 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {unique} from '../_repair.ts';
 
 /** Returns the nodes that hold each guest's disk. A node's guests are spread over the others, so that no single node must take them all. */
 export function chooseReplicaGroups(
@@ -27,7 +27,7 @@ export function chooseReplicaGroups(
 		placed.set(guest.server, countPlaced + 1);
 		const target = targets[countPlaced % targets.length] ?? guest.server;
 		const group = unique([...together.map(({server}) => server), target]);
-		together.filter(member => guests.includes(member)).forEach(member => groups.set(member, group));
+		intersection(together, guests).forEach(member => groups.set(member, group));
 	}
 	return groups;
 }

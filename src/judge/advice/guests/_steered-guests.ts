@@ -1,4 +1,5 @@
 /** Node rules that keep the guests of a failed node away from the nodes without room for them. */
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
@@ -6,7 +7,7 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {pilesUpInRollingReboot} from '../../../model/workload/maintenance.ts';
 import type {DesignAsWritten, AnyRepair} from '../_change.ts';
 import {applyEditToSpec, compileSpecIfValid} from '../_edited.ts';
-import {formatNamesBriefly, titleOf, unique} from '../_repair.ts';
+import {formatNamesBriefly, titleOf} from '../_repair.ts';
 
 /** The guests that one failure moves, and the nodes that they overload. */
 export type Overflow = {readonly guests: readonly Guest[]; readonly full: readonly DeviceId[]};

@@ -1,5 +1,6 @@
 import {minOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {intersection, unique} from '../../../core/sets.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
 import {writtenDevices, entryOf, nextName, writtenNodes} from '../../../model/edit/spec.ts';
@@ -9,7 +10,7 @@ import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
 export const anotherNode: RepairKind = {
@@ -53,7 +54,7 @@ function templatesFor(spec: DesignSpec, losses: readonly CausedLoss[]): readonly
 	if (lostSites.length > 0) {
 		const survivors = lostSites.map(loss => nodes.filter(node => !isDeviceLost(loss, node)));
 		const templates = survivors.map(some => findNodeToCopy(spec, some));
-		return nodes.filter(node => templates.includes(node));
+		return intersection(nodes, templates);
 	}
 	const homes = losses
 		.flatMap(({guests}) => guests.map(({server}) => server))

@@ -1,5 +1,6 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {asName, oneOrMany} from '../../../core/text.ts';
+import {intersection, unique} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenStores} from '../../../model/design/storage.ts';
 import {entryOf, writtenNodes} from '../../../model/edit/spec.ts';
@@ -13,7 +14,7 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {proposeDrbdMirrors} from './_drbd-mirror.ts';
 import {listAntiAffinityNodes, setGroup} from './_replica-groups.ts';
 
@@ -119,13 +120,7 @@ function proposeAccess(
 			id: `guest-disks:${store}:group`,
 			title: `Restrict ${formatNamesBriefly(bound.map(({name}) => name))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
 			change: draft =>
-				bound.forEach(guest =>
-					setGroup(
-						draft,
-						guest,
-						guest.group.filter(host => clients.includes(host)),
-					),
-				),
+				bound.forEach(guest => setGroup(draft, guest, intersection(guest.group, clients))),
 		});
 		return withoutAccess.every(
 			host => spec.servers[host]?.interfaces[storagePort ?? ''] !== undefined,

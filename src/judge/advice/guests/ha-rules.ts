@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {writtenNodes} from '../../../model/edit/spec.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -5,7 +6,7 @@ import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {memoryAfterFailures} from './_loads.ts';
 
 /** Removes node rules that leave a guest no node to restart on or none with room, and resolves affinity rules that the HA manager refuses. */

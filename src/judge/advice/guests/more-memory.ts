@@ -2,6 +2,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {parseMemoryBytes} from '../../../core/units.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -12,7 +13,7 @@ import {
 	serverMemory,
 } from '../../../model/workload/capacity.ts';
 import type {AnyRepair, RepairKind} from '../_change.ts';
-import {formatNamesBriefly, titleOf, unique} from '../_repair.ts';
+import {formatNamesBriefly, titleOf} from '../_repair.ts';
 import {type Loads, memoryAfterFailures} from './_loads.ts';
 import {installedGiB, orderableGiB} from './_modules.ts';
 import {setGroup} from './_replica-groups.ts';
@@ -35,7 +36,7 @@ export const moreMemory: RepairKind = {
 		const listLeaner = () => [
 			steerGuests(
 				steerable.map(loads => findOverflow(loads)),
-				buyMemory(network, [atRest, ...failures.filter(loads => !steerable.includes(loads))]),
+				buyMemory(network, [atRest, ...without(failures, steerable)]),
 			),
 			...(whole.listLeaner?.() ?? []),
 		];
@@ -108,10 +109,7 @@ function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): AnyR
 		listLeaner: () =>
 			[
 				...(alike.length > 1 ? alike : []).map(spared =>
-					raiseMemory(
-						short.filter(node => !spared.includes(node)),
-						guests,
-					),
+					raiseMemory(without(short, spared), guests),
 				),
 				...listSingleTarget(short, guests),
 			].map(leaner => ({...leaner, mustDoAsWell: true})),

@@ -2,6 +2,7 @@
  * The aspects in which one server's attachment to a network can differ from another's, such as the VLAN or the MTU. Each has a fix that makes
  * an endpoint match a model, which is the same attachment on a server that is taken to be correct.
  */
+import {unique} from '../../../core/sets.ts';
 import {minOf} from '../../../core/lists.ts';
 import {asName, joined} from '../../../core/text.ts';
 import type {CableSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
@@ -12,7 +13,7 @@ import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {tagOf} from '../../checks/_lost-frames.ts';
 import {allowTag, type CabledNic} from '../cabling/_cabling.ts';
-import {formatNamesBriefly, unique} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {
 	type EndpointAspect,
 	farOf,

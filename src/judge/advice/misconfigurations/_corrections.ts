@@ -5,6 +5,7 @@
 import {firstOfEach, groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {asName} from '../../../core/text.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {linesAt} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
@@ -14,7 +15,7 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {ENDPOINT_ASPECTS} from './_aspects.ts';
 import {siteOf, switchIslands} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {type EndpointAspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.ts';
 
 type Correction = {
@@ -126,12 +127,10 @@ function findCorrectionsInAspect(
 		.toSorted((a, b) => b.length - a.length)
 		.slice(0, 2)
 		.flatMap(models => {
-			const all = compared
-				.filter(endpoint => !models.includes(endpoint))
-				.flatMap(endpoint => {
-					const fix = aspect.fix(endpoint, models[0]);
-					return fix === undefined ? [] : {endpoint, ...fix};
-				});
+			const all = without(compared, models).flatMap(endpoint => {
+				const fix = aspect.fix(endpoint, models[0]);
+				return fix === undefined ? [] : {endpoint, ...fix};
+			});
 			// If some endpoints are broken, only those are fixed. The others may be on another switch or VLAN on purpose.
 			const broken = all.filter(({endpoint}) => aspect.valueOf(endpoint) === '');
 			const fixes = broken.length > 0 ? broken : all;

@@ -1,4 +1,5 @@
 /** Adds the static route, or the gateway's address, without which a needed connection ends at a router. */
+import {unique} from '../../../core/sets.ts';
 import {firstOfEach} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {asName, joined, oneOrMany} from '../../../core/text.ts';
@@ -12,7 +13,7 @@ import {routeOf} from '../../../model/network/queries/routes.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {listBrokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** Proposes all missing routes as one repair, since a route is of no use without the route back. */
 export function proposeForgottenRoutes({network}: DesignAsWritten): readonly Repair[] {

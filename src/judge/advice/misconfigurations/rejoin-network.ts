@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {copyOf, drop, entryOf} from '../../../model/edit/spec.ts';
@@ -13,7 +14,7 @@ import {findCorrectionsAmong, correctionAsRepair} from './_corrections.ts';
 import {proposeCablesForLink} from '../corosync/_dedicated-link.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {withInterfaces, rewriteOvers} from '../_over.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /**
  * Reconnects the servers that a needed path does not reach, by correcting whatever drops their frames. Unlike `correct-slip`, it may correct

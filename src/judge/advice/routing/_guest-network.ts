@@ -1,9 +1,9 @@
 /** Keeps the guests' network known when a repair gives the nodes another one. */
+import {unique} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
 import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
-import {unique} from '../_repair.ts';
 
 /** Writes the guests' network into the design. A plain NIC is assumed to carry the guests only while it is the node's only network. */
 export function nameGuestNetwork(draft: DesignSpec, before: Network): void {

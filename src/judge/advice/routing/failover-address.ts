@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
@@ -12,7 +13,7 @@ import {sharesNodeAddress} from '../../../model/network/queries/guest-address.ts
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {findGuestsWithTiedAddress} from './_stranded.ts';
 
 /** Gives guests addresses that work on any of the rented servers. A public subnet comes first, since no address has to be moved after a restart. */

@@ -1,7 +1,8 @@
+import {unique} from '../../../core/sets.ts';
 import {wanOf} from '../../../model/edit/firewalls.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import type {RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Makes keepalived track each firewall's uplink and its gateway. Otherwise a firewall that loses its uplink keeps the shared address. */
 export const trackUplink: RepairKind = {

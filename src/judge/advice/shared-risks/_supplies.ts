@@ -1,10 +1,10 @@
 /** What is plugged into which power feed, and where the devices that a repair adds are plugged in. */
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices, setSupplies, suppliesOf} from '../../../model/edit/power.ts';
 import {drop} from '../../../model/edit/spec.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
-import {unique} from '../_repair.ts';
 import {asName, joined} from '../../../core/text.ts';
 import {namesPower} from '../../../model/network/queries/arrays.ts';
 

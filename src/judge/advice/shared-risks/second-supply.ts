@@ -1,10 +1,11 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {unique, without} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
 import {copyOf, deviceOfEnd, nextName} from '../../../model/edit/spec.ts';
 import type {DesignAsWritten, RepairKind, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
 import {feedsAt, deviceKindInSpec, hasTwoSupplies, plugInto, singlyFed} from './_supplies.ts';
 
@@ -27,7 +28,7 @@ function listPlans(spec: DesignSpec, lost: string): readonly Plan[] {
 	const single = singlyFed(spec);
 	const onLost = single.get(lost) ?? [];
 	const replugged = onLost.filter(device => hasTwoSupplies(spec, device));
-	const devices = onLost.filter(device => !replugged.includes(device));
+	const devices = without(onLost, replugged);
 	const {site} = poweredDevices(spec).get(onLost[0] ?? '') ?? {};
 	const isDeclared = (feed: string): boolean => Object.hasOwn(spec.power ?? {}, feed);
 	const nodesOn = (feed: string): readonly string[] =>

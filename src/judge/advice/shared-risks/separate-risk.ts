@@ -1,3 +1,4 @@
+import {intersection, intersects} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
 import {findFailure} from '../../impact/catalogue/index.ts';
@@ -38,9 +39,7 @@ export const separateRisk: RepairKind = {
 				const risks = (draft.sharedRisks ??= {});
 				for (const [index, group] of groups.entries()) {
 					const only = (list: readonly string[]) =>
-						list.some(part => group.includes(part))
-							? list.filter(part => group.includes(part))
-							: undefined;
+						intersects(list, group) ? intersection(list, group) : undefined;
 					const riskName = index === 0 ? name : freeName(name, Object.keys(risks));
 					const before = index === 0 ? risks[name] : {reliability: risks[name]?.reliability};
 					risks[riskName] = {...before, devices: only(devices), cables: only(cables)};

@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
@@ -7,7 +8,7 @@ import {lacksReporters} from '../../../model/network/queries/ceph-pool.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {workerNodes} from '../guests/_workers.ts';
 
 const COPIES = 3;

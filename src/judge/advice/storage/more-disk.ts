@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {arrayWithController} from '../../../model/design/arrays.ts';
@@ -16,7 +17,7 @@ import {type RepairKind, type DesignAsWritten, isHome, type AnyRepair} from '../
 import {applyEditToDesign} from '../_edited.ts';
 import {type ProblemToRepair, NO_PROBLEM} from '../_problems.ts';
 import {formatTerabytes} from '../_purchase.ts';
-import {formatNamesBriefly, defineRepair, titleOf, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair, titleOf} from '../_repair.ts';
 
 const GIB = 2 ** 30;
 const TB = 1e12;

@@ -1,3 +1,4 @@
+import {isSubset, unique} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {targetNames} from '../../../model/design/storage.ts';
 import {replaceAllWithArray} from '../../../model/edit/arrays.ts';
@@ -6,7 +7,7 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {RepairKind} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Replaces a single storage server with an array, unless it is rented or its guests can move to Proxmox VE's replication or Ceph. */
 export const storageArray: RepairKind = {
@@ -30,7 +31,7 @@ export const storageArray: RepairKind = {
 		const groups = sharedStores(network)
 			.filter(store => failTogether(network, store, losses))
 			.map(({dataHosts}) => dataHosts)
-			.filter(hosts => hosts.length > 1 && hosts.every(host => plain.includes(host)));
+			.filter(hosts => hosts.length > 1 && isSubset(hosts, plain));
 		return [...single.map(server => [server]), ...groups].map(servers => {
 			const [first = ''] = servers;
 			const change = (draft: DesignSpec): void => replaceAllWithArray(draft, servers);

@@ -1,4 +1,5 @@
 import {minOf} from '../../../core/lists.ts';
+import {intersects, without} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
 import {addCeph, dropStore, ADDED_OSDS_PER_NODE} from '../../../model/edit/storage.ts';
@@ -92,7 +93,7 @@ function isUnfit(network: Network, store: Store, {cause, losses}: ProblemToRepai
 	}
 	return (
 		(dataHosts.length === 1 || failTogether(network, store, losses)) &&
-		!dataHosts.some(host => controllers.includes(host))
+		!intersects(dataHosts, controllers)
 	);
 }
 
@@ -143,7 +144,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repai
 		title:
 			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
 			`${over === undefined ? '' : ` over ${interfaceNames(over)}`}, and restrict it to the nodes that have its disk.`,
-		outsideDesign: {pools: [...hosts].filter(host => !owners.includes(host)).length},
+		outsideDesign: {pools: without([...hosts], owners).length},
 		weakens: `A failover loses what was written since the last replication, up to 15 minutes. ${DATA_MOVES}`,
 		change(draft) {
 			for (const [{name, server, highlyAvailable}, group] of groups) {

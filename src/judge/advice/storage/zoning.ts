@@ -1,9 +1,10 @@
+import {unique} from '../../../core/sets.ts';
 import {arrayWithController} from '../../../model/design/arrays.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {deviceOfEnd, applySetting} from '../../../model/edit/spec.ts';
 import {writtenDisks} from '../../../model/design/storage.ts';
 import type {RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Widens the zoning. A host that sees one port or controller gets all of that array, and one that sees one array of a mirror gets both. */
 export const zoning: RepairKind = {

@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {PortRef, Segment} from '../../../model/network/network.types.ts';
@@ -8,7 +9,7 @@ import {isInSubnet} from '../../../model/network/subnet.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {allowTag, findFreeVlans, isSwitch, type Lead, leadsBeneath} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Subnets that share a broadcast domain get a VLAN each, on the switch ports of their NICs. */
 export const ownVlans: RepairKind = {

@@ -1,10 +1,11 @@
+import {unique} from '../../../core/sets.ts';
 import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
 import {deviceOfEnd, nicOf} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {isSwitch, leadsBeneath} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {portsText} from '../_names.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Corrects settings that drop frames which the cluster needs: a VLAN that is missing from a port, or a filter or limit on multicast. */
 export const passFrames: RepairKind = {

@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
@@ -10,7 +11,7 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed} from '../cabling/_lines.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {portsText} from '../_names.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Repairs storage paths that drop large packets, by raising the path's MTU or lowering the senders'. */
 export const pathMtuRepair: RepairKind = withControllers({

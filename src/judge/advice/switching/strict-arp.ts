@@ -1,7 +1,8 @@
+import {unique} from '../../../core/sets.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import {sharedSegments} from '../../../model/network/queries/shared-segments.ts';
 import type {RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {switchesBeneath} from '../cabling/_cabling.ts';
 
 const MESH_WARNING =

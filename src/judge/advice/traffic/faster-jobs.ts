@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {proxmoxVersion} from '../../../model/network/queries/release.ts';
@@ -13,7 +14,7 @@ import {
 	type Repair,
 } from '../_change.ts';
 import {proposeTrafficMove} from './_move-traffic.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {proposeFasterCables} from '../cabling/_upgrade.ts';
 
 type Kind = 'backup' | 'replication';

@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
@@ -7,7 +8,7 @@ import type {RepairKind} from '../_change.ts';
 import {withSiblings} from '../cabling/_lines.ts';
 import {crossesSlowMedium} from '../../checks/latency/_slow-medium.ts';
 import {loadedTrip} from './_loaded-link.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {COST_TIERS} from '../_purchase.ts';
 
 /** Gives corosync a priority queue on managed switches, so that it overtakes storage traffic, which has no bandwidth limit. */

@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import {minOf} from '../../../core/lists.ts';
 import {asName} from '../../../core/text.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
@@ -27,7 +28,7 @@ import {
 import {rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {COST_TIERS} from '../_purchase.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {nicsBeneath} from '../cabling/_cabling.ts';
 import {hasLinkOn, isPreferredLink} from './_loaded-link.ts';
 

@@ -1,4 +1,5 @@
 import {joined} from '../../../core/text.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {proxmoxVersion} from '../../../model/network/queries/release.ts';
 import {
@@ -11,7 +12,7 @@ import {applySetting} from '../../../model/edit/spec.ts';
 import type {RepairKind} from '../_change.ts';
 import {crossesSlowMedium} from '../../checks/latency/_slow-medium.ts';
 import {kindsIn, loadedTrip} from './_loaded-link.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {COST_TIERS} from '../_purchase.ts';
 
 /**
@@ -22,7 +23,7 @@ export const trafficLimit: RepairKind = {
 	id: 'traffic-limit',
 	propose({network}) {
 		const causes = kindsIn(loadedTrip(network));
-		if (!LIMITABLE.some(kind => causes.includes(kind)) || crossesSlowMedium(network)) {
+		if (!intersects(LIMITABLE, causes) || crossesSlowMedium(network)) {
 			return [];
 		}
 		const limits = fittingLimits(network);

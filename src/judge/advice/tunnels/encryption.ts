@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {freshSubnet} from '../../../model/edit/addresses.ts';
 import {freeName} from '../../../model/edit/spec.ts';
@@ -7,7 +8,7 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import type {RepairKind} from '../_change.ts';
 import {rewriteStorageOvers} from '../_over.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {COST_TIERS} from '../_purchase.ts';
 import {isCorosyncExposed} from '../../checks/configuration/ring-on-public-network.ts';
 

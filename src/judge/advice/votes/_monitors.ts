@@ -1,6 +1,7 @@
 /** Which servers should run Ceph's monitors. */
 import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {without} from '../../../core/sets.ts';
 import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
 import {tableFailuresOf} from '../../impact/catalogue/index.ts';
 import {removalOfDamage} from '../../impact/forecast/index.ts';
@@ -71,7 +72,7 @@ function listLostServerSets(
 
 export function removalText({network}: DesignAsWritten, kept: readonly string[]): string {
 	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
-	const removed = monitors.filter(server => !kept.includes(server));
+	const removed = without(monitors, kept);
 	return removed.length === 0
 		? ''
 		: ` Remove the ${oneOrMany(removed, 'monitor', 'monitors')} on ${formatNamesBriefly(removed)}.`;

@@ -1,7 +1,7 @@
 /** Makes a repair's title name each option that it deletes, so that an owner who follows the words ends up with the configuration that was tried. */
+import {unique} from '../../../core/sets.ts';
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {unique} from '../_repair.ts';
 
 /** Returns the sentence for the options that an edit deletes and its title does not name. */
 export function describeRemovedOptions(

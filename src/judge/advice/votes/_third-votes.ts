@@ -1,4 +1,5 @@
 /** The third votes that a design has or lacks: corosync's QDevice, and the tie-breaker of each store that has two copies. */
+import {unique} from '../../../core/sets.ts';
 import {asName, joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {WrittenEnd} from '../../../model/edit/plugs.ts';
@@ -12,7 +13,7 @@ import type {DesignAsWritten} from '../_change.ts';
 import {pickIndependentServers, removalText, chooseStretchMonitors} from './_monitors.ts';
 import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, unique} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {addressedPorts} from '../_ports.ts';
 
 export type ThirdVote = {

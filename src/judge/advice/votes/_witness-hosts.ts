@@ -1,4 +1,5 @@
 /** Servers that the design has already, and that can hold third votes beside their other work. */
+import {unique} from '../../../core/sets.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {targetNames} from '../../../model/design/storage.ts';
 import {nextAddress} from '../../../model/edit/addresses.ts';
@@ -11,7 +12,6 @@ import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {allowTag, isSwitch, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {unique} from '../_repair.ts';
 import {deviceKindInSpec} from '../shared-risks/_supplies.ts';
 import type {WitnessAccess, ThirdVote} from './_third-votes.ts';
 import {addressedPorts} from '../_ports.ts';

@@ -1,4 +1,5 @@
 /** Puts all third votes that are missing or badly placed on one server: one that the design has, or a small new one. */
+import {unique} from '../../../core/sets.ts';
 import {asName, joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenDevices, drop, freeName, linesAt, refuseEdit} from '../../../model/edit/spec.ts';
@@ -19,7 +20,7 @@ import {siteOf} from '../cabling/_cabling.ts';
 import {isDeviceLost} from '../_caused-losses.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {
 	QDEVICE_VOTE_NAME,
 	type WitnessAccess,

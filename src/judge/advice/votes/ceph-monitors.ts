@@ -1,8 +1,9 @@
+import {isSubset, unique} from '../../../core/sets.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import type {RepairKind, DesignAsWritten} from '../_change.ts';
 import {pickIndependentServers, removalText, chooseStretchMonitors} from './_monitors.ts';
 import {withInterfaces} from '../_over.ts';
-import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Places three monitors on present servers, so that no failure that has to be survived takes two. Two sites get `witness` and stretch mode instead. */
 export const cephMonitors: RepairKind = {
@@ -23,8 +24,7 @@ export const cephMonitors: RepairKind = {
 		const withSwitches = problem.cause === 'storage-path';
 		const servers = unique([...present, ...ports.keys()]);
 		const chosen = pickIndependentServers(design, servers, {withSwitches}).slice(0, 3);
-		const isSame =
-			(withSwitches || present.length === 3) && chosen.every(server => present.includes(server));
+		const isSame = (withSwitches || present.length === 3) && isSubset(chosen, present);
 		if (chosen.length < 3 || isSame || chooseStretchMonitors(design, problem) !== null) {
 			return [];
 		}

@@ -1,4 +1,5 @@
 import {oneOrMany} from '../../../core/text.ts';
+import {intersects, unique, without} from '../../../core/sets.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {deviceReferences, dropReferences} from '../../../model/edit/references.ts';
 import {useQdevice} from '../../../model/edit/servers.ts';
@@ -31,7 +32,7 @@ export const farNodes: RepairKind = {
 			return [];
 		}
 		const near = largestNearGroup(network, needsCable);
-		const far: readonly string[] = memberIds(network).filter(node => !near.includes(node));
+		const far: readonly string[] = without(memberIds(network), near);
 		const [first] = far;
 		if (first === undefined || !canLeave(network, {far, near}, needsCable)) {
 			return [];
@@ -92,9 +93,7 @@ const needsCluster = ({highlyAvailable, storage, replication}: Guest): boolean =
  * or if most guests, or any that have users at the far site, would have to move. The answer is then two clusters.
  */
 function canLeave(network: Network, {far, near}: Groups, needsCable: boolean): boolean {
-	const holdsData = sharedStores(network).some(({dataHosts}) =>
-		dataHosts.some(host => far.includes(host)),
-	);
+	const holdsData = sharedStores(network).some(({dataHosts}) => intersects(dataHosts, far));
 	if (far.length >= near.length || holdsData) {
 		return false;
 	}
@@ -168,11 +167,11 @@ function takeOut(draft: DesignSpec, node: string, near: readonly string[]): void
 
 /** Replaces a node that runs the guest or holds its replica with the first candidate that has no copy yet. */
 function replaceNode(guest: ServiceSpec, node: string, candidates: readonly string[]): void {
-	const holders = [...new Set([guest.server, ...(guest.replication?.to ?? [])])];
+	const holders = unique([guest.server, ...(guest.replication?.to ?? [])]);
 	if (!holders.includes(node)) {
 		return;
 	}
-	const added = candidates.filter(candidate => !holders.includes(candidate)).slice(0, 1);
+	const added = without(candidates, holders).slice(0, 1);
 	const [server = guest.server, ...to] = holders.flatMap(holder =>
 		holder === node ? added : holder,
 	);
@@ -186,7 +185,7 @@ function guestSentences(network: Network, {far, near}: Groups): readonly string[
 		.filter(needsCluster)
 		.map(({name}) => name);
 	const hasReplicas = network.workload.services.some(({replication}) =>
-		(replication?.devices ?? []).some(node => far.includes(node)),
+		intersects(replication?.devices ?? [], far),
 	);
 	return [
 		...(moved.length > 0 ? [`Move ${formatNamesBriefly(moved)} to the other nodes.`] : []),

@@ -1,3 +1,4 @@
+import {unique} from '../../../core/sets.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import {writtenDevices, freeName, linesAt} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
@@ -9,7 +10,7 @@ import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {defineRepair, unique} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {siteWithoutNodes} from '../../../model/edit/witness.ts';
 
 /** The watchdog timeout that crmsh sets with a QDevice, whose vote may take 30 s. */

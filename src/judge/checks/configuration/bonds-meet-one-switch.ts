@@ -11,6 +11,7 @@ import {
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, counted, joined} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {readOutcomeFlags} from '../_flags.ts';
 import {FORMS} from '../../impact/words/index.ts';
@@ -156,7 +157,7 @@ function aggregatesOf(network: Network, {id, ports}: Device): readonly Aggregate
 			const plug = plugs.get(portKey({device: id, port}));
 			return plug === undefined ? [] : [plug.to.device];
 		});
-		const devices = [...new Set([...far, ...listFarEndsOfLag(network, id, over)])].map(device =>
+		const devices = unique([...far, ...listFarEndsOfLag(network, id, over)]).map(device =>
 			deviceOf(network, device),
 		);
 		return [{id: `${id}.${name}`, over, far: devices}];

@@ -5,6 +5,7 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {cableFailuresAt} from '../_caveats.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {FORMS} from '../../impact/words/index.ts';
@@ -63,11 +64,11 @@ export const corosyncBondMode: Check = {
 			return notApplicable(TEXT.noBond);
 		}
 		const risky = links.map(bonds => bonds.filter(({mode}) => DISCOURAGED.includes(mode)));
-		const names = [...new Set(risky.flat().map(({name}) => name))];
+		const names = unique(risky.flat().map(({name}) => name));
 		if (names.length === 0) {
 			return passed('static', TEXT.safe, {bonds: 0});
 		}
-		const modes = listed([...new Set(risky.flat().map(({mode}) => mode))]);
+		const modes = listed(unique(risky.flat().map(({mode}) => mode)));
 		const isEveryLink = risky.every(bonds => bonds.length > 0);
 		const end = isEveryLink ? TEXT.onlyLink : '.';
 		const reason = TEXT.balancing(modes, names) + end;

@@ -5,6 +5,7 @@ import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, joined} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {failsFor} from '../_costs.ts';
 
 const TEXT = {
@@ -74,5 +75,5 @@ function publicNetworksUnder(network: Network, overlay: Overlay): readonly strin
 		const path = pathTo(network, underlayQuestion(network, overlay, {from: a, to: b}));
 		return path === null ? [] : readableAt(network, path);
 	});
-	return [...new Set(crossed)];
+	return unique(crossed);
 }

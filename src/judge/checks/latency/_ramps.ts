@@ -7,6 +7,7 @@ import type {Impairment, Network} from '../../../model/network/network.types.ts'
 import {largest} from './_ranges.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {joined, listed, oneOrMany} from '../../../core/text.ts';
+import {isSubset} from '../../../core/sets.ts';
 import {breaksMembership} from '../../../engines/interface/beliefs.ts';
 import {cablesBeneathLinks} from '../../../model/network/queries/ports-beneath.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
@@ -135,7 +136,7 @@ function describeImpairedPart(network: Network, {cables}: RampStep): string {
 	const links = workingLinks(network);
 	const impaired = (network.cluster?.rings ?? []).filter(link => {
 		const beneath = [...cablesBeneathLinks(network, [link])];
-		return beneath.length > 0 && beneath.every(cable => cables.includes(cable));
+		return beneath.length > 0 && isSubset(beneath, cables);
 	});
 	if (impaired.length === 0) {
 		return listed(cables);

@@ -25,6 +25,7 @@ import {
 import {roundedMs} from '../_words.ts';
 import {listed, joined, oneOrMany} from '../../../core/text.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import {bottleneckBeneathTunnels, cephBottleneck} from './_starved-by-ceph.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {asNote} from '../_vendor-rules.ts';
@@ -108,9 +109,9 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 		shared: cablesOfRing(network, ring).filter(cable => storageCables.has(cable)),
 	}));
 	const free = shares.filter(({shared}) => shared.length === 0);
-	const titles = joined([...new Set(storage.map(({title}) => title))]);
+	const titles = joined(unique(storage.map(({title}) => title)));
 	const saturated = findSaturatedRtt(input.runs);
-	const shared = [...new Set(shares.flatMap(share => share.shared))];
+	const shared = unique(shares.flatMap(share => share.shared));
 	const values = {
 		links: shares.length,
 		freeLinks: free.length,
@@ -165,9 +166,9 @@ function describeSharedCables(
 	byLink: readonly (readonly CableId[])[],
 	storage: string,
 ): string {
-	const shared = [...new Set(byLink.flat())];
+	const shared = unique(byLink.flat());
 	const fillable = shared.filter(cable => canStorageFill(network, cable));
-	const isAssumed = byLink.some(cables => !cables.some(cable => fillable.includes(cable)));
+	const isAssumed = byLink.some(cables => !intersects(cables, fillable));
 	return TEXT.shared(isAssumed ? shared : fillable, storage, isAssumed);
 }
 
@@ -182,7 +183,7 @@ function canStorageFill(network: Network, cable: CableId): boolean {
 		const slowest = crossings.map(crossing =>
 			crossing[side].reduce((least, id) => (rateOf(id) < rateOf(least) ? id : least), cable),
 		);
-		return sum([...new Set(slowest)].map(rateOf));
+		return sum(unique(slowest).map(rateOf));
 	};
 	return rateOf(cable) === Infinity || Math.min(rateOn('a'), rateOn('b')) >= rateOf(cable);
 }
@@ -261,7 +262,7 @@ function sharesSegmentWithStorage(network: Network, {addresses}: Ring): boolean 
 }
 
 function cablesOfRing(network: Network, ring: Ring): readonly CableId[] {
-	return [...new Set(ringPaths(network, [ring]).flatMap(cablesOf))];
+	return unique(ringPaths(network, [ring]).flatMap(cablesOf));
 }
 
 type SaturatedRtt = {readonly run: ScenarioRun; readonly p50Ms: number};

@@ -15,6 +15,7 @@ import {evidenceOf, NO_PATH, notApplicable, passed, unknown} from '../_outcome.t
 import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, counted} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
 import {highEndMs, isFullyPinged, largest} from './_ranges.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
@@ -291,5 +292,5 @@ function statisticOf(pair: RttPair, statistic: Requirement['statistic']): number
 }
 
 function formatLimits(requirements: readonly Requirement[]): string {
-	return [...new Set(requirements.map(formatRequirementLimit))].join(', ');
+	return unique(requirements.map(formatRequirementLimit)).join(', ');
 }

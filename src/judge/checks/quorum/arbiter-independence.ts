@@ -9,6 +9,7 @@ import {isQuorateAlone, singleFailures, domainsHoldingEveryNode} from '../../imp
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {listed} from '../../../core/text.ts';
+import {isSubset, without} from '../../../core/sets.ts';
 import {readCheckFigures, splitFailureIds, figures} from '../_figures.ts';
 import {failsFor} from '../_costs.ts';
 
@@ -84,7 +85,7 @@ export const arbiterIndependence: Check = {
 const idsOf = (domains: readonly FailureDomain[]): string => domains.map(({id}) => id).join(', ');
 
 const nodesOutside = (network: Network, {devices}: FailureDomain): readonly DeviceId[] =>
-	memberIds(network).filter(node => !devices.includes(node));
+	without(memberIds(network), devices);
 
 const noneReaches = (network: Network, nodes: readonly DeviceId[], removal: Removal): boolean =>
 	nodes.every(node => !reachesArbiter(network, node, removal));
@@ -111,7 +112,7 @@ function listCuttingFailures(network: Network, place: FailureDomain): readonly F
 	return singleFailures(network).filter(
 		part =>
 			part.devices.length > 0 &&
-			part.devices.every(device => place.devices.includes(device)) &&
+			isSubset(part.devices, place.devices) &&
 			noneReaches(network, others, removalOf([part])),
 	);
 }

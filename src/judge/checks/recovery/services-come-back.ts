@@ -1,5 +1,6 @@
 import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {
 	isCombination,
@@ -144,7 +145,7 @@ function haGuestsDown({network, runs}: CheckInput, row: Row): readonly Loss[] {
 }
 
 function describeResets(fenced: readonly WatchdogReset[]): string {
-	const nodes = [...new Set(fenced.map(({node}) => node))].sort();
+	const nodes = unique(fenced.map(({node}) => node)).sort();
 	return nodes.length === 0 ? TEXT.noWatchdog : TEXT.watchdogs(fenced.length, nodes);
 }
 

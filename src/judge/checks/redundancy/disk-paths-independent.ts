@@ -1,5 +1,6 @@
 import {counted, listed, oneOrMany, joined, folded} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
+import {isSubset, unique} from '../../../core/sets.ts';
 import {type Failure, failuresOf, isSmallPart} from '../../impact/catalogue/index.ts';
 import {forecastSurvivingStates, type SurvivingState} from '../../impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -76,11 +77,7 @@ export const diskPathsIndependent: Check = {
 					{
 						reason: TEXT.shared(
 							first.disk.name,
-							[
-								...new Set(
-									losses.filter(({disk}) => disk === first.disk).flatMap(({users}) => users),
-								),
-							],
+							unique(losses.filter(({disk}) => disk === first.disk).flatMap(({users}) => users)),
 							losses.filter(({disk}) => disk === first.disk).map(({title}) => title),
 						),
 						remedy: TEXT.remedy,
@@ -103,7 +100,7 @@ function usersInOneSegment(network: Network, disk: SharedDisk): readonly string[
 /** Whether the failure takes all of the disk's controllers, in which case its paths are not to blame. */
 function takesAllControllers(disk: SharedDisk, {damage}: Failure): boolean {
 	const dead = [...(damage.devices ?? [])];
-	return controllersOf(disk).every(id => dead.includes(id));
+	return isSubset(controllersOf(disk), dead);
 }
 
 /** Lists the servers that could use the disk before the failure, and still run after it but cannot use the disk. */

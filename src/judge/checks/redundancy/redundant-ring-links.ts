@@ -1,4 +1,5 @@
 import {listed} from '../../../core/text.ts';
+import {intersection} from '../../../core/sets.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import {inSentence, withoutRepeatedKind} from '../../impact/words/index.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
@@ -148,8 +149,7 @@ function sharedPort(network: Network, links: readonly Ring[]): SharedPort | null
 				.flatMap(end => portsBeneath(network, end))
 				.filter(({over, overlay}) => (over === null ? overlay === null : over.kind === 'bond')),
 		);
-		const commonTo = (stack: readonly Port[], other: readonly Port[]) =>
-			stack.filter(port => other.includes(port));
+		const commonTo = (stack: readonly Port[], other: readonly Port[]) => intersection(stack, other);
 		const areApart = stacks.some(stack =>
 			stacks.some(other => commonTo(stack, other).length === 0),
 		);

@@ -7,6 +7,7 @@ import {lossesOf} from '../../impact/judging.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {joined, folded, oneOrMany} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {failsFor} from '../_costs.ts';
 
 const TEXT = {
@@ -45,10 +46,10 @@ export const servicesOutliveTheirStorage: Check = {
 		}
 		const {services} = network.workload;
 		const fragile = users.filter(({lost}) => lost.length > 0);
-		const lost = [...new Set(fragile.flatMap(user => user.lost))];
+		const lost = unique(fragile.flatMap(user => user.lost));
 		const values = {disks: users.length, servicesLost: lost.length, services: services.length};
 		const serving = users.flatMap(({disk}) => arraysServing(network.workload, disk));
-		const unmirrored = [...new Set(serving)]
+		const unmirrored = unique(serving)
 			.filter(({mirror}) => mirror === null)
 			.map(({name}) => name);
 		if (fragile.length === 0) {
@@ -60,7 +61,7 @@ export const servicesOutliveTheirStorage: Check = {
 			'static',
 			{
 				reason: TEXT.alone(
-					[...new Set(fragile.flatMap(({needed}) => needed))],
+					unique(fragile.flatMap(({needed}) => needed)),
 					guestsText(network, lost),
 					lost.length,
 				),

@@ -1,4 +1,5 @@
 import {counted, joined} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
@@ -99,7 +100,7 @@ function describeOverlaps(
 	longest: GuestOverlap,
 	remedy: string,
 ): CheckOutcome {
-	const scenarios = [...new Set(overlaps.map(overlap => overlap.run.id))];
+	const scenarios = unique(overlaps.map(overlap => overlap.run.id));
 	return failed(
 		evidenceOf(overlaps.map(overlap => overlap.run)),
 		{reason: TEXT.twice(longest), remedy},

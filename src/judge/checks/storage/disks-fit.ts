@@ -2,6 +2,7 @@ import {diskUsage, type DiskUsage, formatGiB} from '../../../model/workload/capa
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {unique, without} from '../../../core/sets.ts';
 import {costOf} from '../_costs.ts';
 
 const TEXT = {
@@ -49,13 +50,12 @@ export const disksFit: Check = {
 		const values = {servers: stated.length, overfull: over.length};
 		const arrayWith = ({server}: DiskUsage): string | undefined =>
 			network.workload.arrays.find(({controllers}) => controllers.includes(server))?.name;
-		const namesOf = (holders: readonly DiskUsage[]): readonly string[] => [
-			...new Set(holders.map(holder => arrayWith(holder) ?? holder.server)),
-		];
+		const namesOf = (holders: readonly DiskUsage[]): readonly string[] =>
+			unique(holders.map(holder => arrayWith(holder) ?? holder.server));
 		const array = arrayWith(tightest);
 		const figures = array === undefined ? TEXT.figures(tightest) : TEXT.array(array, tightest);
 		if (over.length === 0) {
-			const unstated = namesOf(usage.filter(holder => !stated.includes(holder)));
+			const unstated = namesOf(without(usage, stated));
 			const fits = passed('static', figures + TEXT.unchecked(unstated), values);
 			const isComplete =
 				unstated.length === 0 && network.workload.services.every(({diskBytes}) => diskBytes > 0);

@@ -1,4 +1,5 @@
 import type {DeviceId} from '../../../core/ids.ts';
+import {intersection} from '../../../core/sets.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
@@ -62,6 +63,6 @@ export const storageVotersApart: Check = {
 
 /** Whether at least half of the voters are lost, but not all. Losing all of them, as with the only site, is no fault of how the votes are spread. */
 function takesHalf(lost: readonly DeviceId[], voters: readonly DeviceId[]): boolean {
-	const count = voters.filter(device => lost.includes(device)).length;
+	const count = intersection(voters, lost).length;
 	return 2 * count >= voters.length && count < voters.length;
 }

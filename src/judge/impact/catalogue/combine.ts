@@ -1,4 +1,5 @@
 /** Several failures at once, as one failure. */
+import {unique} from '../../../core/sets.ts';
 import {SURVIVALS} from '../../../model/design/presets/purposes.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {unpoweredBy} from '../../../model/network/queries/power.ts';
@@ -50,9 +51,8 @@ export function findCombination(network: Network, id: string): Failure | undefin
 }
 
 function mergeDamage(parts: readonly DamageParts[]): Required<DamageParts> {
-	const all = <Item>(listOf: (part: DamageParts) => Iterable<Item> | undefined): Item[] => [
-		...new Set(parts.flatMap(part => [...(listOf(part) ?? [])])),
-	];
+	const all = <Item>(listOf: (part: DamageParts) => Iterable<Item> | undefined): Item[] =>
+		unique(parts.flatMap(part => [...(listOf(part) ?? [])]));
 	return {
 		devices: all(part => part.devices),
 		cables: all(part => part.cables),

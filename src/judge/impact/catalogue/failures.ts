@@ -4,6 +4,7 @@
  */
 import {bug} from '../../../core/errors.ts';
 import {memoize} from '../../../core/memoize.ts';
+import {intersects} from '../../../core/sets.ts';
 import type {Device, FailureDomain, Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {virtualParts} from '../../../model/workload/guest-machines.ts';
@@ -61,9 +62,7 @@ export function domainFailure(network: Network, domain: FailureDomain): Failure 
 	const kind = kindOf(network, domain);
 	const isController =
 		kind === 'server' &&
-		network.workload.arrays.some(({controllers}) =>
-			controllers.some(controller => devices.includes(controller)),
-		);
+		network.workload.arrays.some(({controllers}) => intersects(controllers, devices));
 	const networkPart = networkPartOf(network, domain);
 	return {
 		id,

@@ -1,5 +1,6 @@
 /** Forecasts whether the loss of a node would still restart its guests while another part is down. */
 import {groupBy} from '../../../core/group-by.ts';
+import {without} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {fenceAgentOf, fenceDeviceOf} from '../../../model/network/queries/fencing.ts';
 import {guestHostsOf} from '../../../model/network/queries/guest-network.ts';
@@ -95,7 +96,7 @@ function forecastStrandedGuests(
 			: [...alike.values()].slice(0, TRIED_NODES_MAX).map(([node]) => node);
 	tryPairs(tried, failures);
 	tryPairs(
-		nodes.filter(node => !tried.includes(node)),
+		without(nodes, tried),
 		[...stranded.keys()].filter(({losses}) => !losses.some(isRestart)),
 	);
 	return stranded;

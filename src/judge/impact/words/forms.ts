@@ -5,6 +5,7 @@
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {capital, counted, joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import type {DataLost} from '../consequence.types.ts';
 import type {GuestInterruption} from '../effect.types.ts';
 import {
@@ -91,7 +92,7 @@ const ifAnyFails = ({parts, isOutright}: Judged): string =>
 	`if ${parts === 1 ? 'its only part' : `one of ${parts} parts`} fails${isOutright ? ' outright' : ''}`;
 
 function because(causes: readonly ShownCause[] = []): string {
-	const texts = [...new Set(causes.map(cause => CAUSES[cause]))];
+	const texts = unique(causes.map(cause => CAUSES[cause]));
 	return texts.length === 0 ? '' : ` (${joined(texts, 'or')})`;
 }
 

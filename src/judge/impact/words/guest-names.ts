@@ -3,6 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {nameRanges, naturalOrder} from '../../../core/name-ranges.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import {dataLostOf} from '../consequence.ts';
 import type {CostShare, DataLost} from '../consequence.types.ts';
 import {countGuests, dataLostText} from './amounts.ts';
@@ -19,9 +20,8 @@ export type Count = {
 
 const NAMES_MAX = 4;
 
-export const listNames = (members: readonly Member[] = []): readonly string[] => [
-	...new Set(members.flatMap(({names}) => names)),
-];
+export const listNames = (members: readonly Member[] = []): readonly string[] =>
+	unique(members.flatMap(({names}) => names));
 
 /** Returns `ad and homes`, `vm1 or vm2`, or `up to 2 of vm1 to vm6`. It is `null` where a count says as much, or the names are too many. */
 export function nameGuests(count: Count): string | null {

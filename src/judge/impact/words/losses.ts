@@ -2,6 +2,7 @@
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {unique} from '../../../core/sets.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
@@ -68,7 +69,7 @@ function describeGroup(network: Network, losses: readonly [Loss, ...Loss[]]): st
 	if (plural === undefined) {
 		return isGuests
 			? `${text}, and ${describeOthers(others)}`
-			: joined([...new Set(losses.map(loss => describeLoss(network, loss)))]);
+			: joined(unique(losses.map(loss => describeLoss(network, loss))));
 	}
 	const subjects = losses.map(({subject}) => subject);
 	const lost = dataLostText(dataLostOf(losses));

@@ -1,5 +1,6 @@
 /** The text of a remedy, and how to accept a risk instead. `src/judge/advice` has the repairs. */
 import {joined} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Row} from '../consequence.types.ts';
 import {coveringFailureId} from '../../../model/network/failure-ids.ts';
@@ -15,7 +16,7 @@ const REPAIRS_SHOWN_MAX = 3;
 
 /** Joins the remedy's sentences, or returns `null` if it has none. */
 export function remedyText({repairs, acceptance}: Remedy): string | null {
-	const shown = [...new Set(repairs)].slice(0, REPAIRS_SHOWN_MAX);
+	const shown = unique(repairs).slice(0, REPAIRS_SHOWN_MAX);
 	return [...shown, ...(acceptance === null ? [] : [acceptance])].join(' ') || null;
 }
 
@@ -28,7 +29,7 @@ export function acceptableIds({failureDomains}: Network, rows: readonly Row[]): 
 		// An entry for a server would accept its loss too, which is more than a start without it.
 		.filter(row => row.class !== 'cold-start')
 		.map(({id}) => coveringFailureId(id));
-	return [...new Set(ids)].filter(id => failureDomains.some(domain => domain.id === id));
+	return unique(ids).filter(id => failureDomains.some(domain => domain.id === id));
 }
 
 /** Says how to accept these failures by name. Accepting their class would also accept every other server or switch. */

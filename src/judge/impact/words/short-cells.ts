@@ -1,6 +1,7 @@
 /** Chooses the forms for the cells of the table: what failures do to quorum and to the workload. */
 import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import {type CombinedEffect, combineEffects, type GuestCount} from '../combined-effect.ts';
 import {damagesData, findCell, isQuorumLoss, losesQuorum, severityOf} from '../consequence.ts';
 import type {Row} from '../consequence.types.ts';
@@ -54,7 +55,7 @@ function listCaveats(rows: readonly Row[], about: 'quorum' | 'workload'): ShortC
 	const cells = rows
 		.flatMap(row => row.cells)
 		.filter(cell => isQuorumLoss(cell) === (about === 'quorum'));
-	return [...new Set(cells.flatMap(({caveat}) => caveat ?? []))].map(text => FORMS.quoted({text}));
+	return unique(cells.flatMap(({caveat}) => caveat ?? [])).map(text => FORMS.quoted({text}));
 }
 
 /** A caveat takes the place of `keep running`, and follows any other effect. */
@@ -224,7 +225,7 @@ function listBriefEffects(
 /** The cell for the guests that are in no group of a failure's record. They wait only for the shared `stores` that they use. */
 export function briefCell(row: Row, stores: readonly string[]): ShortCell {
 	const hit = findCell(row, 'storage')?.shares?.flatMap(({names}) => names) ?? stores;
-	const cells = hit.some(store => stores.includes(store))
+	const cells = intersects(hit, stores)
 		? row.cells
 		: row.cells.filter(({aspect}) => aspect !== 'storage');
 	return listBriefEffects(combineEffects([{...row, cells}], 0), 'guests', []);

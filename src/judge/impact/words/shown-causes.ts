@@ -1,4 +1,5 @@
 /** The causes that a cell shows. They are those of the record, unless another column or the outcome itself says them. */
+import {unique} from '../../../core/sets.ts';
 import {losesQuorum} from '../consequence.ts';
 import type {Row} from '../consequence.types.ts';
 import {isWithoutHa, readEffect} from '../effect.ts';
@@ -11,7 +12,9 @@ const isShownCause = (cause: string | undefined): cause is ShownCause =>
 /** Unless each guest of a group has a cause that is shown, none is, since the others would seem to share it. */
 export const keepShownCauses = (causes: readonly (string | undefined)[]): readonly ShownCause[] =>
 	causes.every(isShownCause)
-		? [...new Set(causes)].filter(cause => cause !== 'runs-twice').sort()
+		? unique(causes)
+				.filter(cause => cause !== 'runs-twice')
+				.sort()
 		: [];
 
 /** The causes of a group of guests in these failures. */

@@ -1,4 +1,5 @@
 /** Decides the second answer of a result: does quorum hold in every single failure, and is split brain possible? */
+import {intersects} from '../../../core/sets.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {losesQuorum, silentlyTakesQuorum, splitsQuorum} from '../../impact/index.ts';
 import {isFatal} from '../findings/draft.ts';
@@ -24,7 +25,7 @@ export function decideQuorumAnswer(judged: AnswerInput): Unworded<QuorumAnswer> 
 	const unclear = consequences.flatMap(({id, status}) => (status === 'unclear' ? id : []));
 	const isBehind = ({questions, checks, failures}: Finding): boolean =>
 		questions.includes('quorum') ||
-		failures.some(id => unclear.includes(id)) ||
+		intersects(failures, unclear) ||
 		(splitBrain === 'not-tested' && hasCheck(checks, 'split-brain-never'));
 	const behind = judged.findings.filter(isBehind);
 	const state = withSplitBrain(judged, splitBrain, behind);

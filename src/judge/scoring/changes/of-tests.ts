@@ -1,5 +1,6 @@
 /** Finds the expectations that are worse than in a baseline, and the tests that are no longer judged. */
 import {joined} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {
 	type Cost,
 	earlierGuests,
@@ -205,7 +206,7 @@ export function testsOnlyIn(baseline: Result, result: Result): readonly string[]
 	const gone = testsOf(baseline).filter(
 		({name}) => !names.has(name) && !digests.has(baseline.inputs?.scenarios[name]),
 	);
-	return [...new Set(gone.map(({name}) => name))];
+	return unique(gone.map(({name}) => name));
 }
 
 function describeLostClaims(answered: readonly ClaimResult[], test: TestResult): string | null {

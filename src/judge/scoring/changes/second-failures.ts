@@ -1,5 +1,6 @@
 /** The protections that matter only when more is lost than one part: every path to a disk, a whole peer link, or half of the nodes. */
 import {sum} from '../../../core/lists.ts';
+import {intersection, unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest, SharedDisk} from '../../../model/network/workload.types.ts';
 
@@ -53,7 +54,7 @@ export function peerKeepalive({before, after}: Edit) {
 			? union.name
 			: [],
 	);
-	return unlessEmpty([...new Set(names)]);
+	return unlessEmpty(unique(names));
 }
 
 /** Finds a cluster with an even number of votes in which nothing decides an even split any more. */
@@ -73,5 +74,5 @@ export function stormControl({before, after}: Edit): readonly string[] | null {
 			(typeof control?.broadcastPacketsPerSecond === 'number') === wanted ? id : [],
 		);
 	const had = limits(before, true);
-	return unlessEmpty(limits(after, false).filter(id => had.includes(id)));
+	return unlessEmpty(intersection(limits(after, false), had));
 }

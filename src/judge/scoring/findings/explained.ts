@@ -3,6 +3,7 @@
  * outage, and `switching-vs-token` knows that a bond fails over too slowly. They become one finding, which has the check's words and repair, and is
  * at least as severe as the symptom.
  */
+import {intersects, unique} from '../../../core/sets.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {SymptomFacts} from '../../checks/check.types.ts';
 import {findCheck} from '../../checks/index.ts';
@@ -96,7 +97,7 @@ function withWeakSpot(
 	const [target] = drafts
 		.filter(draft => isKnownFlaw(draft) && !isOfCheck(draft) && draft.explains === undefined)
 		.filter(({questions}) => questions.includes('quorum'))
-		.filter(({failures}) => failures.slice(0, 1).some(worst => harmful.includes(worst)))
+		.filter(({failures}) => intersects(failures.slice(0, 1), harmful))
 		.sort(compareFindingSeverity);
 	if (target === undefined) {
 		return drafts;
@@ -104,7 +105,7 @@ function withWeakSpot(
 	const checkDraft = drafts.find(({id}) => id === check.id);
 	const joined: FindingDraft = {
 		...(checkDraft === undefined ? target : mergeFindings(target, checkDraft)),
-		checks: [...new Set([...target.checks, check.id])],
+		checks: unique([...target.checks, check.id]),
 		text: `${check.reason} ${target.text}`,
 		quotes: [check.id],
 		explains: [target.id],

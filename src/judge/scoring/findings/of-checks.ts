@@ -2,6 +2,7 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import {counted} from '../../../core/text.ts';
 import {sum} from '../../../core/lists.ts';
+import {intersects, isSubset, unique, without} from '../../../core/sets.ts';
 import {askForRun} from '../../checks/_outcome.ts';
 import type {Check} from '../../checks/check.types.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -70,13 +71,11 @@ function withEffectsJoined(
 		return drafts;
 	}
 	const effects = drafts.filter(draft => explains.some(effect => effect === draft.id));
-	return drafts
-		.filter(draft => !effects.includes(draft))
-		.map(draft =>
-			draft === cause
-				? {...effects.reduce(mergeFindings, cause), riskPoints: cause.riskPoints}
-				: draft,
-		);
+	return without(drafts, effects).map(draft =>
+		draft === cause
+			? {...effects.reduce(mergeFindings, cause), riskPoints: cause.riskPoints}
+			: draft,
+	);
 }
 
 /** The length of the chain of checks that this one follows from. A check that reads the impact table has a depth of at least 1. */
@@ -124,7 +123,7 @@ const replaceWithMerged = (
 	all: readonly FindingDraft[],
 	explained: readonly FindingDraft[],
 	primary: FindingDraft,
-) => [...all.filter(draft => !explained.includes(draft)), explained.reduce(mergeFindings, primary)];
+) => [...without(all, explained), explained.reduce(mergeFindings, primary)];
 
 /** Adds a failed check: to the most severe finding that it belongs to, or else as a finding of its own. */
 function withFailed(
@@ -192,13 +191,13 @@ function belongsByRule(draft: FindingDraft, check: CheckResult, rule: Rule): boo
 const isAbout = (draft: FindingDraft, check: CheckResult, rule: Rule): boolean =>
 	sharesCause(draft, rule) ||
 	acceptsSharedParts(draft, check) ||
-	splitFailureIds(readCheckFigures(check).seenIn).some(id => draft.failures.includes(id));
+	intersects(splitFailureIds(readCheckFigures(check).seenIn), draft.failures);
 
 /** Whether this finding accepts the loss of every part that all corosync links share. The failed check `redundant-ring-links` then adds nothing. */
 const acceptsSharedParts = ({state, failures}: FindingDraft, {id, values}: CheckResult): boolean =>
 	id === 'redundant-ring-links' &&
 	state === 'accepted' &&
-	splitFailureIds(readCheckFigures({values}).shared).every(part => failures.includes(part));
+	isSubset(splitFailureIds(readCheckFigures({values}).shared), failures);
 
 const sharesCause = ({cause}: FindingDraft, {finds = []}: Rule): boolean =>
 	cause !== undefined && finds.includes(cause);
@@ -225,7 +224,7 @@ function withUnanswered(
 		check =>
 			(isDecided && !keepsOwnFinding(check)) || ((!hasRuns || notUp !== null) && awaitsRun(check)),
 	);
-	const others = [...found, ...open.filter(check => !waiting.includes(check)).map(draftOf)];
+	const others = [...found, ...without(open, waiting).map(draftOf)];
 	return waiting.length === 0
 		? others
 		: [...others, {...draftUntested(waiting, others, file), ...(!isDecided && notUp)}];
@@ -259,7 +258,7 @@ function draftUntested(
 		state: others.some(isFatal) ? 'note' : state,
 		unanswered: true,
 		title: checks.every(awaitsRun) ? 'The failures are not tested yet' : open,
-		remedy: [...new Set(remedies)].join(' '),
+		remedy: unique(remedies).join(' '),
 		text: has('blocks')
 			? `The result ${hasOthers ? 'also ' : ''}has ${open}.`
 			: `No ${has('to-decide') ? 'fatal ' : ''}flaw found so far. \`${formatCommand('prove', {file})}\` tests the failures.`,

@@ -1,6 +1,7 @@
 /** Reads what corosync did in the run for each of the live lab's questions. The same code reads the lab's run and the simulator's. */
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {without} from '../../../core/sets.ts';
 import {isQuorate} from '../../../engines/interface/beliefs.ts';
 import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
 import {atLeast} from '../../../engines/interface/round-trip-bounds.ts';
@@ -79,7 +80,7 @@ function underFault(network: Network, run: ScenarioRun) {
 		return {node, before, last: before.at(-1)};
 	});
 	const quorate = nodes.filter(({last}) => isQuorate(last));
-	const others = nodes.filter(state => !quorate.includes(state));
+	const others = without(nodes, quorate);
 	const lostMs = maxOf(
 		others.map(({before}) => before.findLast(isQuorate)?.toMs ?? span.fromMs),
 		span.fromMs,

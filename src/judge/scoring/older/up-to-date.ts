@@ -1,4 +1,5 @@
 /** Gives a result of an earlier release what every later one has, so that no reader has to know its age. */
+import {unique} from '../../../core/sets.ts';
 import {losesQuorum, type Row} from '../../impact/index.ts';
 import type {AnswerInput} from '../answers/answers.types.ts';
 import {decideAnswers} from '../answers/decide.ts';
@@ -74,7 +75,7 @@ const awaitedRun = ({remedy}: CheckResult): boolean => remedy?.includes(OLDER_RU
 function rebuiltFindings(result: StoredResult): readonly Finding[] {
 	const {reasons, checks, verdict} = result;
 	const isForecast = checks.every(({evidence}) => evidence === 'static');
-	const findings = [...new Set(reasons)].flatMap((text, index): Finding | readonly Finding[] => {
+	const findings = unique(reasons).flatMap((text, index): Finding | readonly Finding[] => {
 		const matching = checks.filter(({reason}) => reason === text);
 		const check = matching.find(({status}) => status === 'fail') ?? matching[0];
 		if (check !== undefined) {

@@ -38,6 +38,7 @@ import {splitBrainFailure, splitBrainsIn} from '../../../engines/outcome/harm/sp
 import {failedStores, isReset, listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {intersects, unique} from '../../../core/sets.ts';
 import type {HarmKind} from './schema.ts';
 
 export type TestHarm = {
@@ -244,7 +245,7 @@ function usersCutOff(watchedRun: WatchedRun): readonly TestHarm[] {
 			return [];
 		}
 		const [{name: guest, fault, atMs}] = group;
-		const names = [...new Set(group.map(({name}) => name))];
+		const names = unique(group.map(({name}) => name));
 		const who = whoseUsers(group.map(({someUsers}) => someUsers)) ?? 'users';
 		const when =
 			fault === undefined
@@ -264,7 +265,7 @@ function outOfMemory({network, run, watched, claims}: WatchedRun): readonly Test
 		.flatMap(({asked, lacksMemory}) => (lacksMemory === true && 'name' in asked ? asked.name : []));
 	const worst = worstMemoryShortage(network, run, {
 		...watched,
-		isKnown: ({guests}) => guests.some(guest => reported.includes(guest)),
+		isKnown: ({guests}) => intersects(guests, reported),
 	});
 	return worst === undefined
 		? []
@@ -428,7 +429,7 @@ function describeOutages(
 	return [...groupBy(outages, endingOf)]
 		.sort(([ending], [other]) => Number(ending === '') - Number(other === ''))
 		.map(([ending, group]) => {
-			const names = [...new Set(group.map(({name}) => name))];
+			const names = unique(group.map(({name}) => name));
 			const lengths = group.map(({span, bootMs = 0}) => ({longestMs: lengthOf(span) + bootMs}));
 			const howLong = ending === '' ? `for ${lengthText(lengths)}` : ending;
 			const [{span}] = group;

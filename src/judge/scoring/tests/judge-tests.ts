@@ -1,6 +1,7 @@
 /** Judges each scenario that is a test. Its runs for all targets and seeds become one result, in which every claim shows the run where it fared worst. */
 import {groupBy} from '../../../core/group-by.ts';
 import {capital, counted} from '../../../core/text.ts';
+import {unique} from '../../../core/sets.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -105,7 +106,7 @@ function remedyOf(network: Network, all: readonly AssessedRun[]): Pick<TestResul
 	const remedies = CHECKS.filter(({category}) => category === 'split-brain' && runs.length > 0)
 		.map(check => evaluateCheck(check, {network, runs}))
 		.flatMap(({status, remedy}) => (status === 'fail' ? (remedy ?? []) : []));
-	return remedies.length === 0 ? {} : {remedy: [...new Set(remedies)].join(' ')};
+	return remedies.length === 0 ? {} : {remedy: unique(remedies).join(' ')};
 }
 
 function disagreementsIn(run: ScenarioRun): readonly string[] {

@@ -3,8 +3,10 @@
  * failures, and is referred to by its index. Servers are numbered too, and a set of servers is a set of bits.
  */
 import type {DeviceId} from '../../../../core/ids.ts';
+import {intersection} from '../../../../core/sets.ts';
 import type {Network} from '../../../../model/network/network.types.ts';
 import {dualSuppliedBy} from '../../../../model/network/queries/power.ts';
+import {serverIds} from '../../../../model/network/queries/lookup.ts';
 import {wordsFor} from '../bits.ts';
 import {compileWorkload, type WorkloadModel} from '../workload/model.ts';
 import {guestMachines} from '../../../../model/workload/guest-machines.ts';
@@ -33,7 +35,7 @@ type FeedPair = {readonly elements: readonly number[]; readonly devices: readonl
 /** Returns `null` if the network has no cluster, storage or guests, or if corosync would refuse its quorum section. */
 export function compileStatic(network: Network, elements: readonly Failure[]): StaticModel | null {
 	const {cluster} = network;
-	const ids = network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
+	const ids = serverIds(network);
 	const servers = new Map(ids.map((id, number) => [id, number]));
 	const words = wordsFor(servers.size);
 	const ballot = cluster && compileVotingRules(cluster, servers, words);
@@ -60,7 +62,7 @@ function feedPairsOf(network: Network, elements: readonly Failure[]): readonly F
 				.filter(other => other.element > feed.element && other.id !== feed.id)
 				.map(other => ({
 					elements: [feed.element, other.element],
-					devices: feed.devices.filter(device => other.devices.includes(device)),
+					devices: intersection(feed.devices, other.devices),
 				})),
 		)
 		.filter(({devices}) => devices.length > 0);

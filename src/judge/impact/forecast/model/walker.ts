@@ -4,6 +4,7 @@
  */
 import {bug} from '../../../../core/errors.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
+import {isSubset} from '../../../../core/sets.ts';
 import {guestMachines} from '../../../../model/workload/guest-machines.ts';
 import {
 	addCommonBits,
@@ -86,9 +87,7 @@ function withFeedPairs({feedPairs, damages}: StaticModel, walker: Walker): Walke
 		push: element => {
 			stack.push(element);
 			const pairs = feedPairs.flatMap(({elements}, index) =>
-				elements.includes(element) && elements.every(feed => stack.includes(feed))
-					? firstPair + index
-					: [],
+				elements.includes(element) && isSubset(elements, stack) ? firstPair + index : [],
 			);
 			[element, ...pairs].forEach(walker.push);
 			pushCounts.push(1 + pairs.length);
