@@ -7,6 +7,21 @@ import type {Correction} from './_support/replay/corrections.ts';
 export const CORRECTED_RESULTS: readonly Correction[] = [
 	{
 		version: '0.13.0',
+		changelog: 'A yes to latency also holds for unplanned traffic after a failure',
+		paths: ['answers.latency.loaded.*Ms', 'answers.latency.decidingLoad.*Ms', 'answers.latency.links[*].loaded.*Ms'],
+		calls: /two-rooms/,
+	},
+	{
+		version: '0.13.0',
+		changelog: 'A Ceph pause after a silent host counts 40 s',
+		paths: [
+			'consequences[*].cells[storage].lastsMs',
+			'checks[storage-through-every-single-failure].values.longestMs',
+			'figures[4].ms[*]',
+		],
+	},
+	{
+		version: '0.13.0',
 		changelog: "New switches, ports and cables get the speed of the servers' ports",
 		paths: ['*.parts[*].rateBps'],
 	},
