@@ -27,6 +27,11 @@ test('a step names the speed at which it buys its switches', t => {
 	t.true(JSON.stringify(step).includes(`second switch of ${formatRateBps(rateBps)}`));
 });
 
+test('a new corosync link is counted among those that the steps leave', t => {
+	const text = readFileSync('test/fixtures/reality/flawed/a50-vpn-hub.yaml', 'utf8');
+	t.regex(check(text).result.nextSteps[0]?.text ?? '', /^Add a second corosync link/);
+});
+
 test('a missing `gateway` is named as the cause, with every guest that lacks it', t => {
 	t.regex(
 		reasonOf(design('attic'), 'users-reach-services'),

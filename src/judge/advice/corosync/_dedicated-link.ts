@@ -12,7 +12,7 @@ import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {hasNoCable} from '../../checks/_lost-frames.ts';
 import {siteOf, corosyncSwitches} from '../cabling/_cabling.ts';
 import {isDeviceLost} from '../_caused-losses.ts';
-import type {DesignAsWritten, Repair} from '../_change.ts';
+import type {AnyRepair, DesignAsWritten, Repair} from '../_change.ts';
 import {nameGuestNetwork} from '../routing/_guest-network.ts';
 import {hasKnet, preferLink} from './_knet.ts';
 import type {ProblemToRepair} from '../_problems.ts';
@@ -31,8 +31,7 @@ type Wiring = {
 export function proposeDedicatedLinks(
 	design: DesignAsWritten,
 	problem: ProblemToRepair,
-	nth: string,
-): readonly Repair[] {
+): readonly AnyRepair[] {
 	const {spec, network} = design;
 	const cabled = proposeCablesForLink(design, problem);
 	if (cabled.length > 0) {
@@ -54,15 +53,24 @@ export function proposeDedicatedLinks(
 			}
 			nameGuestNetwork(draft, network);
 		};
-		return defineRepair({
+		return {
 			id: `second-ring-link:${id}`,
-			title: `Add a ${nth} corosync link over ${words}, on ${ports}${hasKnet(spec) ? ', and let corosync prefer it' : ''}.`,
+			title: describeNewLink(`${words}, on ${ports}`, hasKnet(spec)),
+			weakens: null,
 			namedPort,
 			suffices: 'small-switch',
 			change,
-		});
+		};
 	});
 }
+
+/** The link is counted in the design that gets it, since an earlier step that added one may have been left out. */
+export const describeNewLink =
+	(where: string, isPreferred: boolean) =>
+	({stack}: DesignSpec): string => {
+		const nth = (stack.corosync?.links?.length ?? 0) > 2 ? 'third' : 'second';
+		return `Add a ${nth} corosync link over ${where}${isPreferred ? ', and let corosync prefer it' : ''}.`;
+	};
 
 /** Proposes cables for a link that has its NICs and addresses, but no cable on any node. Nobody would buy further NICs beside those. */
 export function proposeCablesForLink(

@@ -20,15 +20,15 @@ import {
 	type RepairKind,
 	listWrittenNetworks,
 	type DesignAsWritten,
-	type Repair,
+	type AnyRepair,
 } from '../_change.ts';
 import {lacksTunnel} from '../../checks/_missing-tunnel.ts';
-import {proposeDedicatedLinks} from './_dedicated-link.ts';
+import {describeNewLink, proposeDedicatedLinks} from './_dedicated-link.ts';
 import {hasKnet, preferLink, switchToKnet} from './_knet.ts';
 import {carriesStorage, hasLinkOn} from '../traffic/_loaded-link.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
-import {defineRepair} from '../_repair.ts';
+import {titleOf} from '../_repair.ts';
 import {nicKeysBeneath} from '../cabling/_cabling.ts';
 
 /** No further link is proposed for a design that has more links than this. */
@@ -48,7 +48,6 @@ export const secondRingLink: RepairKind = {
 			return [];
 		}
 		const {network} = design;
-		const nth = cluster.rings.length > 1 ? 'third' : 'second';
 		const taken = cluster.rings.flatMap(({addresses}) => nicKeysBeneath(network, addresses));
 		const unused = [
 			...listWrittenNetworks(design),
@@ -65,11 +64,11 @@ export const secondRingLink: RepairKind = {
 					nicKeysBeneath(network, other.ends).some(nic => !taken.includes(nic)),
 			)
 			.slice(0, 2)
-			.map(other => overPresentNetwork(design, other, nth));
+			.map(other => overPresentNetwork(design, other));
 		const needsSpare = isForFailure || problem.cause === 'redundant-ring-links';
 		const all = [
 			...(needsSpare || cluster.rings.length === 1 ? overNics : []),
-			...proposeDedicatedLinks(design, problem, nth),
+			...proposeDedicatedLinks(design, problem),
 		];
 		return needsKnet ? all.map(withKnet) : all;
 	},
@@ -111,7 +110,7 @@ function addAddresses(draft: DesignSpec, network: Network, {ends, over}: CommonN
 }
 
 /** Proposes a link over a network that all nodes have. It gets the highest priority if that takes corosync away from storage. */
-function overPresentNetwork(design: DesignAsWritten, common: CommonNetwork, nth: string): Repair {
+function overPresentNetwork(design: DesignAsWritten, common: CommonNetwork): AnyRepair {
 	const {spec, network} = design;
 	const {ends, over, name} = common;
 	const isPreferred =
@@ -120,9 +119,10 @@ function overPresentNetwork(design: DesignAsWritten, common: CommonNetwork, nth:
 		linksInUse(network).some(({addresses}) => carriesStorage(network, addresses));
 	const isBare = ends.every(end => portOf(network, end).addresses.length === 0);
 	const where = `${networkText(network, over)}${isBare ? ', with a new address on each node' : ''}`;
-	return defineRepair({
+	return {
 		id: `second-ring-link:${name}`,
-		title: `Add a ${nth} corosync link over ${where}${isPreferred ? ', and let corosync prefer it' : ''}.`,
+		title: describeNewLink(where, isPreferred),
+		weakens: null,
 		change(draft) {
 			if (isBare) {
 				addAddresses(draft, network, common);
@@ -132,7 +132,7 @@ function overPresentNetwork(design: DesignAsWritten, common: CommonNetwork, nth:
 				preferLink(draft, network, count - 1);
 			}
 		},
-	});
+	};
 }
 
 /** Whether the design has to switch to knet first. corosync 2 takes a second ring with any transport, but corosync 3 only with knet. */
@@ -172,10 +172,11 @@ function survives(
 }
 
 /** Extends a proposal with a change to knet. */
-function withKnet(proposal: Repair): Repair {
+function withKnet(proposal: AnyRepair): AnyRepair {
 	return {
 		...proposal,
-		title: `${proposal.title} That needs the default transport of corosync 3.`,
+		title: (after, before) =>
+			`${titleOf(proposal, after, before)} That needs the default transport of corosync 3.`,
 		change(draft) {
 			switchToKnet(draft);
 			proposal.change(draft);

@@ -66,7 +66,7 @@ test('two sites get a second switch each, and no line from every node to the oth
 	const needed = check(text).result.nextSteps.filter(({need}) => need === 'needed');
 	t.deepEqual(
 		needed.map(({change}) => change),
-		['balance-votes', 'second-switch:lan1+lan2'],
+		['balance-votes', 'second-switch:lan1+lan2:without-mlag'],
 	);
 });
 
@@ -130,7 +130,7 @@ test('a free setting before a purchase costs no second search for the purchase (
 	findRepairsByFinding(judgement, search);
 	const known = new Set(search.variants.values());
 	const {unblocked} = planRepairs(judgement, search);
-	const needed = ['shared-disk:locks', 'second-switch:access+blades2+blades1'];
+	const needed = ['shared-disk:locks', 'second-switch:access+blades2+blades1:without-mlag'];
 	t.deepEqual(
 		unblocked.proposals.map(({id}) => id),
 		needed,
