@@ -8,7 +8,11 @@ export const CORRECTED_RESULTS: readonly Correction[] = [
 	{
 		version: '0.13.0',
 		changelog: 'A yes to latency also holds for unplanned traffic after a failure',
-		paths: ['answers.latency.loaded.*Ms', 'answers.latency.decidingLoad.*Ms', 'answers.latency.links[*].loaded.*Ms'],
+		paths: [
+			'answers.latency.loaded.*Ms',
+			'answers.latency.decidingLoad.*Ms',
+			'answers.latency.links[*].loaded.*Ms',
+		],
 		calls: /two-rooms/,
 	},
 	{
