@@ -21,7 +21,8 @@ export function findLostFailover(before: Judgement, after: Judgement): LostFailo
 		return null;
 	}
 	const isOfCables = stuck.every(row => ['cable', 'uplink'].includes(failureKind(row)));
-	const text = isOfCables
+	// A rented server has several uplinks on its one cable, and the loss of that cable still takes them all.
+	const text = stuck.every(row => failureKind(row) === 'cable')
 		? 'A node whose main cable breaks then keeps quorum, so HA does not move its guests.'
 		: `If ${partsText(stuck, after.consequences)} fails, guests then no longer restart by themselves.`;
 	return {text, rows: stuck, isOfCables};

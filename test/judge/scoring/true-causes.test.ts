@@ -27,6 +27,11 @@ test('a step names the speed at which it buys its switches', t => {
 	t.true(JSON.stringify(step).includes(`second switch of ${formatRateBps(rateBps)}`));
 });
 
+test('a switch that takes over a faster trunk names that speed too', t => {
+	const texts = check(design('two-halls')).result.nextSteps.map(({text}) => text);
+	t.regex(texts.join(), /second switch of 10 Gbit\/s .* the same uplinks \(25 Gbit\/s\)/);
+});
+
 test('a new corosync link is counted among those that the steps leave', t => {
 	const text = readFileSync('test/fixtures/reality/flawed/a50-vpn-hub.yaml', 'utf8');
 	t.regex(check(text).result.nextSteps[0]?.text ?? '', /^Add a second corosync link/);

@@ -1,8 +1,10 @@
 /** Writes the title of `second-switch`: all that it takes to add a second switch, or to cable servers to one that the design has. */
 import {unique} from '../../../core/sets.ts';
 import {groupBy} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
+import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {findMovableLine, isSwitch} from './_cabling.ts';
@@ -73,7 +75,7 @@ export function secondSwitchText(
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
 		...[...portals].map(([target, portalLegs]) => {
 			const servers = portalLegs.map(({server}) => server);
-			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each' : `a second port, on ${target}`}.`;
+			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each of the two switches' : `a second port, on ${target}`}.`;
 		}),
 		...(hasUserCable || userSwitches.length > 0 ? [describeUsersUplink(userSwitches)] : []),
 	].join(' ');
@@ -107,6 +109,15 @@ function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {
 	return mode === '802.3ad' ? 'LACP' : mode;
 }
 
+/** A switch is bought at its servers' speed, but needs faster ports for a trunk that it takes over. */
+const fastestPortBps = ({cables = {}}: DesignSpec, name: string): number =>
+	maxOf(
+		Object.values(cables).flatMap(({ends, rate = ''}) =>
+			ends.includes(name) ? (parseRateBps(rate) ?? []) : [],
+		),
+		0,
+	);
+
 function describeNewSwitches(after: DesignSpec, newSwitches: readonly NewPartnerSwitch[]): string {
 	const sentences = [...groupBy(newSwitches, ({join}) => join)].map(([join, sameJoin]) => {
 		const [rateBps = 0, ...otherRates] = unique(
@@ -115,8 +126,11 @@ function describeNewSwitches(after: DesignSpec, newSwitches: readonly NewPartner
 		const speed = otherRates.length === 0 && rateBps > 0 ? ` of ${formatRateBps(rateBps)}` : '';
 		const oldNames = formatNamesBriefly(sameJoin.map(({old}) => old));
 		const place = sameJoin.length === 1 ? '' : ` beside each of ${oldNames}`;
+		const fastestBps = maxOf(sameJoin.map(({name}) => fastestPortBps(after, name)));
+		const uplinkSpeed =
+			speed !== '' && fastestBps > rateBps ? ` (${formatRateBps(fastestBps)})` : '';
 		const extras = [
-			...(sameJoin.some(({hasUplinks}) => hasUplinks) ? ['the same uplinks'] : []),
+			...(sameJoin.some(({hasUplinks}) => hasUplinks) ? [`the same uplinks${uplinkSpeed}`] : []),
 			...(sameJoin.some(({needsRstp}) => needsRstp) ? ['RSTP'] : []),
 		];
 		const rest = extras.length === 0 ? '' : `, with ${joined(extras)}`;
