@@ -64,7 +64,7 @@ export function findHostMemoryThreshold(network: Network): AssumptionThreshold |
 		isDemanded: false,
 		changesAt,
 		...flagIfOnlyAfterFailure(withHostMemory(worstBytes)),
-		text: `The guests fit, also after a failure, only if a node keeps at most ${formatBytes(changesAt)} of memory for itself.`,
+		text: `The guests fit, also after a failure, only if a node keeps at most ${formatBytes(changesAt)} of memory for itself${network.workload.ceph === null ? '' : ' and any Ceph monitor'}.`,
 		question:
 			network.workload.ceph === null
 				? 'Add memory, or limit ZFS’s cache and write the host’s share as `resources.hostMemory`.'

@@ -6,6 +6,7 @@ import {usersBasisOf} from '../../judge/impact/index.ts';
 import {failuresText, partName} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {ReportInput} from '../report.types.ts';
 
 /** Open questions of an import first, since they can turn the verdict. */
@@ -26,6 +27,9 @@ export function listReportAssumptions({network, result}: ReportInput): readonly 
 			.map(({text}) => text),
 		...(network.workload.sharedDisks.some(({initiator}) => initiator === 'nvme-tcp')
 			? [NVME_KEEPS_TRYING]
+			: []),
+		...(movedGuests(network).some(({replication}) => replication !== null)
+			? ['Lost data leaves out the minute for which a node that is cut off runs on.']
 			: []),
 		...result.design.assumptions.filter(text => !unconfirmed.some(entry => entry.text === text)),
 	];

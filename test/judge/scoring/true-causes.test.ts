@@ -32,6 +32,14 @@ test('a switch that takes over a faster trunk names that speed too', t => {
 	t.regex(texts.join(), /second switch of 10 Gbit\/s .* the same uplinks \(25 Gbit\/s\)/);
 });
 
+test('a guest that has its replica is only restricted to it', t => {
+	const texts = check(design('hotel')).result.nextSteps.map(({text}) => text);
+	t.regex(
+		texts.join(),
+		/Replicate the disks of “doorlocks” to .* each of “doorlocks” and “pms” to/,
+	);
+});
+
 test('a new corosync link is counted among those that the steps leave', t => {
 	const text = readFileSync('test/fixtures/reality/flawed/a50-vpn-hub.yaml', 'utf8');
 	t.regex(check(text).result.nextSteps[0]?.text ?? '', /^Add a second corosync link/);

@@ -192,14 +192,17 @@ function proposeReplicas(
 		return to.length === 0 || isAlreadySo ? [] : [{guest, to, isNew: added.length > 0}];
 	});
 	const names = formatNamesBriefly(plans.map(({guest}) => guest.name));
-	const isNew = plans.some(plan => plan.isNew);
+	const copied = plans.filter(plan => plan.isNew).map(({guest}) => guest.name);
+	const isNew = copied.length > 0;
+	const restricted =
+		copied.length === plans.length ? oneOrMany(plans, 'it', 'each') : `each of ${names}`;
 	return plans.length === 0
 		? []
 		: [
 				defineRepair({
 					id: 'guest-disks:replicas',
 					title: isNew
-						? `Replicate the disks of ${names} to another node with ZFS, and restrict ${oneOrMany(plans, 'it', 'each')} to the nodes that have its disk.`
+						? `Replicate the disks of ${formatNamesBriefly(copied)} to another node with ZFS, and restrict ${restricted} to the nodes that have its disk.`
 						: `Restrict ${oneOrMany(plans, '', 'each of ')}${names} to the nodes that have a replica of its disk, with a strict node rule.`,
 					...(isNew && {
 						weakens:

@@ -55,5 +55,5 @@ function titleOf(network: Network, limits: readonly Limit[]): string {
 		return `${what} to ${formatRateLimit(kind, megabits * 1e6)} (${place})`;
 	});
 	const rates = limits.map(({megabits}) => String(megabits));
-	return `Limit ${joined(fields)}. That is ${joined(unique(rates).length === 1 ? unique(rates) : rates)} Mbit/s.`;
+	return `Limit ${joined(fields)}. That is about ${joined(unique(rates).length === 1 ? unique(rates) : rates)} Mbit/s.`;
 }

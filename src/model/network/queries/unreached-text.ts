@@ -28,7 +28,7 @@ const WORDINGS: {readonly [K in Kind]: Wording<K>} = {
 		`are off the network, as ${port} has no link`,
 	],
 	'network-split': ({port: {port, device}}) => [
-		`${port} of ${device} is cut off from the other servers`,
+		`${port} of ${device} is cut off from the other nodes`,
 		'may be unreachable, as their network is split',
 	],
 	'vlan-split': ({port: {port, device}}) => [
