@@ -59,12 +59,13 @@ export function findHostMemoryThreshold(network: Network): AssumptionThreshold |
 	if (changesAt === null) {
 		return null;
 	}
+	const keeper = network.workload.ceph === null ? 'itself' : 'itself and any Ceph monitor';
 	return {
 		check: guestsFitInMemory.id,
 		isDemanded: false,
 		changesAt,
 		...flagIfOnlyAfterFailure(withHostMemory(worstBytes)),
-		text: `The guests fit, also after a failure, only if a node keeps at most ${formatBytes(changesAt)} of memory for itself${network.workload.ceph === null ? '' : ' and any Ceph monitor'}.`,
+		text: `The guests fit, also after a failure, only if a node keeps at most ${formatBytes(changesAt)} of memory for ${keeper}.`,
 		question:
 			network.workload.ceph === null
 				? 'Add memory, or limit ZFS’s cache and write the host’s share as `resources.hostMemory`.'
