@@ -82,7 +82,7 @@ test('stretch mode needs sites of equal weight', t => {
 	t.like(sites(stretched('', '', 2)), {status: 'fail', gate: false});
 	t.regex(
 		remedyOf(stretched('disk: 8000GiB', 'disk: 6000GiB'), 'stretch-sites-equal') ?? '',
-		/8000 GiB on each of w1 and w2/,
+		/to 8\.59 TB on each of w1 and w2/,
 	);
 });
 
@@ -263,7 +263,7 @@ requirements: {purpose: home-ha}`);
 	t.regex(remedyOf(text, 'required-failures-survived') ?? '', /^Add a QDevice.* Give n1 one vote/);
 });
 
-test('the chassis of an array gets no advice', t => {
+test('the chassis of an array gets only untried advice', t => {
 	const {result} = check(
 		readFileSync('topology/gallery/company-san.yaml', 'utf8').replace(
 			/^ +accept:.*\n(?: {4,}.*\n)*/m,
@@ -271,5 +271,6 @@ test('the chassis of an array gets no advice', t => {
 		),
 	);
 	const chassis = listOpenFindings(result).find(({cause}) => cause === 'storage-host');
-	t.like(chassis, {state: 'to-decide', remedy: null, repair: undefined});
+	t.like(chassis, {state: 'to-decide', repair: undefined});
+	t.regex(chassis?.remedy ?? '', /^Not tried: Mirror the array/);
 });
