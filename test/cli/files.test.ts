@@ -104,6 +104,7 @@ test('every option that names an output keeps a copy of notes, and replaces a de
 		['explain', 'test/fixtures/logs/all-reset', '--html'],
 		['advise', 'topology/openvpn-two-node.yaml', '--alone', '--workers', '1', '--quiet', '--apply'],
 		['export', DESIGN, '--out'],
+		['what-if', DESIGN, 'node-kill', 'any-one-node', 'for=1s', '--save'],
 		['compare', DESIGN, DESIGN, '--static', '--format', 'html', '--output'],
 		...formats('report').map(format => [
 			'report',

@@ -15,17 +15,19 @@ The inputs of [the evidence](evidence.md) were not used to develop the version t
 - The 425 edits and the 24 purchases were tried on designs that earlier releases had seen. Two models read the screens of 32 designs without the manual. Of the 43 pings, 41 were new.
 - The judge of the 36 reports could tell them from the reviews, and may favour prose.
 - On tunnels, the engines agree unless the lab's time is outside the range of five seeds by more than a quarter and 5 s.
-- \`npm run task mutation\` planted the mistakes, with \`--quick\` except in a test's harm. A first run on the rules broke off after 12 unnoticed mistakes, and tests for those were added before the second.
+- The simulated attempts at a false pass were written with the code at hand, and two were corrected once so that they tried what they meant to.
+- \`npm run task mutation\` planted the mistakes, with \`--quick\` except in a test's harm and in comparisons. A first run on the rules broke off after 12 unnoticed mistakes, and tests for those were added before the second.
 - Speed is the processor time for a cluster with Ceph, from one run of \`npm run bench growth\` with Node.js 20.
 
 The samples are small, so a better figure need not show progress. These earlier ones were worse in some way:
 
 - **Verdicts:** 13 of 17 clusters from public sources were right, and 1 of 3 outages was named. Of 32 varied designs, 3 sound ones were blocked, and 1 passed with its flaw as a recommended step.
-- **Reports:** three times, only 2 of 12 had no fault, and up to 4 had one that could change a purchase. 5 of 17 screens said something untrue, 1 of 6 first steps was not sensible, and 7 of 27 purchases changed nothing.
+- **Reports:** three times, only 2 of 12 had no fault, and up to 4 had one that could change a purchase. Later, 25 of about 2,200 statements were untrue, with 2 sound designs blocked,
+  and then 11 of about 2,500; 5 and 2 of those could change a purchase. 5 of 17 screens said something untrue, 1 of 6 first steps was not sensible, and 7 of 27 purchases changed nothing.
 - **Tests:** 1 of 20 passed falsely, and 3 of 18 pull requests got the wrong colour.
 - **The lab:** 1 of 20 drafts of 3 to 8 nodes had no verdict after 15 min. Of 12 designs, it refuted a row on quorum in 1, and of another 12, "Ready" in 1.
   On storage and virtual IPs, the simulator was too optimistic in 4 of 36 faults, and by 14 to 37 s in 3 of 8 long ones.
-- **Models and code:** 21 of 51 assumptions differed from the source, 5 of 60 clusters overflowed in the HA manager's bench, and 4 of 311 files were misread. The nearest tests noticed 139 of 300 planted mistakes.
+- **Models and code:** 21 of 51 assumptions differed from the source, 5 of 60 clusters overflowed in the HA manager's bench, and 4 of 311 files were misread. The nearest tests noticed 139 of 300 planted mistakes, 12 of 30 in a test's harm, and 12 and then 18 of 30 in comparisons.
 
 These times were compared singly:
 

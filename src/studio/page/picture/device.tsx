@@ -63,6 +63,9 @@ export function DeviceButton({device, drawn: {network, plan, scale}}: Props) {
 			>
 				<Shapes of={outlineShapes(box, 8)} />
 				<Label area={area} icon={at.icon} name={name} card={card} scale={scale} />
+			</g>
+			{/* A button's name has to contain all its visible text, so the users stand outside it. */}
+			<g aria-hidden="true" pointer-events="none">
 				<Shapes of={usersShapes(box)} />
 			</g>
 			{card.resetInMs !== null && <Countdown leftMs={card.resetInMs} width={at.width} />}

@@ -95,8 +95,8 @@ test('second switches in two rooms use the present lines, and make a third coros
 	t.like(
 		findings.find(({id}) => id === 'redundant-ring-links'),
 		{
-			repair: ['second-switch:sw-hall+sw-office'],
-			toBuy: ['2 switches', '2 more switches (if yours lack MLAG)', '6 cables'],
+			repair: ['second-switch:sw-hall+sw-office:without-mlag'],
+			toBuy: ['2 switches', '6 cables'],
 		},
 	);
 });
