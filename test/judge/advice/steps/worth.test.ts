@@ -206,7 +206,7 @@ test('a private network that only adds downtime is no step, and has its drawback
 	});
 	const {findings, nextSteps} = check(text).result;
 	const optional = findings.find(({repair}) => repair?.includes('private-network') === true);
-	tells(t, optional?.drawback ?? '', ['does not move its guests']);
+	tells(t, optional?.drawback ?? '', ['no longer restart by themselves']);
 	t.false(nextSteps.some(({change}) => change === 'private-network'));
 });
 
