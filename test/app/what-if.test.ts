@@ -46,6 +46,18 @@ test('a guest’s return counts from the fault, and not from the reset of its no
 	t.is(60 * Number(minutes) + Number(seconds), Math.round(backAtMs / 1000));
 });
 
+test('an outage counts from the fault that cuts the guest off, whatever harmless one comes before or after it', async t => {
+	const cut = {fault: 'cable-cut', target: 'lan1', mode: 'no-carrier'};
+	const blip = {fault: 'cable-cut', target: 'lan3', for: '100ms'};
+	const orders = [[cut], [blip, {...cut, after: '5min'}], [cut, {...blip, after: '30s'}]];
+	const answers = await Promise.all(orders.map(faults => whatIf(THREE, faults)));
+	for (const {guests} of answers) {
+		const outageMs = guests.find(({names}) => names.includes('vm1'))?.outageMs ?? 0;
+		// After a later fault, the node may have renewed its lock for one more round of the HA manager.
+		t.true(outageMs >= 205_000 && outageMs <= 215_000, String(outageMs));
+	}
+});
+
 test('a switch or a cable can be named without its kind', async t => {
 	const {test: saved} = await whatIf(THREE, [{fault: 'switch-down', target: 'lan', for: '1s'}]);
 	t.regex(saved, /target: switch:lan/);

@@ -3,6 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {clip, lengthOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
+import {reachInRun} from '../../../engines/outcome/harm/cut-offs.ts';
 import {
 	addressDowntime,
 	downtimeOf,
@@ -19,7 +20,7 @@ import {longestOutageMs} from './slowest-failover.ts';
 import {hungGuests, observedStorage} from './storage.ts';
 import {observedUsers, guestsWithObservedUsers} from './users.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {FloatingAddress} from '../../../model/network/workload.types.ts';
+import type {FloatingAddress, Guest} from '../../../model/network/workload.types.ts';
 import {movedGuests, restartedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {exemptionForUnreachedAddress, groupHolders, isGatewayAddress} from '../addresses.ts';
@@ -143,12 +144,28 @@ function measureOutage(
 		whyUnreached(network, {guest, server: guest.server, removal})?.extent === 'all-users' &&
 		usedGuests(network).includes(guest);
 	const [first] = outages;
-	const unreached = isCutOff && first !== undefined ? [{...first, fromMs: within.fromMs}] : [];
+	const unreached =
+		isCutOff && first !== undefined
+			? [{...first, fromMs: cutOffSinceMs(network, observation, {guest, stopMs: first.fromMs})}]
+			: [];
 	return longestOutageMs(network, observation.run, {
 		within,
 		outages: [...outages, ...unreached],
 		guest: guest.name,
 	});
+}
+
+/** Of several faults, the one counts since which the guest was not reached. If the run cannot tell, the first does. */
+function cutOffSinceMs(
+	network: Network,
+	{run, timeline, fault}: ObservedFault,
+	{guest, stopMs}: {readonly guest: Guest; readonly stopMs: number},
+): number {
+	const reach = timeline.faults.length > 1 ? reachInRun(network, run) : [];
+	const lastReached = reach
+		.find(entry => entry.guest === guest)
+		?.stretches.findLast(({status, fromMs}) => status === 'true' && fromMs < stopMs);
+	return Math.min(stopMs, Math.max(fault.fromMs, lastReached?.toMs ?? 0));
 }
 
 /** The losses of floating addresses. Two holders do harm only if some machine can reach both. */
