@@ -14,6 +14,7 @@ const textWith = (...settings: readonly string[]): string =>
 
 test('a setting changes only its own text', t => {
 	t.is(textWith('cables.lan1..3.rate=25Gbit'), TEXT.replace('10Gbit', '25Gbit'));
+	t.is(textWith(' cables.lan1..3.rate = 25Gbit '), TEXT.replace('10Gbit', '25Gbit'));
 	t.is(textWith('servers.n1..3.interfaces.eth0.10.tag=20'), TEXT.replace('tag: 10', 'tag: 20'));
 	t.is(textWith('services.vm1.replication.to[1]=null'), TEXT.replace('[n2, n3]', '[n2]'));
 	t.is(textWith('services.vm1.replication.to=[n3]'), TEXT.replace('[n2, n3]', '[n3]'));

@@ -32,7 +32,10 @@ const refused = (setting: string, why: string, remedy = FORM): RingproofError =>
 function readSetting(setting: string): {readonly path: readonly string[]; readonly value: unknown} {
 	const [, written = '', text = ''] = /^([^=]*)=(.*)$/s.exec(setting) ?? [];
 	// The two dots of a range do not part keys.
-	const path = written.replaceAll(/\[(\d+)]/g, '.$1').split(/(?<!\.)\.(?!\.)/);
+	const path = written
+		.trim()
+		.replaceAll(/\[(\d+)]/g, '.$1')
+		.split(/(?<!\.)\.(?!\.)/);
 	if (path.includes('') || text.trim() === '') {
 		throw refused(setting, 'a key or the value is missing');
 	}

@@ -99,7 +99,8 @@ export const expectSchema = z.strictObject({
 	).optional(),
 	dataLostMax: z
 		.union([lostData, z.record(z.string(), lostData)], {
-			error: 'a duration for all guests, or a mapping of names to one, such as `{db: 1min}`',
+			error:
+				'a duration for all guests, such as `30s` or `15min`, or a mapping of names to one, such as `{db: 1min}`',
 		})
 		.meta({
 			description:
