@@ -1,4 +1,5 @@
 /** An all-clear says what it covers, and a result says where it ends. */
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {advise, check, prove, report} from '../../src/app/index.ts';
 import {listLargeOutages} from '../../src/judge/impact/words/large-outages.ts';
@@ -187,6 +188,18 @@ test('what is not judged has only what applies', t => {
 		notJudged.filter(({what}) => what.includes('power')),
 		[{what: 'power-of', names: ['vote', 'left', 'right']}],
 	);
+});
+
+test('users of a public subnet in a private network depend on a route that is not judged', t => {
+	const design = readFileSync('test/fixtures/reality/owners/r01-hetzner-auction-ceph.yaml', 'utf8');
+	t.regex(screenOf(check(design).result), /the route from the internet into vswitch-public\./);
+});
+
+test('guests in a split network are lost from the other side, and those behind a hung switch from any', t => {
+	const hung = check(readFileSync('topology/gallery/san-two-controllers.yaml', 'utf8')).result;
+	t.regex(screenOf(hung), /switch lan1 hangs holds both are unreachable ~/);
+	const sites = check(readFileSync('topology/gallery/two-sites-10ms.yaml', 'utf8')).result;
+	t.is(effectOf(sites, 'cable:line'), 'both are unreachable (from the other side of the split)');
 });
 
 test('a saved run of an earlier release does not say what was not judged', t => {

@@ -9,7 +9,8 @@ function listLostShares(row: Row): readonly CostShare[] {
 }
 
 /** A guest that only some of its users lose is still lost. */
-const causeOf = ({cause}: CostShare) => (cause === 'some-users' ? 'users' : cause);
+const causeOf = ({cause}: CostShare) =>
+	cause === 'some-users' || cause === 'other-side' ? 'users' : cause;
 
 /** Lists the guests of these shares that a failure's `row` still loses for the same cause. */
 function listStillHarmed(shares: readonly CostShare[], row: Row): readonly string[] {

@@ -6,7 +6,10 @@ import type {Failure} from './catalogue/failure.types.ts';
 import {isGuestLoss, isNoticed, isQuorumLoss, isStorageLoss, staysDown} from './consequence.ts';
 import type {Cause, Loss} from './consequence.types.ts';
 
-/** A root cause, or one that only a guest has. `no-quorum` means that no node has any, and `cut-off` that the guest's node has none. */
+/**
+ * A root cause, or one that only a guest has. `no-quorum` means that no node has any, and `cut-off` that the guest's node has none.
+ * `other-side` means that the guest's network is split, and the design does not say on which side the users are.
+ */
 export type FirstCause =
 	| Cause
 	| 'address-stays'
@@ -16,6 +19,7 @@ export type FirstCause =
 	| 'local-disk'
 	| 'no-node'
 	| 'no-quorum'
+	| 'other-side'
 	| 'own-users'
 	| 'reporters'
 	| 'some-users'
@@ -123,6 +127,10 @@ export const hasTooFewReporters = ({detail}: Loss): boolean =>
 function findWhyUnreachable({detail, cause, origin}: Loss, roots: readonly Loss[]): FirstCause {
 	if (origin === 'users' || cause === 'subnet') {
 		return origin === 'users' ? 'own-users' : 'subnet';
+	}
+	const hasReason = detail.kind === 'unreachable' || detail.kind === 'may-start-unreachable';
+	if (hasReason && detail.reason.kind === 'network-split' && !detail.reason.isSilent) {
+		return 'other-side';
 	}
 	if (detail.kind !== 'unreachable') {
 		return detail.kind === 'address-stays' ? 'address-stays' : 'users';

@@ -71,12 +71,12 @@ const notJudgedSchema = z.object({
 		.string()
 		.describe(
 			'`disks`, `backups`, `separate-backups` (they share a server with the disks), `power`, ' +
-				'`other-power` (beyond the shared risks), `power-of`, `site`, `router` or `users-switch`.',
+				'`other-power` (beyond the shared risks), `power-of`, `site`, `router`, `users-switch` or `public-subnet`.',
 		),
 	names: z
 		.array(z.string())
 		.describe(
-			'The servers that hold both disks and backups, the devices without a feed, or the router’s address.',
+			'The servers that hold both disks and backups, the devices without a feed, the router’s address, or the networks with a public subnet.',
 		)
 		.optional(),
 });

@@ -5,6 +5,7 @@ import {deviceOf, lookupOf} from '../../model/network/queries/lookup.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
+import {needsPublicSubnet} from '../../model/workload/public-addresses.ts';
 import {findStore, sharedStores} from '../../model/workload/storage/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../impact/index.ts';
@@ -28,6 +29,7 @@ export function describeScope(
 			...listUnjudgedPower(network),
 			...(hasSite ? [] : [{what: 'site'}]),
 			...listUnjudgedAccess(network),
+			...listUnjudgedPublicSubnets(network),
 		],
 	};
 }
@@ -83,4 +85,12 @@ function listUnjudgedAccess(network: Network): readonly NotJudged[] {
 				...(atSwitches.some(({at}) => at.length !== 1) ? [{what: 'users-switch'}] : []),
 			]
 		: [];
+}
+
+/** The design does not say how a hoster routes such a subnet, so the row of its public network leaves those users out. */
+function listUnjudgedPublicSubnets(network: Network): readonly NotJudged[] {
+	const names = network.devices.flatMap(device =>
+		device.kind === 'switch' && needsPublicSubnet(network, device) ? device.id : [],
+	);
+	return names.length === 0 ? [] : [{what: 'public-subnet', names}];
 }

@@ -57,5 +57,8 @@ function nameAccess({what, names = []}: NotJudged): readonly string[] {
 	if (what === 'router') {
 		return [['the router', ...names].join(' ')];
 	}
+	if (what === 'public-subnet') {
+		return [`the route from the internet into ${listed(names)}`];
+	}
 	return what === 'users-switch' ? ['the users’ own switch'] : [];
 }

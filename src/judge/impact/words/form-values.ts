@@ -80,6 +80,7 @@ export const CAUSES = {
 	'by-hand': 'until started by hand',
 	memory: 'too little memory',
 	'some-users': 'for some users',
+	'other-side': 'from the other side of the split',
 	subnet: 'wrong subnet',
 	address: 'the shared address fails',
 	circular: 'circular dependency',

@@ -267,7 +267,7 @@ export function sidesOf(network: Network, port: PortRef, removal: Removal) {
 }
 
 /** Whether a port that shows a link no longer exchanges frames with any switch. It is then as lost as one without a link. */
-function isSilenced(network: Network, port: PortRef, removal: Removal): boolean {
+export function isSilenced(network: Network, port: PortRef, removal: Removal): boolean {
 	const reachesSwitch = (without: Removal): boolean =>
 		[...switchesReachedFrom(viewOf(network, without), port)].some(
 			id => deviceOf(network, id).kind === 'switch',

@@ -13,6 +13,7 @@ import {
 	hasLinkBeneath,
 	guestHostsOf,
 	isBridged,
+	isSilenced,
 	isWithMostHosts,
 	providersBehind,
 	sidesOf,
@@ -82,7 +83,9 @@ export type Visit = {
 
 export type UnreachedReason =
 	| {readonly kind: 'server-down' | 'no-switch'; readonly server: DeviceId}
-	| {readonly kind: 'no-link' | 'network-split' | 'vlan-split'; readonly port: PortRef}
+	| {readonly kind: 'no-link' | 'vlan-split'; readonly port: PortRef}
+	/** `isSilent`: the port reaches no switch, so there can be no users on its side. */
+	| {readonly kind: 'network-split'; readonly port: PortRef; readonly isSilent: boolean}
 	| {readonly kind: 'peer-link'; readonly server: DeviceId; readonly member: DeviceId}
 	| {readonly kind: 'no-path'; readonly server: DeviceId; readonly places: readonly DeviceId[]}
 	| {readonly kind: 'no-gateway'; readonly server: DeviceId; readonly gateway: string}
@@ -310,7 +313,9 @@ function offItsNetwork(network: Network, port: PortRef, removal: Removal): Unrea
 	if (!hasLinkBeneath(network, port, removal)) {
 		return cutOff({kind: 'no-link', port});
 	}
-	return isWithMostHosts(network, port, removal) ? null : cutOff({kind: 'network-split', port});
+	return isWithMostHosts(network, port, removal)
+		? null
+		: cutOff({kind: 'network-split', port, isSilent: isSilenced(network, port, removal)});
 }
 
 type Question = {
