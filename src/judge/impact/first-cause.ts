@@ -129,7 +129,7 @@ function findWhyUnreachable({detail, cause, origin}: Loss, roots: readonly Loss[
 		return origin === 'users' ? 'own-users' : 'subnet';
 	}
 	const hasReason = detail.kind === 'unreachable' || detail.kind === 'may-start-unreachable';
-	if (hasReason && detail.reason.kind === 'network-split' && !detail.reason.isSilent) {
+	if (hasReason && detail.reason.kind === 'network-split' && detail.reason.hasSwitch) {
 		return 'other-side';
 	}
 	if (detail.kind !== 'unreachable') {

@@ -267,17 +267,15 @@ export function sidesOf(network: Network, port: PortRef, removal: Removal) {
 }
 
 /** Whether a port that shows a link no longer exchanges frames with any switch. It is then as lost as one without a link. */
-export function isSilenced(network: Network, port: PortRef, removal: Removal): boolean {
-	const reachesSwitch = (without: Removal): boolean =>
-		[...switchesReachedFrom(viewOf(network, without), port)].some(
-			id => deviceOf(network, id).kind === 'switch',
-		);
-	return (
-		removal.silentCables.size + removal.oneWayCuts.size > 0 &&
-		!reachesSwitch(silentBothWays(removal)) &&
-		reachesSwitch(NOTHING_REMOVED)
+const isSilenced = (network: Network, port: PortRef, removal: Removal): boolean =>
+	removal.silentCables.size + removal.oneWayCuts.size > 0 &&
+	!reachesSwitch(network, port, removal) &&
+	reachesSwitch(network, port, NOTHING_REMOVED);
+
+export const reachesSwitch = (network: Network, port: PortRef, removal: Removal): boolean =>
+	[...switchesReachedFrom(viewOf(network, silentBothWays(removal)), port)].some(
+		id => deviceOf(network, id).kind === 'switch',
 	);
-}
 
 /** Users need both directions of a cable, so one that works one way serves them no better than a silent one. */
 const silentBothWays = memoize((removal: Removal): Removal =>

@@ -13,9 +13,9 @@ import {
 	hasLinkBeneath,
 	guestHostsOf,
 	isBridged,
-	isSilenced,
 	isWithMostHosts,
 	providersBehind,
+	reachesSwitch,
 	sidesOf,
 } from './guest-network.ts';
 import {deviceOf, portKey, portRefsOf} from './lookup.ts';
@@ -84,8 +84,8 @@ export type Visit = {
 export type UnreachedReason =
 	| {readonly kind: 'server-down' | 'no-switch'; readonly server: DeviceId}
 	| {readonly kind: 'no-link' | 'vlan-split'; readonly port: PortRef}
-	/** `isSilent`: the port reaches no switch, so there can be no users on its side. */
-	| {readonly kind: 'network-split'; readonly port: PortRef; readonly isSilent: boolean}
+	/** `hasSwitch`: the port still reaches a switch, so there may be users on its side. */
+	| {readonly kind: 'network-split'; readonly port: PortRef; readonly hasSwitch: boolean}
 	| {readonly kind: 'peer-link'; readonly server: DeviceId; readonly member: DeviceId}
 	| {readonly kind: 'no-path'; readonly server: DeviceId; readonly places: readonly DeviceId[]}
 	| {readonly kind: 'no-gateway'; readonly server: DeviceId; readonly gateway: string}
@@ -315,7 +315,7 @@ function offItsNetwork(network: Network, port: PortRef, removal: Removal): Unrea
 	}
 	return isWithMostHosts(network, port, removal)
 		? null
-		: cutOff({kind: 'network-split', port, isSilent: isSilenced(network, port, removal)});
+		: cutOff({kind: 'network-split', port, hasSwitch: reachesSwitch(network, port, removal)});
 }
 
 type Question = {
