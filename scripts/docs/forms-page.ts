@@ -94,7 +94,7 @@ export function formsPage(): string {
 		),
 		...Object.entries(lists).map(
 			([name, list]) =>
-				`The values of ${name}\n\n${[...new Set(Object.values(list))].map(text => `  ${text}\n`).join('')}`,
+				`Values of ${name}\n\n${[...new Set(Object.values(list))].map(text => `  ${text}\n`).join('')}`,
 		),
 	].join('\n');
 }
