@@ -124,12 +124,16 @@ const lacksDisk = (detail: Loss['detail']): boolean =>
 export const hasTooFewReporters = ({detail}: Loss): boolean =>
 	detail.kind === 'store-shortage' && detail.shortage.missing === 'reporters';
 
+const isOnOneSide = (detail: Loss['detail']): boolean =>
+	(detail.kind === 'unreachable' || detail.kind === 'may-start-unreachable') &&
+	detail.reason.kind === 'network-split' &&
+	detail.reason.hasSwitch;
+
 function findWhyUnreachable({detail, cause, origin}: Loss, roots: readonly Loss[]): FirstCause {
 	if (origin === 'users' || cause === 'subnet') {
 		return origin === 'users' ? 'own-users' : 'subnet';
 	}
-	const hasReason = detail.kind === 'unreachable' || detail.kind === 'may-start-unreachable';
-	if (hasReason && detail.reason.kind === 'network-split' && detail.reason.hasSwitch) {
+	if (isOnOneSide(detail)) {
 		return 'other-side';
 	}
 	if (detail.kind !== 'unreachable') {
