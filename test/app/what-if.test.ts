@@ -58,6 +58,17 @@ test('an outage counts from the fault that cuts the guest off, whatever harmless
 	}
 });
 
+test('the writes of a node that runs on while it is cut off are counted, or said to be left out', async t => {
+	const cut = {fault: 'cable-cut', target: 'lan1'};
+	const [killed, unplugged, silent] = await Promise.all(
+		[KILL, {...cut, mode: 'no-carrier'}, cut].map(fault => whatIf(THREE, [fault])),
+	);
+	t.notRegex(killed?.limits.join() ?? '', /Lost data/);
+	t.regex(unplugged?.limits.join() ?? '', /Lost data leaves out the minute/);
+	t.notRegex(silent?.limits.join() ?? '', /Lost data/);
+	t.true(silent?.guests.some(({dataLostMs = 0}) => dataLostMs >= 360_000));
+});
+
 test('a switch or a cable can be named without its kind', async t => {
 	const {test: saved} = await whatIf(THREE, [{fault: 'switch-down', target: 'lan', for: '1s'}]);
 	t.regex(saved, /target: switch:lan/);

@@ -3,7 +3,7 @@ import {formatCommand} from '../../core/design-commands.ts';
 import {counted, listed, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {usersBasisOf} from '../../judge/impact/index.ts';
-import {failuresText, partName} from '../../judge/impact/words/index.ts';
+import {failuresText, LIMIT_OF_DATA_LOST, partName} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
@@ -29,7 +29,7 @@ export function listReportAssumptions({network, result}: ReportInput): readonly 
 			? [NVME_KEEPS_TRYING]
 			: []),
 		...(movedGuests(network).some(({replication}) => replication !== null)
-			? ['Lost data leaves out the minute for which a node that is cut off runs on.']
+			? [LIMIT_OF_DATA_LOST]
 			: []),
 		...result.design.assumptions.filter(text => !unconfirmed.some(entry => entry.text === text)),
 	];

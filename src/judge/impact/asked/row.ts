@@ -116,9 +116,10 @@ function costByRuns(network: Network, cost: FailureCost, {seen, isForecast}: See
 	const losses = withRouterGuest(network, worstBySubject([...kept, ...shown]));
 	const lostWrites = seen.flatMap(({run}) => listLostWrites(network, run));
 	const withLostWrites = (loss: Loss): Loss => {
-		const lostMs = isRestart(loss)
-			? lostWrites.find(({name}) => name === loss.subject)?.lostMs
-			: undefined;
+		const lostMs =
+			isRestart(loss) || loss.dataLostMs !== undefined
+				? lostWrites.find(({name}) => name === loss.subject)?.lostMs
+				: undefined;
 		return lostMs === undefined
 			? loss
 			: {
