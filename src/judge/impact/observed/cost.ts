@@ -155,7 +155,7 @@ function measureOutage(
 	});
 }
 
-/** Of several faults, the one counts since which the guest was not reached. If the run cannot tell, the first does. */
+/** After several faults, the outage begins when the guest was last reached. If the run cannot tell, it begins with the first fault. */
 function cutOffSinceMs(
 	network: Network,
 	{run, timeline, fault}: ObservedFault,
