@@ -109,6 +109,28 @@ test.serial('two nodes with a Pi and ZFS replication (long)', async t => {
 	t.deepEqual(incidents, []);
 });
 
+test.serial(
+	'a choice that is taken back before the page has answered stays taken back (long)',
+	async t => {
+		t.timeout(300_000);
+		const {page, incidents} = await visit(t, browser, {...site, viewport, bypassCSP: true});
+		await button(page, 'Build').click();
+		const before = specOf(await designOf(page)).requirements;
+		await page.getByLabel('Purpose').focus();
+		await page.evaluate(`{
+		const field = document.activeElement;
+		for (const value of ['home', field.value]) {
+			field.value = value;
+			field.dispatchEvent(new Event('change', {bubbles: true}));
+		}
+	}`);
+		await page.waitForFunction(`document.querySelector('[aria-label="Undo"]').disabled === false`);
+		t.not(before?.purpose, 'home');
+		t.deepEqual(specOf(await designOf(page)).requirements, before);
+		t.deepEqual(incidents, []);
+	},
+);
+
 test.serial('five nodes with Ceph, MLAG and 80 guests (long)', async t => {
 	t.timeout(600_000);
 	const {page, incidents} = await visit(t, browser, {...site, viewport, bypassCSP: true});

@@ -52,10 +52,14 @@ function useEntry({value, toEdit, onDone}: FieldProps) {
 	const [entered, enter] = useState<string | null>(null);
 	const latest = useRef(toEdit);
 	latest.current = toEdit;
+	const waiting = useRef(0);
 	const commit = async (text: string): Promise<string | null> => {
 		enter(text);
-		const isChanged = text.trim() !== value;
+		// While an earlier entry waits, `value` is out of date, and a return to it is a change too.
+		const isChanged = text.trim() !== value || waiting.current > 0;
+		waiting.current += 1;
 		const refusal = isChanged ? await tryEdit(() => latest.current(text.trim())) : null;
+		waiting.current -= 1;
 		if (isChanged && refusal === null) {
 			onDone?.(text.trim());
 		}
