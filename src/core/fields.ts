@@ -112,7 +112,7 @@ export const text = (description: string) =>
 		.string({error: 'a text'})
 		.min(1, {error: 'a text that is not empty'})
 		.max(TEXT_CHARACTERS_MAX, {error: `a text of at most ${TEXT_CHARACTERS_MAX} characters`})
-		.meta({description});
+		.describe(description);
 
 export const wholeNumber = (description: string, range: {min: number; max: number}) => {
 	const phrase = `a whole number from ${range.min} to ${range.max}`;
@@ -120,10 +120,10 @@ export const wholeNumber = (description: string, range: {min: number; max: numbe
 		.int({error: phrase})
 		.min(range.min, {error: phrase})
 		.max(range.max, {error: phrase})
-		.meta({description});
+		.describe(description);
 };
 
-export const bool = (description: string) => z.boolean().meta({description});
+export const bool = (description: string) => z.boolean().describe(description);
 
 export const udpPort = (description: string) => wholeNumber(description, {min: 1, max: 65_535});
 
@@ -142,4 +142,8 @@ export const reference = (description: string) =>
 		.string({error: 'a name'})
 		.min(1, {error: 'a name'})
 		.max(100, {error: 'a name of at most 100 characters'})
-		.meta({description});
+		.describe(description);
+
+/** One of a few words. */
+export const choice = <const Words extends readonly string[]>(words: Words, description: string) =>
+	z.enum(words).describe(description);

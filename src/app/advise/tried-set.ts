@@ -12,7 +12,6 @@ import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {capScore} from '../../judge/scoring/score.ts';
-import {isCheckId} from '../../model/network/check-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {comparedDowntime} from '../../report/summary/downtime.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
@@ -28,6 +27,7 @@ import {guestOutagesOf} from '../../judge/impact/guest-outages.ts';
 import {awayTimes, downtimeBy} from '../../judge/impact/yearly-downtime.ts';
 import {forecastTable} from '../../outcome/forecast/forecast.ts';
 import {recoversByItself, staysDown} from '../../outcome/severity.ts';
+import {isCheckId} from '../../judge/checks/index.ts';
 
 export function describeTriedSet(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;

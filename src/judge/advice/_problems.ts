@@ -1,7 +1,7 @@
 /** Groups a design's problems by cause, so that repairs can be chosen for each. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {Finding} from '../scoring/findings/read.ts';
 import type {FindingId} from '../scoring/findings/schema.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';
@@ -11,6 +11,7 @@ import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isNoticed} from '../../outcome/severity.ts';
+import {isCheckId} from '../checks/index.ts';
 
 export type ProblemToRepair = {
 	/** One of `CAUSES` for a row of the impact table; otherwise the id of the check. */

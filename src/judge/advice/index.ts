@@ -1,7 +1,7 @@
 /** Every change that `ringproof advise` knows, and which of them are tried for which problem. */
 import {uniq} from 'es-toolkit/array';
 import {unlessRefused} from '../../model/edit/spec.ts';
-import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {RepairKind, DesignAsWritten, Proposal} from './_change.ts';
 import {NO_PROBLEM, type ProblemToRepair} from './_problems.ts';
 import {deriveProposal} from './_proposal.ts';
@@ -82,6 +82,7 @@ import {withoutTwoNode} from './votes/without-two-node.ts';
 import {witness} from './votes/witness.ts';
 import {zoning} from './storage/zoning.ts';
 import type {RootCause} from '../../outcome/causes.ts';
+import {isCheckId} from '../checks/index.ts';
 
 /** The changes that can be offered without a specific problem. Settings come before purchases. */
 const GENERAL: readonly RepairKind[] = [

@@ -91,6 +91,7 @@ import {tokenAndConsensus} from './recovery/token-and-consensus.ts';
 import {cephOsdsEven} from './storage/ceph-osds-even.ts';
 import {stretchSitesRedundant} from './storage/stretch-sites-redundant.ts';
 import {coldStartOrder} from './recovery/cold-start-order.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 
 export const CHECKS: readonly Check[] = [
 	importConfirmed,
@@ -190,3 +191,5 @@ const CHECKS_BY_ID = new Map<string, Check>(CHECKS.map(check => [check.id, check
 
 /** Returns `undefined` for an id that only another release knows. */
 export const findCheck = (id: string): Check | undefined => CHECKS_BY_ID.get(id);
+
+export const isCheckId = (id: string): id is CheckId => CHECKS_BY_ID.has(id);

@@ -255,13 +255,12 @@ export type BurstLoss = {
 	readonly badLossRatio: number;
 };
 
-/** A broadcast domain, whose ports receive each other's ARP, and multicast too if `carriesMulticast` is set. */
+/** A broadcast domain, whose ports receive each other's ARP. */
 export type Segment = {
 	readonly id: string;
 	readonly ports: readonly PortRef[];
 	readonly switches: readonly DeviceId[];
 	readonly overlay: OverlayId | null;
-	readonly carriesMulticast: boolean;
 	readonly subnets: readonly string[];
 };
 
@@ -270,8 +269,7 @@ export type PowerFeed = {
 	readonly id: string;
 	readonly title: string;
 	readonly kind: 'ups' | 'mains';
-	/** The site of its devices, or `null` if they have none or several. */
-	readonly site: SiteId | null;
+
 	/** The id of its failure domain, which holds only the devices that have no other feed. */
 	readonly domain: string;
 	/** Everything that is plugged into it. */

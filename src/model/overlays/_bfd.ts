@@ -3,33 +3,27 @@ import * as z from 'zod';
 import {exercised} from '../../core/key-marks.ts';
 import {duration} from '../../core/fields.ts';
 import {parseDurationMs} from '../../core/units.ts';
+import {section} from '../../core/section.ts';
 
 /** The defaults are Open vSwitch’s (ovs-vswitchd.conf.db(5), column `bfd` of the table Interface). */
-export const bfdSchema = z
-	.strictObject({
+export const bfdSchema = section(
+	'BFD of Open vSwitch at both ends. `{}` notices a dead tunnel after 3 s. Default: none.',
+	{
 		minTx: exercised(
-			duration('`min_tx`: the shortest interval at which it sends. Default: `100ms`.').optional(),
+			duration('`min_tx`: the shortest interval at which it sends. Default: `100ms`.'),
 		),
 		minRx: exercised(
-			duration(
-				'`min_rx`: the shortest interval at which it wants to receive. Default: `1s`.',
-			).optional(),
+			duration('`min_rx`: the shortest interval at which it wants to receive. Default: `1s`.'),
 		),
 		multiplier: exercised(
 			z
 				.int()
 				.min(1)
 				.max(255)
-				.meta({
-					description: '`mult`: missed messages after which the other end is down. Default: 3.',
-				})
-				.optional(),
+				.describe('`mult`: missed messages after which the other end is down. Default: 3.'),
 		),
-	})
-	.meta({
-		description:
-			'BFD of Open vSwitch at both ends. `{}` notices a dead tunnel after 3 s. Default: none.',
-	});
+	},
+);
 
 export type BfdOptions = {
 	/** It sends no more often than this, and a message a second until the session is up. */

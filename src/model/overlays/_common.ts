@@ -42,12 +42,12 @@ export const memberList = z
 	.array(reference('A server.'))
 	.min(2, {error: 'at least two servers'})
 	.max(64, {error: 'at most 64 servers'})
-	.meta({description: 'The members.'});
+	.describe('The members.');
 
 export const twoEnds = z
 	.array(reference('A server.'))
 	.length(2, {error: 'a list of two servers such as `[serveur1, serveur2]`'})
-	.meta({description: 'The two servers that it connects.'});
+	.describe('The two servers that it connects.');
 
 export function overlayMemberOf(
 	overlay: Pick<Overlay, 'id' | 'members'>,
@@ -127,4 +127,26 @@ export function routeCommands(network: Bridges, at: PortRef): readonly string[] 
 
 export function inSeconds(durationMs: number): string {
 	return String(Math.round(durationMs / 1000));
+}
+
+type Tap = {
+	readonly network: Bridges;
+	readonly overlay: Overlay & {readonly innerMtuBytes: number};
+	readonly device: DeviceId;
+};
+
+/** The script that gives a daemon's new tap its MTU, bridge, address and routes. `variable` holds the tap's name. */
+export function tapScript({network, overlay, device}: Tap, variable: string): string {
+	const me = overlayMemberOf(overlay, device);
+	const bridge = bridgeOf(network, me);
+	const address = innerAddress(overlay, me);
+	const lines = [
+		'#!/bin/sh',
+		'set -e',
+		`ip link set "${variable}" mtu ${overlay.innerMtuBytes}`,
+		...(bridge === null ? [`ip link set "${variable}" up`] : joinBridgeCommands(bridge, variable)),
+		...(address === null ? [] : [`ip address replace ${address} dev "${variable}"`]),
+		...routeCommands(network, me),
+	];
+	return `${lines.join('\n')}\n`;
 }

@@ -18,12 +18,10 @@ const DOUBLINGS_MAX = 15;
 
 export const retryPauseMaxKey = wholeSeconds(
 	'The longest pause between two attempts to connect: the second argument of OpenVPN’s `connect-retry`. Default: `300s`.',
-).optional();
+);
 
-/** `retryPauseMaxMs` is optional, because options that were built or stored with Ringproof 0.7.0 lack it. */
-type Retries = {readonly kind: 'openvpn' | 'openvpn-p2p'; readonly retryPauseMaxMs?: number};
-
-const pauseMaxMs = ({retryPauseMaxMs = DEFAULT_PAUSE_MAX_MS}: Retries): number => retryPauseMaxMs;
+/** The settings that both kinds of OpenVPN tunnel have. */
+type Retries = {readonly kind: 'openvpn' | 'openvpn-p2p'; readonly retryPauseMaxMs: number};
 
 export const retryPauseMaxMsOf = (written: string | undefined): number =>
 	parseDurationMs(written ?? '') ?? DEFAULT_PAUSE_MAX_MS;
@@ -37,12 +35,12 @@ export function retryPauseMs({cluster}: Stack, options: Retries, failures: numbe
 	const firstMs = isBefore26 && isDefault(options) ? FIRST_PAUSE_BEFORE_2_6_MS : FIRST_PAUSE_MS;
 	const backsOff = isBefore26 || options.kind === 'openvpn';
 	const doublings = backsOff ? Math.max(0, failures - FAILURES_BEFORE_DOUBLING) : 0;
-	return Math.min(firstMs * 2 ** Math.min(doublings, DOUBLINGS_MAX), pauseMaxMs(options));
+	return Math.min(firstMs * 2 ** Math.min(doublings, DOUBLINGS_MAX), options.retryPauseMaxMs);
 }
 
 export const retryLines = (options: Retries): readonly string[] =>
 	isDefault(options)
 		? []
-		: [`connect-retry ${inSeconds(FIRST_PAUSE_MS)} ${inSeconds(pauseMaxMs(options))}`];
+		: [`connect-retry ${inSeconds(FIRST_PAUSE_MS)} ${inSeconds(options.retryPauseMaxMs)}`];
 
-const isDefault = (options: Retries): boolean => pauseMaxMs(options) === DEFAULT_PAUSE_MAX_MS;
+const isDefault = (options: Retries): boolean => options.retryPauseMaxMs === DEFAULT_PAUSE_MAX_MS;

@@ -40,16 +40,12 @@ function isAboutPeer(line: string, peer: DeviceId): boolean {
 
 /** The kernel's data channel offload is faster, but cannot carry a tap. */
 export const OPENVPN_THROUGHPUT: Throughput = {
+	// The median of four tests, among them 258 Mbit/s in the WireGuard paper, 540 Mbit/s in github.com/ocochard/netbenches and 660 Mbit/s in
+	// FreeBSD’s status report of mid-2022. All used a cipher.
 	typicalBps: 400e6,
 	rangeBps: [230e6, 660e6],
 	queue: daemonQueue,
-	source:
-		'The median of four tests, among them 258 Mbit/s in the WireGuard paper, 540 Mbit/s in github.com/ocochard/netbenches ' +
-		'and 660 Mbit/s in FreeBSD’s status report of mid-2022. All used a cipher.',
 };
-
-/** OpenVPN sets a tap's MTU only together with an address of its own `ifconfig`, so the hook of any other tap does. */
-export const mtuCommand = (mtuBytes: number): string => `ip link set "$dev" mtu ${mtuBytes}`;
 
 export const OPENVPN_MANUAL = {
 	title: 'openvpn(8): keepalive',

@@ -3,11 +3,12 @@ import type * as z from 'zod';
 import type {DeviceId, OverlayId} from '../../core/ids.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import type {BfdOptions} from './_bfd.ts';
+import type {Keys, Section} from '../../core/section.ts';
 
 /** Everything about one kind of tunnel: its section in a design, its compiled form, and the daemon or driver that makes it. */
 export type OverlayDefinition<
 	Kind extends string,
-	Shape extends z.ZodRawShape,
+	Shape extends Keys,
 	Options extends {readonly kind: Kind},
 > = {
 	readonly kind: Kind;
@@ -104,10 +105,9 @@ export type Throughput = {
 	readonly typicalBps: number;
 	readonly rangeBps: readonly [lowest: number, highest: number];
 	readonly queue: (mtuBytes: number) => TunnelQueue;
-	readonly source: string;
 };
 
-export type SpecOf<Shape extends z.ZodRawShape> = z.infer<z.ZodObject<Shape>>;
+export type SpecOf<Shape extends Keys> = z.infer<Section<Shape>>;
 
 export type BetterSettings<Spec> = {
 	/** The id by which users name the change, in kebab-case. */
@@ -160,8 +160,6 @@ export type TunnelNetwork<Options extends {readonly kind: string}> = Rarities & 
 	readonly tunnels: readonly Tunnel[];
 	/** Whether broadcasts follow one spanning tree of the tunnels, and so may pass a third member where a direct tunnel exists. */
 	readonly broadcastsAlongTree?: true;
-	/** Members that pass frames from one of their tunnels on to another. */
-	readonly relays: readonly DeviceId[];
 	/** The inner subnet, such as `10.1.0.0/24`, or `null` if the ports only belong to bridges. */
 	readonly subnet: string | null;
 	/** Whether layer-2 multicast and broadcast cross it. */
@@ -180,16 +178,18 @@ export type TunnelNetwork<Options extends {readonly kind: string}> = Rarities & 
 	readonly rateBpsMin: number;
 	/** The queue in front of that software, and whether sending and receiving share it, as in a daemon. */
 	readonly queue: TunnelQueue & {readonly isShared: boolean};
-	/** Whether the sender splits a tunnel packet that is larger than its underlay port's MTU; if not, it is lost. */
-	readonly splitsLargePackets: boolean;
-	/** Whether the tunnel refuses to fragment a packet marked "don't fragment" and reports its MTU, as a router does. */
-	readonly honoursDontFragment: boolean;
 	readonly recovery: OverlayRecovery;
 	readonly options: Options;
 };
 
 /** Properties that only a few kinds of overlay set. */
 export type Rarities = {
+	/** Members that pass frames from one of their tunnels on to another. */
+	readonly relays: readonly DeviceId[];
+	/** Whether the sender splits a tunnel packet that is larger than its underlay port's MTU; if not, it is lost. */
+	readonly splitsLargePackets: boolean;
+	/** Whether the tunnel refuses to fragment a packet marked "don't fragment" and reports its MTU, as a router does. */
+	readonly honoursDontFragment: boolean;
 	/** The BFD settings with which the bridges at both ends monitor each tunnel, or `null` without BFD. */
 	readonly bfd: BfdOptions | null;
 	/** The block size to which frames are padded. At least `innerBytes` of the padded data are not part of the inner IP packet. */
@@ -214,7 +214,6 @@ export type OverlayRecovery = {
 	readonly restartOutageMsMax: number;
 	/** For how long peers hold on to the key of a member that has crashed, if that can shut it out once it is back. */
 	readonly oldKeyKeptMs?: number;
-	readonly source: string;
 };
 
 export type OverlayMember = {

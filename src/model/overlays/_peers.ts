@@ -13,4 +13,4 @@ export const relayDelay = (seenAs: string) =>
 
 /** No relay delays packets where the paths are direct. */
 export const relayDelayMs = (spec: {readonly relayDelay?: string | undefined}): number =>
-	spec.relayDelay === undefined ? 0 : (parseDurationMs(spec.relayDelay) ?? 0);
+	parseDurationMs(spec.relayDelay ?? '') ?? 0;

@@ -18,10 +18,7 @@ export const WIREGUARD_TIMES = {
 };
 
 export const WIREGUARD_TRAITS = {
-	relays: [],
 	carriesMulticast: false,
 	encrypts: true,
 	checksSenders: true,
-	splitsLargePackets: true,
-	honoursDontFragment: false,
 } as const;

@@ -6,6 +6,7 @@ import {
 	backlogQueue,
 	bridgeOf,
 	ETHERNET_HEADER_BYTES,
+	everyPair,
 	IP_HEADER_BYTES,
 	overlayMemberOf,
 	peersFrom,
@@ -19,15 +20,16 @@ import type {
 	TunnelDaemon,
 	TunnelNetwork,
 } from './_overlay.types.ts';
+import {required} from '../../core/section.ts';
 
 /** The size of GRE's flags and protocol fields (RFC 2784). The key of RFC 2890 adds four bytes. */
 const GRE_HEADER_BYTES = 4;
 const KEY_BYTES = 4;
 
 const shape = {
-	between: exercised(twoEnds),
-	key: notJudged(z.int().min(0).max(4_294_967_295).meta({description: 'The GRE key.'}).optional()),
-	bfd: bfdSchema.optional(),
+	between: required(exercised(twoEnds)),
+	key: notJudged(z.int().min(0).max(4_294_967_295).describe('The GRE key.')),
+	bfd: bfdSchema,
 };
 
 type GreOptions = {readonly kind: 'gre'; readonly key: number | null};
@@ -50,30 +52,24 @@ export const gre: OverlayDefinition<'gre', typeof shape, GreOptions> = {
 		ETHERNET_HEADER_BYTES,
 	// The port itself takes any frame; what the bridge hands it is at most Ethernet's 1500.
 	innerMtuBytesDefault: 1500,
+	// VXLAN’s figures. Open vSwitch without offload was reported at 1 Gbit/s (blog.ipspace.net, February 2015).
 	throughput: {
 		typicalBps: 14.6e9,
 		rangeBps: [1e9, 20e9],
 		queue: backlogQueue,
-		source:
-			'VXLAN’s figures. Open vSwitch without offload was reported at 1 Gbit/s (blog.ipspace.net, February 2015).',
 	},
-	resolve: (spec, [a, b]) => {
-		if (a === undefined || b === undefined) {
-			throw new Error('A tunnel always has two ends.');
-		}
+	resolve: (spec, members) => {
 		const bfd = resolveBfd(spec.bfd);
 		return {
-			tunnels: [{a, b}],
-			relays: [],
+			tunnels: everyPair(members),
 			carriesMulticast: true,
 			encrypts: false,
 			// ovs-vswitchd.conf.db(5), options:df_default: the outer packet may not be fragmented.
 			splitsLargePackets: false,
-			honoursDontFragment: false,
+			// ovs-vswitchd.conf.db(5), column bfd; without BFD a GRE port is always up.
 			recovery: {
 				peerLossNoticedMsMax: bfd === null ? 0 : bfdDetectionMs(bfd),
 				restartOutageMsMax: 0,
-				source: 'ovs-vswitchd.conf.db(5), column bfd; without BFD a GRE port is always up.',
 			},
 			bfd,
 			options: {kind: 'gre', key: spec.key ?? null},

@@ -1,6 +1,5 @@
 /** Every tunnel kind that the tool knows, in the order of the design's reference. */
 import {uniq} from 'es-toolkit/array';
-import type * as z from 'zod';
 import {bug} from '../../core/errors.ts';
 import type {
 	DaemonRequest,
@@ -19,6 +18,7 @@ import {tailscale} from './tailscale.ts';
 import {vxlan} from './vxlan.ts';
 import {wireguard} from './wireguard.ts';
 import {zerotier} from './zerotier.ts';
+import type {Keys} from '../../core/section.ts';
 
 export const OVERLAYS = [
 	openvpn,
@@ -36,7 +36,7 @@ export type OverlayKind = OverlayOptions['kind'];
 export type Overlay = TunnelNetwork<OverlayOptions>;
 
 /** The definition of any kind, without the types of its own section and options. */
-export type AnyKind = OverlayDefinition<OverlayKind, z.ZodRawShape, OverlayOptions>;
+export type AnyKind = OverlayDefinition<OverlayKind, Keys, OverlayOptions>;
 
 /** Each takes sections and overlays of its own kind only, which the compiler cannot follow through a lookup. */
 const BY_KIND = new Map(OVERLAYS.map(kind => [kind.kind, kind as unknown as AnyKind]));

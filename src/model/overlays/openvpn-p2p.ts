@@ -7,28 +7,21 @@ import {deviceName, udpPort, wholeSeconds} from '../../core/fields.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {parseDurationMs} from '../../core/units.ts';
 import {
-	bridgeOf,
 	ETHERNET_HEADER_BYTES,
-	innerAddress,
+	everyPair,
+	inSeconds,
 	IP_HEADER_BYTES,
-	joinBridgeCommands,
 	overlayMemberOf,
 	peersFrom,
 	peersOf,
+	tapScript,
 	twoEnds,
 	UDP_HEADER_BYTES,
-	inSeconds,
-	routeCommands,
 } from './_common.ts';
-import {
-	mtuCommand,
-	OPENVPN_LOG,
-	OPENVPN_MANUAL,
-	OPENVPN_PACKAGE,
-	OPENVPN_THROUGHPUT,
-} from './_openvpn.ts';
+import {OPENVPN_LOG, OPENVPN_MANUAL, OPENVPN_PACKAGE, OPENVPN_THROUGHPUT} from './_openvpn.ts';
 import {retryLines, retryPauseMaxKey, retryPauseMaxMsOf, retryPauseMs} from './_openvpn-retry.ts';
 import type {DaemonRequest, OverlayDefinition, SpecOf, TunnelDaemon} from './_overlay.types.ts';
+import {required} from '../../core/section.ts';
 
 /** The port that is registered with IANA. */
 const DEFAULT_PORT = 1194;
@@ -37,9 +30,9 @@ const DEFAULT_PING = '5s';
 const DEFAULT_PING_RESTART = '60s';
 
 const shape = {
-	between: exercised(twoEnds),
-	port: notJudged(udpPort('The UDP port on both ends. Default: 1194.').optional()),
-	ping: exercised(wholeSeconds('OpenVPN’s `ping`. Default: `5s`.').optional()),
+	between: required(exercised(twoEnds)),
+	port: notJudged(udpPort('The UDP port on both ends. Default: 1194.')),
+	ping: exercised(wholeSeconds('OpenVPN’s `ping`. Default: `5s`.')),
 	pingRestart: exercised(
 		z
 			.union(
@@ -49,8 +42,7 @@ const shape = {
 						'a duration in whole seconds such as `60s`, or a mapping of servers to such durations',
 				},
 			)
-			.meta({description: 'OpenVPN’s `ping-restart`. Default: `60s`.'})
-			.optional(),
+			.describe('OpenVPN’s `ping-restart`. Default: `60s`.'),
 	),
 	retryPauseMax: exercised(retryPauseMaxKey),
 };
@@ -63,7 +55,7 @@ export type OpenvpnP2pOptions = {
 	/** How long each end waits for a silent peer before it restarts. */
 	readonly pingRestartMs: ReadonlyMap<DeviceId, number>;
 	/** The longest pause of an end after a restart. */
-	readonly retryPauseMaxMs?: number;
+	readonly retryPauseMaxMs: number;
 };
 
 export const openvpnP2p: OverlayDefinition<'openvpn-p2p', typeof shape, OpenvpnP2pOptions> = {
@@ -88,23 +80,17 @@ export const openvpnP2p: OverlayDefinition<'openvpn-p2p', typeof shape, OpenvpnP
 		IP_HEADER_BYTES[underlayFamily] + UDP_HEADER_BYTES + ETHERNET_HEADER_BYTES,
 	innerMtuBytesDefault: 1500,
 	throughput: OPENVPN_THROUGHPUT,
-	resolve: (spec, [a, b]) => {
-		if (a === undefined || b === undefined) {
-			throw new Error('A tunnel always has two ends.');
-		}
-		const pingRestartMs = new Map([a, b].map(device => [device, restartMs(spec, device)]));
+	resolve: (spec, members) => {
+		const pingRestartMs = new Map(members.map(device => [device, restartMs(spec, device)]));
 		return {
-			tunnels: [{a, b}],
-			relays: [],
+			tunnels: everyPair(members),
 			carriesMulticast: true,
 			encrypts: false,
-			splitsLargePackets: true,
-			honoursDontFragment: false,
+			// openvpn(8), --ping-restart; without TLS the ends keep no state about each other.
 			recovery: {
 				peerLossNoticedMsMax: Math.max(...pingRestartMs.values()),
 				// Without TLS there is no session to lose: packets are taken as soon as both processes run.
 				restartOutageMsMax: 0,
-				source: 'openvpn(8), --ping-restart; without TLS the ends keep no state about each other.',
 			},
 			options: {
 				kind: 'openvpn-p2p',
@@ -133,16 +119,6 @@ function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): T
 	}
 	const folder = `/etc/openvpn/${overlay.id}`;
 	const config = `${folder}/openvpn.conf`;
-	const bridge = bridgeOf(network, me);
-	const address = innerAddress(overlay, me);
-	const hook = [
-		'#!/bin/sh',
-		'set -e',
-		mtuCommand(overlay.innerMtuBytes),
-		...(bridge === null ? ['ip link set "$dev" up'] : joinBridgeCommands(bridge, '$dev')),
-		...(address === null ? [] : [`ip address replace ${address} dev "$dev"`]),
-		...routeCommands(network, me),
-	];
 	const lines = [
 		`dev ${me.port}`,
 		'dev-type tap',
@@ -164,7 +140,7 @@ function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): T
 	return {
 		files: [
 			{path: config, mode: 0o600, text: `${lines.join('\n')}\n`},
-			{path: `${folder}/up.sh`, mode: 0o755, text: `${hook.join('\n')}\n`},
+			{path: `${folder}/up.sh`, mode: 0o755, text: tapScript({network, overlay, device}, '$dev')},
 		],
 		setup: [],
 		command: ['openvpn', '--config', config],

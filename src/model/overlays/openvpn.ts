@@ -4,7 +4,7 @@ import {Netmask} from 'netmask';
 import * as z from 'zod';
 import {bug} from '../../core/errors.ts';
 import {isIpv6} from '../../core/address-family.ts';
-import {bool, duration, reference, udpPort} from '../../core/fields.ts';
+import {bool, choice, duration, reference, udpPort} from '../../core/fields.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {formatDurationMs, parseDurationMs} from '../../core/units.ts';
 import {
@@ -16,13 +16,7 @@ import {
 	inSeconds,
 	routeCommands,
 } from './_common.ts';
-import {
-	mtuCommand,
-	OPENVPN_LOG,
-	OPENVPN_MANUAL,
-	OPENVPN_PACKAGE,
-	OPENVPN_THROUGHPUT,
-} from './_openvpn.ts';
+import {OPENVPN_LOG, OPENVPN_MANUAL, OPENVPN_PACKAGE, OPENVPN_THROUGHPUT} from './_openvpn.ts';
 import {retryLines, retryPauseMaxKey, retryPauseMaxMsOf, retryPauseMs} from './_openvpn-retry.ts';
 import type {
 	Bridges,
@@ -36,6 +30,7 @@ import type {
 	TunnelNetwork,
 	TunnelSecrets,
 } from './_overlay.types.ts';
+import {required, section} from '../../core/section.ts';
 
 /**
  * What a data packet adds to an inner IP packet (openvpn, doc/…/Data_v2 format; AEAD ciphers): 4 bytes of opcode and
@@ -53,41 +48,33 @@ const DEFAULT_PORT = 1194;
 const ATTEMPT_SILENT_MS_MAX = 30_000;
 
 const shape = {
-	server: exercised(reference('The server that the tunnels end at.')),
-	clients: exercised(
-		z
-			.array(reference('A server that connects as a client.'))
-			.min(1, {error: 'at least one client'})
-			.max(64, {error: 'at most 64 clients'})
-			.meta({description: 'The servers that connect to it.'}),
+	server: required(exercised(reference('The server that the tunnels end at.'))),
+	clients: required(
+		exercised(
+			z
+				.array(reference('A server that connects as a client.'))
+				.min(1, {error: 'at least one client'})
+				.max(64, {error: 'at most 64 clients'})
+				.describe('The servers that connect to it.'),
+		),
 	),
-	port: notJudged(udpPort('The UDP port of the server. Default: 1194.').optional()),
-	keepalive: z
-		.strictObject({
-			interval: exercised(duration('Time between pings in a quiet tunnel.')),
-			timeout: exercised(
-				duration('Silence after which a client restarts; the server waits twice as long.'),
-			),
-		})
-		.meta({description: 'OpenVPN’s `keepalive`, in whole seconds. Default: `10s` and `120s`.'})
-		.optional(),
+	port: notJudged(udpPort('The UDP port of the server. Default: 1194.')),
+	keepalive: section('OpenVPN’s `keepalive`, in whole seconds. Default: `10s` and `120s`.', {
+		interval: required(exercised(duration('Time between pings in a quiet tunnel.'))),
+		timeout: required(
+			exercised(duration('Silence after which a client restarts; the server waits twice as long.')),
+		),
+	}),
 	retryPauseMax: exercised(retryPauseMaxKey),
 	clientToClient: exercised(
-		bool(
-			'OpenVPN’s `client-to-client`: whether the server relays between clients. Default: no.',
-		).optional(),
+		bool('OpenVPN’s `client-to-client`: whether the server relays between clients. Default: no.'),
 	),
-	multicastRoute: unmodelled(
-		bool('Whether a hook routes 224.0.0.0/4 over the tap. Default: no.').optional(),
-	),
+	multicastRoute: unmodelled(bool('Whether a hook routes 224.0.0.0/4 over the tap. Default: no.')),
 	cipher: exercised(
-		z
-			.enum(['AES-256-GCM', 'AES-128-GCM', 'CHACHA20-POLY1305', 'none'])
-			.meta({
-				description:
-					'OpenVPN’s `data-ciphers`; `AES-256-GCM` if not given. With `none` packets are neither encrypted nor authenticated.',
-			})
-			.optional(),
+		choice(
+			['AES-256-GCM', 'AES-128-GCM', 'CHACHA20-POLY1305', 'none'],
+			'OpenVPN’s `data-ciphers`; `AES-256-GCM` if not given. With `none` packets are neither encrypted nor authenticated.',
+		),
 	),
 };
 
@@ -98,7 +85,7 @@ export type OpenvpnOptions = {
 	/** The client restarts after this; the server after twice as long (OpenVPN manual, --keepalive). */
 	readonly keepaliveTimeoutMs: number;
 	/** The longest pause of a client between two attempts to connect. */
-	readonly retryPauseMaxMs?: number;
+	readonly retryPauseMaxMs: number;
 	/** Whether the server relays between clients inside its own process. */
 	readonly clientToClient: boolean;
 	/** Whether the up-hook routes 224.0.0.0/4 over the tap. */
@@ -151,13 +138,11 @@ export const openvpn: OverlayDefinition<'openvpn', typeof shape, OpenvpnOptions>
 			encrypts: options.cipher !== 'none',
 			// Without --mtu-disc the sender's kernel fragments large datagrams (measured: 1500 bytes with DF cross the tap).
 			splitsLargePackets: true,
-			honoursDontFragment: false,
+			// openvpn(8), --keepalive: ping-restart after the timeout on clients, twice that on the server.
 			recovery: {
 				peerLossNoticedMsMax: 2 * options.keepaliveTimeoutMs,
 				// A client whose server forgot it sends into the void until its own keepalive timeout restarts it.
 				restartOutageMsMax: options.keepaliveTimeoutMs,
-				source:
-					'openvpn(8), --keepalive: ping-restart after the timeout on clients, twice that on the server.',
 			},
 			options,
 		};
@@ -274,10 +259,11 @@ function daemon({network, overlay, device, secrets}: DaemonRequest<OpenvpnOption
 function upHook(network: Bridges, overlay: Openvpn, me: OverlayMember): string | null {
 	const bridge = bridgeOf(network, me);
 	const {multicastRoute} = overlay.options;
+	// OpenVPN sets a tap's MTU only together with an address of its own `ifconfig`, so the hook of any other tap does.
 	const lines = [
 		...(bridge === null
 			? []
-			: [mtuCommand(overlay.innerMtuBytes), ...joinBridgeCommands(bridge, '$dev')]),
+			: [`ip link set "$dev" mtu ${overlay.innerMtuBytes}`, ...joinBridgeCommands(bridge, '$dev')]),
 		...routeCommands(network, me),
 		...(multicastRoute
 			? [

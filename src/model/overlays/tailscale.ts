@@ -5,6 +5,7 @@ import {everyPair, memberList, peersFrom} from './_common.ts';
 import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
 import {relayDelay, relayDelayMs} from './_peers.ts';
 import {WIREGUARD_TRAITS, wireguardOverheadBytes} from './_wireguard.ts';
+import {required} from '../../core/section.ts';
 
 /** The default UDP port, from cmd/tailscaled/tailscaled.defaults. */
 const DEFAULT_PORT = 41_641;
@@ -15,9 +16,9 @@ const PATH_TRUSTED_MS = 6500;
 const HANDSHAKE_AGAIN_MS = 5000;
 
 const shape = {
-	members: exercised(memberList),
-	port: notJudged(udpPort('tailscaled’s `--port`. Default: 41641.').optional()),
-	relayDelay: exercised(relayDelay('`tailscale status` shows `relay`').optional()),
+	members: required(exercised(memberList)),
+	port: notJudged(udpPort('tailscaled’s `--port`. Default: 41641.')),
+	relayDelay: exercised(relayDelay('`tailscale status` shows `relay`')),
 };
 
 type TailscaleOptions = {readonly kind: 'tailscale'; readonly port: number};
@@ -36,14 +37,13 @@ export const tailscale: OverlayDefinition<'tailscale', typeof shape, TailscaleOp
 	overheadBytes: wireguardOverheadBytes,
 	// This is safeTUNMTU in net/tstun/mtu.go.
 	innerMtuBytesDefault: 1280,
+	// 800 Mbit/s in each direction at once, in github.com/Qubasa/vpn-bench. The low end is half of their sum, which is a guess. The high end is
+	// from Tailscale’s post “Surpassing 10Gb/s over Tailscale”.
 	throughput: {
 		typicalBps: 1.6e9,
 		rangeBps: [800e6, 10e9],
 		// This is fitted to round trips of 9 to 13 ms on average, and the largest to the 35 ms of a later run.
 		queue: () => ({bytes: 1_100_000, bytesMax: 2_700_000}),
-		source:
-			'800 Mbit/s in each direction at once, in github.com/Qubasa/vpn-bench. The low end is half of their sum, which is a guess. ' +
-			'The high end is from Tailscale’s post “Surpassing 10Gb/s over Tailscale”.',
 	},
 	resolve: (spec, members) => ({
 		tunnels: everyPair(members),
@@ -52,12 +52,11 @@ export const tailscale: OverlayDefinition<'tailscale', typeof shape, TailscaleOp
 		hasSparePaths: true,
 		// The peers meet at a DERP server, and stay on it if they find no direct path (Tailscale's manual, "DERP servers").
 		mayBeBehindNat: 'both-ends',
+		// Tailscale 1.102, magicsock.go: a direct path is trusted for 6.5 s without an answer; tstest/natlab/vmtest: after a restart the first
+		// handshake may be lost, and the next comes 5 s later.
 		recovery: {
 			peerLossNoticedMsMax: PATH_TRUSTED_MS,
 			restartOutageMsMax: HANDSHAKE_AGAIN_MS,
-			source:
-				'Tailscale 1.102, magicsock.go: a direct path is trusted for 6.5 s without an answer; ' +
-				'tstest/natlab/vmtest: after a restart the first handshake may be lost, and the next comes 5 s later.',
 		},
 		options: {kind: 'tailscale', port: spec.port ?? DEFAULT_PORT},
 	}),

@@ -8,17 +8,15 @@ import type {DeviceId} from '../../core/ids.ts';
 import {parseDurationMs} from '../../core/units.ts';
 import {
 	daemonQueue,
-	bridgeOf,
 	ETHERNET_HEADER_BYTES,
-	innerAddress,
+	everyPair,
+	inSeconds,
 	IP_HEADER_BYTES,
-	joinBridgeCommands,
 	memberList,
 	overlayMemberOf,
 	peersFrom,
+	tapScript,
 	UDP_HEADER_BYTES,
-	inSeconds,
-	routeCommands,
 } from './_common.ts';
 import type {
 	BetterSettings,
@@ -34,6 +32,7 @@ import type {
 	TunnelNetwork,
 	TunnelSecrets,
 } from './_overlay.types.ts';
+import {required} from '../../core/section.ts';
 
 /**
  * tinc.conf(5) of 1.0.36: `Cipher = aes-256-cbc` pads number and frame to blocks of 16 bytes, `Digest = sha256` is cut to
@@ -54,17 +53,16 @@ const DEFAULT_PORT = 655;
 const PROBING_MS_MAX = 30_000;
 
 const shape = {
-	members: exercised(memberList),
+	members: required(exercised(memberList)),
 	connectTo: exercised(
 		z
 			.record(deviceName, z.array(reference('A server that it connects to.')).max(64))
-			.meta({description: 'tinc’s `ConnectTo`. Default: every server names all others.'})
-			.optional(),
+			.describe('tinc’s `ConnectTo`. Default: every server names all others.'),
 	),
-	port: notJudged(udpPort('The TCP and UDP port. Default: 655.').optional()),
-	pingInterval: exercised(wholeSeconds('tinc’s `PingInterval`. Default: `60s`.').optional()),
+	port: notJudged(udpPort('The TCP and UDP port. Default: 655.')),
+	pingInterval: exercised(wholeSeconds('tinc’s `PingInterval`. Default: `60s`.')),
 	pingTimeout: exercised(
-		wholeSeconds('tinc’s `PingTimeout`, at most `pingInterval`. Default: `5s`.').optional(),
+		wholeSeconds('tinc’s `PingTimeout`, at most `pingInterval`. Default: `5s`.'),
 	),
 };
 
@@ -139,13 +137,12 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 		DIGEST_BYTES,
 	innerMtuBytesDefault: 1500,
 	packetBytesMax: FRAME_BYTES_MAX - ETHERNET_HEADER_BYTES,
+	// 345 Mbit/s in each direction at once, in github.com/Qubasa/vpn-bench. The ends are those of Nebula, a similar daemon
+	// (github.com/slackhq/nebula, issues 42 and 637).
 	throughput: {
 		typicalBps: 690e6,
 		rangeBps: [200e6, 1e9],
 		queue: daemonQueue,
-		source:
-			'345 Mbit/s in each direction at once, in github.com/Qubasa/vpn-bench. ' +
-			'The ends are those of Nebula, a similar daemon (github.com/slackhq/nebula, issues 42 and 637).',
 	},
 	resolve: (spec, members) => {
 		const connectTo = new Map(
@@ -165,6 +162,7 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 			// with the size that passes (tinc 1.0 route.c, route_mac); until it knows the path, it sends over TCP.
 			splitsLargePackets: true,
 			honoursDontFragment: true,
+			// tinc.conf(5), PingInterval and PingTimeout; tinc 1.0 net_socket.c, retry_outgoing.
 			recovery: {
 				// A ping is sent and missed after interval + timeout; the probes of the straight way, which frames leave only
 				// when these stay unanswered, take a timeout more (net_packet.c, send_mtu_probe).
@@ -172,8 +170,6 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 				// The first new attempt comes 5 s after the connection was refused.
 				restartOutageMsMax: 5000,
 				oldKeyKeptMs: pingIntervalMs + pingTimeoutMs,
-				source:
-					'tinc.conf(5), PingInterval and PingTimeout; tinc 1.0 net_socket.c, retry_outgoing.',
 			},
 			padding: {
 				blockBytes: PADDING_BYTES_MAX,
@@ -251,34 +247,21 @@ function connections(connectTo: ReadonlyMap<DeviceId, readonly DeviceId[]>): rea
 	const devices = [...connectTo.keys()];
 	const isConnected = (a: DeviceId, b: DeviceId): boolean =>
 		connectTo.get(a)?.includes(b) === true || connectTo.get(b)?.includes(a) === true;
-	return devices.flatMap((a, index) =>
-		devices
-			.slice(index + 1)
-			.filter(b => isConnected(a, b))
-			.map(b => ({a, b})),
-	);
+	return everyPair(devices).filter(({a, b}) => isConnected(a, b));
 }
 
 /** Every node knows the public key of all, since frames may come from any of them through the others. */
 function daemon({network, overlay, device, secrets}: DaemonRequest<TincOptions>): TunnelDaemon {
 	const me = overlayMemberOf(overlay, device);
 	const folder = `/etc/tinc/${overlay.id}`;
-	const bridge = bridgeOf(network, me);
-	const address = innerAddress(overlay, me);
-	const up = [
-		'#!/bin/sh',
-		'set -e',
-		`ip link set "$INTERFACE" mtu ${overlay.innerMtuBytes}`,
-		...(bridge === null
-			? ['ip link set "$INTERFACE" up']
-			: joinBridgeCommands(bridge, '$INTERFACE')),
-		...(address === null ? [] : [`ip address replace ${address} dev "$INTERFACE"`]),
-		...routeCommands(network, me),
-	];
 	return {
 		files: [
 			{path: `${folder}/tinc.conf`, mode: 0o644, text: configText(overlay, me)},
-			{path: `${folder}/tinc-up`, mode: 0o755, text: `${up.join('\n')}\n`},
+			{
+				path: `${folder}/tinc-up`,
+				mode: 0o755,
+				text: tapScript({network, overlay, device}, '$INTERFACE'),
+			},
 			{path: `${folder}/rsa_key.priv`, mode: 0o600, text: keyOf(secrets, device, 'privateKey')},
 			...overlay.members.map(member => hostFile(folder, member, {overlay, secrets})),
 		],

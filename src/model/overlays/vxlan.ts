@@ -24,6 +24,7 @@ import type {
 	TunnelFlaw,
 	TunnelNetwork,
 } from './_overlay.types.ts';
+import {required} from '../../core/section.ts';
 
 /** RFC 7348, section 5. */
 const VXLAN_HEADER_BYTES = 8;
@@ -32,9 +33,9 @@ const VXLAN_HEADER_BYTES = 8;
 const DEFAULT_PORT = 4789;
 
 const shape = {
-	members: exercised(memberList),
-	vni: notJudged(z.int().min(1).max(16_777_215).meta({description: 'The network identifier.'})),
-	port: notJudged(udpPort('The UDP port. Default: 4789.').optional()),
+	members: required(exercised(memberList)),
+	vni: required(notJudged(z.int().min(1).max(16_777_215).describe('The network identifier.'))),
+	port: notJudged(udpPort('The UDP port. Default: 4789.')),
 };
 
 type VxlanOptions = {readonly kind: 'vxlan'; readonly vni: number; readonly port: number};
@@ -63,26 +64,23 @@ export const vxlan: OverlayDefinition<'vxlan', typeof shape, VxlanOptions> = {
 	// What the kernel sets over an underlay of 1500 bytes (drivers/net/vxlan, VXLAN_HEADROOM).
 	innerMtuBytesDefault: 1450,
 	innerMtuBytesOverIpv6: 1430,
+	// 14.6 Gbit/s in Kube-OVN’s guide to performance tuning. 3 Gbit/s on one core without offload, and twice 10 Gbit/s with it (blog.ipspace.net,
+	// February 2015).
 	throughput: {
 		typicalBps: 14.6e9,
 		rangeBps: [3e9, 20e9],
 		queue: backlogQueue,
-		source:
-			'14.6 Gbit/s in Kube-OVN’s guide to performance tuning. ' +
-			'3 Gbit/s on one core without offload, and twice 10 Gbit/s with it (blog.ipspace.net, February 2015).',
 	},
 	resolve: (spec, members) => ({
 		tunnels: everyPair(members),
-		relays: [],
 		carriesMulticast: true,
 		encrypts: false,
 		// ip-link(8), vxlan df: unset, so the sender's kernel may fragment the outer packet.
 		splitsLargePackets: true,
-		honoursDontFragment: false,
+		// RFC 7348: the ends keep no state about each other.
 		recovery: {
 			peerLossNoticedMsMax: 0,
 			restartOutageMsMax: 0,
-			source: 'RFC 7348: the ends keep no state about each other.',
 		},
 		options: {kind: 'vxlan', vni: spec.vni, port: spec.port ?? DEFAULT_PORT},
 	}),

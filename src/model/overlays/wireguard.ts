@@ -26,16 +26,15 @@ import type {
 	TunnelSecrets,
 } from './_overlay.types.ts';
 import {WIREGUARD_TRAITS, wireguardOverheadBytes, WIREGUARD_TIMES} from './_wireguard.ts';
+import {required} from '../../core/section.ts';
 
 /** The port that is registered with IANA. */
 const DEFAULT_PORT = 51_820;
 
 const shape = {
-	members: exercised(memberList),
-	port: notJudged(udpPort('The UDP port. Default: 51820.').optional()),
-	persistentKeepalive: unmodelled(
-		wholeSeconds('WireGuard’s `PersistentKeepalive`. Default: off.').optional(),
-	),
+	members: required(exercised(memberList)),
+	port: notJudged(udpPort('The UDP port. Default: 51820.')),
+	persistentKeepalive: unmodelled(wholeSeconds('WireGuard’s `PersistentKeepalive`. Default: off.')),
 };
 
 type WireguardOptions = {
@@ -70,13 +69,12 @@ export const wireguard: OverlayDefinition<'wireguard', typeof shape, WireguardOp
 	overheadBytes: wireguardOverheadBytes,
 	// wg-quick(8): 80 bytes less than the underlay, so that IPv6 fits too.
 	innerMtuBytesDefault: 1420,
+	// 5 and 10 Gbit/s in github.com/slackhq/nebula, issues 136 and 637. The low end is the slowest published result that no cable limited.
 	throughput: {
 		typicalBps: 5e9,
 		rangeBps: [1.5e9, 10e9],
 		// This is MAX_QUEUED_PACKETS in drivers/net/wireguard/messages.h.
 		queue: kernelQueue(1024),
-		source:
-			'5 and 10 Gbit/s in github.com/slackhq/nebula, issues 136 and 637. The low end is the slowest published result that no cable limited.',
 	},
 	resolve: (spec, members) => ({
 		tunnels: everyPair(members),
@@ -84,11 +82,11 @@ export const wireguard: OverlayDefinition<'wireguard', typeof shape, WireguardOp
 		// A peer answers to where the last valid packet came from (wg(8), Endpoint), but one end must know where to begin.
 		// Without a keepalive, that end is silent until it has a packet to send (wg(8), PersistentKeepalive).
 		mayBeBehindNat: spec.persistentKeepalive === undefined ? 'calling-end' : 'one-end',
+		// The WireGuard paper, section 6: a packet without a session begins a handshake.
 		recovery: {
 			peerLossNoticedMsMax: 0,
 			// Whoever has lost its sessions begins a new one with the first packet that it sends, and corosync sends all the time.
 			restartOutageMsMax: 0,
-			source: 'The WireGuard paper, section 6: a packet without a session begins a handshake.',
 		},
 		options: {
 			kind: 'wireguard',

@@ -4,6 +4,7 @@ import {udpPort, wholeNumber} from '../../core/fields.ts';
 import {everyPair, IP_HEADER_BYTES, memberList, peersFrom, UDP_HEADER_BYTES} from './_common.ts';
 import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
 import {relayDelay, relayDelayMs} from './_peers.ts';
+import {required} from '../../core/section.ts';
 
 /**
  * The size of the packet header, network id and EtherType (VERB_FRAME in node/Packet.hpp of 1.14). Bridged frames also
@@ -27,15 +28,15 @@ const PATH_EXPIRES_MS = 4 * 60_000 + 3000;
 const PEER_CHECK_INTERVAL_MS = 5000;
 
 const shape = {
-	members: exercised(memberList),
-	port: notJudged(udpPort('ZeroTier’s `primaryPort`. Default: 9993.').optional()),
+	members: required(exercised(memberList)),
+	port: notJudged(udpPort('ZeroTier’s `primaryPort`. Default: 9993.')),
 	multicastLimit: unmodelled(
 		wholeNumber(
 			'The controller’s `multicastLimit`: how many others get a frame to a group. Default: 32.',
 			{min: 0, max: 1_000_000},
-		).optional(),
+		),
 	),
-	relayDelay: exercised(relayDelay('`zerotier-cli peers` shows `RELAY`').optional()),
+	relayDelay: exercised(relayDelay('`zerotier-cli peers` shows `RELAY`')),
 };
 
 type ZerotierOptions = {readonly kind: 'zerotier'; readonly port: number};
@@ -56,34 +57,29 @@ export const zerotier: OverlayDefinition<'zerotier', typeof shape, ZerotierOptio
 	// This is ZT_DEFAULT_MTU.
 	innerMtuBytesDefault: 2800,
 	pieceBytesMax: overheadBytes => overheadBytes - PACKET_HEADER_BYTES + PAYLOAD_BYTES_MAX,
+	// 815 Mbit/s in each direction at once, in github.com/Qubasa/vpn-bench. The low end is that of Nebula, a similar daemon
+	// (github.com/slackhq/nebula, issue 42), and the high end is a guess.
 	throughput: {
 		typicalBps: 1.63e9,
 		rangeBps: [200e6, 2e9],
 		// This is fitted to round trips of 2.9 ms on average and 3.6 ms at most. The largest is a guess.
 		queue: () => ({bytes: 230_000, bytesMax: 460_000}),
-		source:
-			'815 Mbit/s in each direction at once, in github.com/Qubasa/vpn-bench. ' +
-			'The low end is that of Nebula, a similar daemon (github.com/slackhq/nebula, issue 42), and the high end is a guess.',
 	},
 	resolve: (spec, members) => ({
 		tunnels: everyPair(members),
-		relays: [],
 		// Above the limit, a random subset of the members misses each frame (node/Multicaster.cpp).
 		carriesMulticast: members.length - 1 <= (spec.multicastLimit ?? DEFAULT_MULTICAST_LIMIT),
 		encrypts: true,
-		splitsLargePackets: true,
-		honoursDontFragment: false,
 		relayDelayMs: relayDelayMs(spec),
 		// The relays take over only after four minutes, which is too late for a cluster.
 		hasSparePaths: false,
 		// A root relays the first packets, and tells each peer the other's outer address (node/Peer.cpp, introduce).
 		mayBeBehindNat: 'both-ends',
+		// ZeroTier 1.14, node/Constants.hpp and Peer.cpp, getAppropriatePath: a direct path counts until nothing has come by it for 243 s, and only
+		// then relays are used.
 		recovery: {
 			peerLossNoticedMsMax: PATH_EXPIRES_MS,
 			restartOutageMsMax: PEER_CHECK_INTERVAL_MS,
-			source:
-				'ZeroTier 1.14, node/Constants.hpp and Peer.cpp, getAppropriatePath: ' +
-				'a direct path counts until nothing has come by it for 243 s, and only then relays are used.',
 		},
 		options: {kind: 'zerotier', port: spec.port ?? DEFAULT_PORT},
 	}),

@@ -1,10 +1,9 @@
-import {readdirSync} from 'node:fs';
+import {readdirSync, readFileSync} from 'node:fs';
 
 import test from 'ava';
 
 import type {Check} from '../../../src/judge/checks/check.types.ts';
-import {CHECK_IDS, isCheckId} from '../../../src/model/network/check-ids.ts';
-import {CHECKS} from '../../../src/judge/checks/index.ts';
+import {CHECKS, isCheckId} from '../../../src/judge/checks/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {CATEGORY_WEIGHTS} from '../../../src/judge/scoring/weights.ts';
 import type {Scope} from '../../../src/model/draft/import-notes.ts';
@@ -17,7 +16,8 @@ test('every file in a room of checks is in the registry, under its own name and 
 			.map(file => `${category}/${file}`),
 	);
 	t.deepEqual(CHECKS.map(({id, category}) => `${category}/${id}.ts`).sort(), files.sort());
-	t.deepEqual(CHECKS.map(({id}) => id).sort(), CHECK_IDS.toSorted());
+	const typed = readFileSync('src/model/network/check-ids.ts', 'utf8').match(/(?<=\| ')[^']+/g);
+	t.deepEqual(CHECKS.map(({id}) => id).sort(), typed);
 });
 
 test('a misspelt id is no check, and does not compile in the notes of an import', t => {

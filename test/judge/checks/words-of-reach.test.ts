@@ -101,7 +101,6 @@ test('multicast that stops is reported with the place: provider, switch, overlay
 	const deafTunnel = {
 		...two,
 		overlays: two.overlays.map(overlay => ({...overlay, carriesMulticast: false})),
-		segments: two.segments.map(segment => ({...segment, carriesMulticast: false})),
 	};
 	tells(t, outcome('multicast-where-needed', deafTunnel).reason, ['vpn']);
 });

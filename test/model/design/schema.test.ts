@@ -33,10 +33,10 @@ test('every preset and every profile line has a source', t => {
 	for (const preset of [...Object.values(PROVIDER_PRESETS), ...Object.values(STACK_PRESETS)]) {
 		t.true(preset.source.length > 20, preset.title);
 	}
-	for (const {title, lines} of Object.values(PROFILES)) {
+	for (const [name, {lines}] of Object.entries(PROFILES)) {
 		t.true(
 			lines.every(({source}) => source.length > 20),
-			title,
+			name,
 		);
 	}
 });

@@ -1,7 +1,7 @@
 import {uniq} from 'es-toolkit/array';
 import type {Network} from '../../../model/network/network.types.ts';
-import {isCheckId} from '../../../model/network/check-ids.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {isCheckId} from '../../checks/index.ts';
 
 /** Reports each name under an assumption's `checks` that is no check, since the first screen would never name that assumption. */
 export const strayAssumptionNotes = ({guesses}: Network): readonly FindingDraft[] =>

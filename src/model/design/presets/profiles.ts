@@ -1,7 +1,6 @@
 /** The requirements that each platform states. A design's own requirements are added, and override those with the same metric and statistic. */
 
 export type Profile = {
-	readonly title: string;
 	readonly origin: 'proxmox' | 'other-platform';
 	readonly lines: readonly {readonly text: string; readonly source: string}[];
 };
@@ -18,8 +17,8 @@ const HA_WATCHDOG = {
 } as const;
 
 export const PROFILES = {
+	// Proxmox VE until 2022: below 2 ms, multicast.
 	'pve-2ms': {
-		title: 'Proxmox VE until 2022: below 2 ms, multicast',
 		origin: 'proxmox',
 		lines: [
 			{text: 'rtt: p99 < 2ms', source: 'pve-docs, pvecm, until 2022-02: latency below 2 ms.'},
@@ -31,8 +30,8 @@ export const PROFILES = {
 			ANY_ONE_FAILURE,
 		],
 	},
+	// Proxmox VE today: below 5 ms.
 	'pve-current': {
-		title: 'Proxmox VE today: below 5 ms',
 		origin: 'proxmox',
 		lines: [
 			{
@@ -43,8 +42,8 @@ export const PROFILES = {
 			ANY_ONE_FAILURE,
 		],
 	},
+	// RHEL High Availability: 2 ms is best, 300 ms the end.
 	'rhel-ha': {
-		title: 'RHEL High Availability: 2 ms is best, 300 ms the end',
 		origin: 'other-platform',
 		lines: [
 			{
@@ -55,7 +54,7 @@ export const PROFILES = {
 			ANY_ONE_FAILURE,
 		],
 	},
-	none: {title: 'No requirements but the design’s own', origin: 'other-platform', lines: []},
+	none: {origin: 'other-platform', lines: []},
 } as const satisfies Readonly<Record<string, Profile>>;
 
 export type ProfileName = keyof typeof PROFILES;

@@ -33,16 +33,15 @@ export type Survival = (typeof SURVIVALS)[number];
 export type Purpose = {
 	readonly title: string;
 	readonly survive: Readonly<Record<FailureClass, Survival>>;
-	/** The longest allowed downtime of a guest that restarts automatically. */
-	readonly backWithin: string;
-	readonly source: string;
+	/** The longest allowed downtime of a guest that restarts automatically, if that is not `HA_BACK_WITHIN`. */
+	readonly backWithin?: string;
 };
 
 /**
  * The allowed downtime of an HA guest. Recovery takes about two minutes, including fencing (pve-docs, ha-manager). If the lost
  * node was the HA master, its lock of 120 s must expire first, which makes it 180 to 200 s.
  */
-const HA_BACK_WITHIN = '4min';
+export const HA_BACK_WITHIN = '4min';
 
 type Demands = Purpose['survive'];
 
@@ -73,50 +72,45 @@ const AUTOMATIC_RESTART: Demands = {
 const HOME_ALLOWS =
 	'a failure of the network, the power or another shared part may stop everything';
 
-export const PURPOSES = {
+const BY_NAME = {
+	// What owners of home clusters write that they live with.
 	home: {
 		title: `A lost node’s guests are restarted by hand; ${HOME_ALLOWS}`,
 		survive: {...NOTHING, component: 'run'},
-		backWithin: HA_BACK_WITHIN,
-		source: 'What owners of home clusters write that they live with.',
 	},
+	// What owners of home clusters write that they live with.
 	'home-ha': {
 		title: `A lost node’s guests restart automatically; ${HOME_ALLOWS}`,
 		survive: {...NOTHING, component: 'restart'},
-		backWithin: HA_BACK_WITHIN,
-		source: 'What owners of home clusters write that they live with.',
 	},
+	// pve-docs, pvecm, Quorum: without it the cluster is read-only, and guests that run go on.
 	company: {
 		title: 'No high availability: guests are restarted by hand',
 		survive: MANUAL_RESTART,
-		backWithin: HA_BACK_WITHIN,
-		source:
-			'pve-docs, pvecm, Quorum: without it the cluster is read-only, and guests that run go on.',
 	},
+	// pve-docs, ha-manager, Requirements: hardware redundancy at all levels.
 	'company-ha': {
 		title: 'High availability: guests restart automatically',
 		survive: AUTOMATIC_RESTART,
-		backWithin: HA_BACK_WITHIN,
-		source: 'pve-docs, ha-manager, Requirements: hardware redundancy at all levels.',
 	},
+	// What a second site is paid for.
 	'two-sites': {
 		title: 'Two sites: survive the loss of either; guests are restarted by hand',
 		survive: {...MANUAL_RESTART, site: 'run', provider: 'run'},
-		backWithin: HA_BACK_WITHIN,
-		source: 'What a second site is paid for.',
 	},
+	// What a second site is paid for.
 	'two-sites-ha': {
 		title: 'Two sites: survive the loss of either; guests restart automatically',
 		survive: {...AUTOMATIC_RESTART, site: 'restart', provider: 'restart'},
 		backWithin: '5min',
-		source: 'What a second site is paid for.',
 	},
+	// The design’s own requirements.
 	none: {
 		title: 'Only the failures that the design names',
 		survive: NOTHING,
-		backWithin: HA_BACK_WITHIN,
-		source: 'The design’s own requirements.',
 	},
 } as const satisfies Readonly<Record<string, Purpose>>;
 
-export type PurposeName = keyof typeof PURPOSES;
+export type PurposeName = keyof typeof BY_NAME;
+
+export const PURPOSES: Readonly<Record<PurposeName, Purpose>> = BY_NAME;

@@ -1,7 +1,7 @@
 /** The whole design document. */
 import * as z from 'zod';
 import {exercised} from '../../../core/key-marks.ts';
-import {price} from '../../../core/fields.ts';
+import {choice, price} from '../../../core/fields.ts';
 import {PROFILES} from '../presets/profiles.ts';
 import {FAILURE_CLASSES, PURPOSES, SURVIVALS} from '../presets/purposes.ts';
 import {arraySchema} from './arrays.ts';
@@ -25,119 +25,106 @@ import {timesSchema} from './times.ts';
 import {trafficSchema} from './traffic.ts';
 import {unconfirmedSchema} from './unconfirmed.ts';
 import {asDescription, withoutWork} from './key-effects.ts';
+import {required, section} from '../../../core/section.ts';
 
 /** The schema of one name in `/etc/hosts` or the DNS. */
-const hostSchema = z
-	.strictObject({
-		address: exercised(address('The address that every server finds for the name.')),
-		except: exercised(
-			z
-				.record(deviceName, address('What this server finds instead.'))
-				.meta({description: 'Servers that find another address, in an `/etc/hosts` of their own.'})
-				.optional(),
-		),
-	})
-	.meta({description: 'What one server’s name resolves to, by `/etc/hosts` or by the DNS.'});
+const hostSchema = section('What one server’s name resolves to, by `/etc/hosts` or by the DNS.', {
+	address: required(exercised(address('The address that every server finds for the name.'))),
+	except: exercised(
+		z
+			.record(deviceName, address('What this server finds instead.'))
+			.describe('Servers that find another address, in an `/etc/hosts` of their own.'),
+	),
+});
 
-const premiseSchema = z
-	.strictObject({
-		text: text('One assumption.'),
-		checks: z.array(z.string().max(200)).max(50).meta({
-			description:
+const premiseSchema = section('An assumption, and what rests on it.', {
+	text: required(text('One assumption.')),
+	checks: required(
+		z
+			.array(z.string().max(200))
+			.max(50)
+			.describe(
 				'The checks that rest on it. If one of them blocks, the first screen names the assumption.',
-		}),
-	})
-	.meta({description: 'An assumption, and what rests on it.'});
+			),
+	),
+});
 
-const requirementsSchema = z
-	.strictObject({
-		profile: exercised(
-			z
-				.enum(Object.keys(PROFILES) as (keyof typeof PROFILES)[])
-				.meta({
-					description:
-						'A platform’s own limits, such as round trips. Default: the stack’s, and also idle round trips below 2 ms.',
-				})
-				.optional(),
+const requirementsSchema = section('What the cluster has to survive, and limits for its network.', {
+	profile: exercised(
+		choice(
+			Object.keys(PROFILES) as (keyof typeof PROFILES)[],
+			'A platform’s own limits, such as round trips. Default: the stack’s, and also idle round trips below 2 ms.',
 		),
-		purpose: exercised(
-			z
-				.enum(Object.keys(PURPOSES) as (keyof typeof PURPOSES)[])
-				.meta({
-					description:
-						'What the cluster is for, and so which failures it has to survive. Default: derived from what runs on it.',
-				})
-				.optional(),
+	),
+	purpose: exercised(
+		choice(
+			Object.keys(PURPOSES) as (keyof typeof PURPOSES)[],
+			'What the cluster is for, and so which failures it has to survive. Default: derived from what runs on it.',
 		),
-		survive: exercised(
-			z
-				.partialRecord(z.enum(FAILURE_CLASSES), z.enum(SURVIVALS))
-				.meta({
-					description:
-						'What a failure may cost, where it differs from the purpose. ' +
-						'Failures: `component` (a server, NIC, cable, tunnel, daemon), `shared` (a switch, a power strip), ' +
-						'`site`, `provider`, `array` (a storage box), `cold-start` (a server is missing after a power cut). ' +
-						'Costs: `restart`: guests stay up or restart in time; `run`: other guests stay up, ' +
-						'lost ones can be started; `frozen`: other guests stay up; `accept`: anything but damaged data.',
-				})
-				.optional(),
+	),
+	survive: exercised(
+		z
+			.partialRecord(z.enum(FAILURE_CLASSES), z.enum(SURVIVALS))
+			.describe(
+				'What a failure may cost, where it differs from the purpose. ' +
+					'Failures: `component` (a server, NIC, cable, tunnel, daemon), `shared` (a switch, a power strip), ' +
+					'`site`, `provider`, `array` (a storage box), `cold-start` (a server is missing after a power cut). ' +
+					'Costs: `restart`: guests stay up or restart in time; `run`: other guests stay up, ' +
+					'lost ones can be started; `frozen`: other guests stay up; `accept`: anything but damaged data.',
+			),
+	),
+	accept: exercised(
+		z
+			.record(z.string().max(200), text('Why the owner lives with it.'))
+			.describe(
+				'Accepted risks, each with its reason: a single failure such as `switch:core1`, any one tunnel of an overlay such as `tunnel:vpn`, ' +
+					'or a check that is not mandatory, such as `check:even-votes`.',
+			),
+	),
+	maxRtt: exercised(
+		duration(
+			'The same as `--max-rtt`: the p99 round trip has to stay below this when idle, after any single failure and under load.',
 		),
-		accept: exercised(
-			z
-				.record(z.string().max(200), text('Why the owner lives with it.'))
-				.meta({
-					description:
-						'Accepted risks, each with its reason: a single failure such as `switch:core1`, any one tunnel of an overlay such as `tunnel:vpn`, ' +
-						'or a check that is not mandatory, such as `check:even-votes`.',
-				})
-				.optional(),
-		),
-		maxRtt: exercised(
-			duration(
-				'The same as `--max-rtt`: the p99 round trip has to stay below this when idle, after any single failure and under load.',
-			).optional(),
-		),
-		lines: exercised(
-			z
-				.array(
-					text(
-						'`<metric>: <statistic> <relation> <quantity>`, such as `rtt: p99 < 2ms` (in quotes).',
-					),
-				)
-				.max(50)
-				.meta({
-					description:
-						'Further limits. A line replaces the profile’s line for the same metric and statistic.',
-				})
-				.optional(),
-		),
-	})
-	.meta({description: 'What the cluster has to survive, and limits for its network.'});
+	),
+	lines: exercised(
+		z
+			.array(
+				text(
+					'`<metric>: <statistic> <relation> <quantity>`, such as `rtt: p99 < 2ms` (in quotes).',
+				),
+			)
+			.max(50)
+			.describe(
+				'Further limits. A line replaces the profile’s line for the same metric and statistic.',
+			),
+	),
+});
 
-export const designSchema = z
-	.strictObject({
-		schemaVersion: exercised(
-			withoutWork(
-				z.literal([1, 2], {error: '2, or 1 for an older design'}).meta({
-					description:
-						'The version of this format. Write 2. A design of version 1 is read as if it had its stack’s `profile`.',
-				}),
+export const designSchema = section(
+	'A cluster’s network, written by hand: what is bought, plugged, tunnelled and run on it.',
+	{
+		schemaVersion: required(
+			exercised(
+				withoutWork(
+					z
+						.literal([1, 2], {error: '2, or 1 for an older design'})
+						.describe(
+							'The version of this format. Write 2. A design of version 1 is read as if it had its stack’s `profile`.',
+						),
+				),
 			),
 		),
-		name: asDescription(thingName.meta({description: 'The design’s name in reports and labels.'})),
-		title: asDescription(text('The design in one line. Default: its name.').optional()),
-		builtBy: asDescription(text('Who built it, and when.').optional()),
+		name: required(asDescription(thingName.describe('The design’s name in reports and labels.'))),
+		title: asDescription(text('The design in one line. Default: its name.')),
+		builtBy: asDescription(text('Who built it, and when.')),
 		quote: asDescription(
-			z
-				.strictObject({
-					price: price('What all parts together cost, such as `73900 EUR`.'),
-				})
-				.meta({
-					description:
-						'A vendor’s quote with one total. In reports, it replaces the sum of the parts’ prices. ' +
-						'An edit by Ringproof adds what it lacks, as to any `price`. Update it when you change parts by hand.',
-				})
-				.optional(),
+			section(
+				'A vendor’s quote with one total. In reports, it replaces the sum of the parts’ prices. ' +
+					'An edit by Ringproof adds what it lacks, as to any `price`. Update it when you change parts by hand.',
+				{
+					price: required(price('What all parts together cost, such as `73900 EUR`.')),
+				},
+			),
 		),
 		assumptions: asDescription(
 			z
@@ -147,73 +134,47 @@ export const designSchema = z
 					}),
 				)
 				.max(50)
-				.meta({description: 'Assumptions, repeated in reports.'})
-				.optional(),
+				.describe('Assumptions, repeated in reports.'),
 		),
-		unconfirmed: exercised(withoutWork(unconfirmedSchema).optional()),
-		sites: z
-			.record(thingName, siteSchema)
-			.meta({description: 'Places that fail as a whole.'})
-			.optional(),
-		providers: z
-			.record(deviceName, providerSchema)
-			.meta({description: 'Hosting companies’ networks.'})
-			.optional(),
-		servers: z.record(deviceName, serverSchema).meta({description: 'The servers.'}),
-		arrays: z.record(deviceName, arraySchema).meta({description: 'Storage arrays.'}).optional(),
-		switches: z
-			.record(deviceName, switchSchema)
-			.meta({description: 'Layer-2 switches.'})
-			.optional(),
-		cables: z.record(thingName, cableSchema).meta({description: 'Cables.'}).optional(),
-		uplinks: z
-			.record(thingName, uplinkSchema)
-			.meta({description: 'Lines into providers’ networks.'})
-			.optional(),
-		overlays: z.record(thingName, overlaySchema).meta({description: 'Tunnel networks.'}).optional(),
-		pings: exercised(withoutWork(pingsSchema).optional()),
+		unconfirmed: exercised(withoutWork(unconfirmedSchema)),
+		sites: z.record(thingName, siteSchema).describe('Places that fail as a whole.'),
+		providers: z.record(deviceName, providerSchema).describe('Hosting companies’ networks.'),
+		servers: required(z.record(deviceName, serverSchema).describe('The servers.')),
+		arrays: z.record(deviceName, arraySchema).describe('Storage arrays.'),
+		switches: z.record(deviceName, switchSchema).describe('Layer-2 switches.'),
+		cables: z.record(thingName, cableSchema).describe('Cables.'),
+		uplinks: z.record(thingName, uplinkSchema).describe('Lines into providers’ networks.'),
+		overlays: z.record(thingName, overlaySchema).describe('Tunnel networks.'),
+		pings: exercised(withoutWork(pingsSchema)),
 		hosts: z
 			.record(deviceName, hostSchema)
-			.meta({
-				description:
-					'What the servers’ names resolve to. Default: the addresses of the first corosync link, unchecked.',
-			})
-			.optional(),
+			.describe(
+				'What the servers’ names resolve to. Default: the addresses of the first corosync link, unchecked.',
+			),
 		power: z
 			.record(thingName, powerFeedSchema)
-			.meta({description: 'Power feeds. Each device names its own under `power`.'})
-			.optional(),
+			.describe('Power feeds. Each device names its own under `power`.'),
 		sharedRisks: z
 			.record(thingName, sharedRiskSchema)
-			.meta({description: 'Further components that fail together.'})
-			.optional(),
-		reliability: withoutWork(reliabilityDefaultsSchema).optional(),
-		times: withoutWork(timesSchema).optional(),
-		stack: stackSchema,
+			.describe('Further components that fail together.'),
+		reliability: withoutWork(reliabilityDefaultsSchema),
+		times: withoutWork(timesSchema),
+		stack: required(stackSchema),
 		addresses: z
 			.record(thingName, floatingAddressSchema)
-			.meta({description: 'Addresses that move from server to server.'})
-			.optional(),
-		services: z
-			.record(thingName, serviceSchema)
-			.meta({description: 'Virtual machines and containers.'})
-			.optional(),
-		traffic: trafficSchema.optional(),
-		requirements: withoutWork(requirementsSchema).optional(),
+			.describe('Addresses that move from server to server.'),
+		services: z.record(thingName, serviceSchema).describe('Virtual machines and containers.'),
+		traffic: trafficSchema,
+		requirements: withoutWork(requirementsSchema),
 		acceptRegressions: asDescription(
 			z
 				.record(
 					z.string().max(1000),
 					text('Why it is accepted.').regex(/^$|\S/, {error: 'a reason'}),
 				)
-				.meta({
-					description:
-						'Regressions that this edit accepts, by the lines that a comparison prints, each with a reason. An entry counts only while the baseline lacks it.',
-				}),
-		).optional(),
-	})
-	.meta({
-		title: 'Ringproof design',
-		description:
-			'A cluster’s network, written by hand: what is bought, plugged, tunnelled and run on it.',
-	});
+				.describe(
+					'Regressions that this edit accepts, by the lines that a comparison prints, each with a reason. An entry counts only while the baseline lacks it.',
+				),
+		),
+	},
+).meta({title: 'Ringproof design'});

@@ -12,6 +12,7 @@ import {
 
 export {
 	bool,
+	choice,
 	deviceName,
 	duration,
 	rate,
@@ -25,6 +26,7 @@ export {
 	wholeNumber,
 } from '../../../core/fields.ts';
 import {asDescription, withoutWork} from './key-effects.ts';
+import {section} from '../../../core/section.ts';
 
 /** An IPv4 or IPv6 address with its prefix length. The longest form ends in an IPv4 address. The compiler of the network checks the digits. */
 const ADDRESS_WITH_PREFIX: WrittenForm = {
@@ -54,7 +56,7 @@ export const subnet = (description: string) => form(SUBNET, description);
 
 /** The rent of a server, an uplink or a leased line. */
 export const monthlyPrice = notJudged(
-	withoutWork(z.number().min(0).meta({description: 'What it costs a month, in euro.'}).optional()),
+	withoutWork(z.number().min(0).describe('What it costs a month, in euro.')),
 );
 
 /** The `price` of a part. `compilePrices` finds it in every section of the design. */
@@ -62,7 +64,7 @@ export const purchasePrice = asDescription(
 	price(
 		'What it costs to buy, such as `4200 EUR`. Write `0 EUR` for what you already own. ' +
 			'An edit by Ringproof adds what the amount lacks, as in `4200 EUR + 64 GiB of memory`, until you write the new price.',
-	).optional(),
+	),
 );
 
 /** A name that exists only in the design, such as that of a site, provider, cable or overlay. */
@@ -104,28 +106,34 @@ export const corosyncFlag = (description: string) =>
 		.union([z.boolean(), z.literal([0, 1, 'yes', 'no', 'on', 'off'])], {
 			error: '`true` or `false` (or corosync’s own 1, 0, yes, no, on, off)',
 		})
-		.meta({description});
+		.describe(description);
 
 /** The schema of a VLAN tag. IEEE 802.1Q reserves 0 and 4095. */
 export const vlanTag = (description: string) => wholeNumber(description, {min: 1, max: 4094});
 
-export const portVlansSchema = z
-	.strictObject({
-		untagged: exercised(
-			vlanTag('The VLAN of frames without a tag. Default: they are dropped.').optional(),
-		),
+export const portVlansSchema = section(
+	'What passes the port: an access port has `untagged` only, a trunk has `tagged`.',
+	{
+		untagged: exercised(vlanTag('The VLAN of frames without a tag. Default: they are dropped.')),
 		tagged: exercised(
 			z
-				.union([z.literal('all'), z.array(wholeNumber('A VLAN.', {min: 1, max: 4094})).max(4094)], {
+				.union([z.literal('all'), z.array(vlanTag('A VLAN.')).max(4094)], {
 					error: '`all`, or a list of VLANs from 1 to 4094',
 				})
-				.meta({description: 'The VLANs whose frames pass with their tag. Default: none.'})
-				.optional(),
+				.describe('The VLANs whose frames pass with their tag. Default: none.'),
 		),
-	})
-	.meta({
-		description: 'What passes the port: an access port has `untagged` only, a trunk has `tagged`.',
-	});
+	},
+);
 
 export const mtuBytes = (description: string) =>
 	wholeNumber(`${description} In bytes.`, {min: 576, max: 65_535});
+
+/** A list of one to `most` entries. `noun` names one of them in an error. */
+export const listOf = <Entry extends z.ZodType>(entry: Entry, noun: string, most: number) =>
+	z
+		.array(entry)
+		.min(1, {error: `at least one ${noun}`})
+		.max(most, {error: `at most ${most} ${noun}s`});
+
+/** The site of a server, a switch or an array. */
+export const siteName = exercised(reference('Its site: a name under `sites`.'));

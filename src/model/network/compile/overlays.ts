@@ -32,8 +32,11 @@ export function compileOverlays(
 	);
 }
 
-/** The features that only some kinds of tunnel have, all turned off. A kind's `resolve` overrides those that it has. */
+/** What holds for most kinds of tunnel. A kind's `resolve` overrides those in which it differs. */
 const FEATURE_DEFAULTS = {
+	relays: [],
+	splitsLargePackets: true,
+	honoursDontFragment: false,
 	bfd: null,
 	padding: null,
 	hasSparePaths: false,

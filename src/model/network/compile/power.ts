@@ -20,12 +20,12 @@ export function compilePower(compilation: Compilation, drafts: DraftDevices): re
 			});
 		}
 		const plugged = devices.filter(device => supplies.get(device)?.includes(name) === true);
-		const [site = null, ...otherSites] = new Set(plugged.map(device => device.site));
+
 		return {
 			id: name,
 			title: feed.title ?? name,
 			kind: feed.kind ?? 'ups',
-			site: otherSites.length === 0 ? site : null,
+
 			domain: `shared-risk:${name}`,
 			devices: plugged.map(({id}) => id),
 		};

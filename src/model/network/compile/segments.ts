@@ -181,19 +181,13 @@ function endPorts(device: Exclude<AnyDevice, AnySwitch>): readonly AnyPort[] {
 function segmentOf(devices: Devices, group: Group): Segment {
 	const {ports} = group;
 	const switches = [...group.switches.keys()];
-	const cables = [...group.cables.keys()];
+
 	const overlays = [...group.overlays];
 	return {
 		id: segmentId(group),
 		ports,
 		switches: switches.map(({id}) => id),
 		overlay: overlays[0]?.id ?? null,
-		carriesMulticast:
-			switches.every(device => device.carriesMulticast) &&
-			overlays.every(overlay => overlay.carriesMulticast) &&
-			cables.every(
-				({impairment}) => !impairment.aToB.blocksMulticast && !impairment.bToA.blocksMulticast,
-			),
 		subnets: subnetsOf(devices, ports),
 	};
 }

@@ -2,7 +2,12 @@
 import {suggest} from '../../../core/nearest.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import {PROVIDER_PRESETS, type ProviderPreset} from '../../design/presets/providers.ts';
-import {FAILURE_CLASSES, PURPOSES, type PurposeName} from '../../design/presets/purposes.ts';
+import {
+	FAILURE_CLASSES,
+	HA_BACK_WITHIN,
+	type PurposeName,
+	PURPOSES,
+} from '../../design/presets/purposes.ts';
 import {isPlaceholder} from '../../design/reason.ts';
 import type {Cluster} from '../cluster.types.ts';
 import {listAcceptableFailureIds} from '../failure-ids.ts';
@@ -37,7 +42,7 @@ export function compileSurvival(compilation: Compilation, parts: Parts): Surviva
 			...survive,
 		},
 		...(written.length > 0 && {written}),
-		backWithinMs: parseDurationMs(PURPOSES[name].backWithin) ?? 0,
+		backWithinMs: parseDurationMs(PURPOSES[name].backWithin ?? HA_BACK_WITHIN) ?? 0,
 		...(ownLimits.length > 0 && {ownBackWithinMs: Math.min(...ownLimits)}),
 		accepted,
 	});

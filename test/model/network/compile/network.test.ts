@@ -67,15 +67,6 @@ test('a switch joins its cables into one segment, each uplink is one of its own,
 	]);
 });
 
-test('a segment carries multicast only where every switch and cable of it does', t => {
-	const carries = (network: ReturnType<typeof completeNetwork>) =>
-		network.segments.find(({id}) => id === 'switch:sw')?.carriesMulticast;
-	t.true(carries(completeNetwork()));
-	t.false(carries(changed('sw: {site: dc}', 'sw: {site: dc, multicast: false}')));
-	t.false(carries(changed('[a.eth1, sw]', '[a.eth1, sw], multicast: false')));
-	t.false(carries(changed('[a.eth1, sw]', '[a.eth1, sw], reverse: {multicast: false}')));
-});
-
 test('an uplink takes the preset’s values, the provider’s over them, its own over those, the reverse last', t => {
 	const network = changed(
 		'hoster: {preset: routed, site: dc}',
