@@ -124,21 +124,31 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 			head,
 			inLabLines(result, screen),
 			...detailBlocks(result, screen),
-			...blockLines(undecidedBlocks(result), screen),
+			undecidedLines(result, screen),
 		]);
 	}
-	const closing = closingLines(result, options, screen);
 	if (result.named === true && result.verdict === 'inconclusive') {
 		return blocksText([
 			...tests,
 			namedScenarios,
 			dimmed(`${capital(triedText(result))}. ${notJudgedText(result)}`, screen),
-			closing,
+			closingLines(result, options, screen),
 		]);
 	}
+	return verdictScreen(result, options, {tests, namedScenarios});
+}
+
+function verdictScreen(
+	result: Result,
+	options: TerminalOptions,
+	{tests, namedScenarios}: {readonly tests: readonly Lines[]; readonly namedScenarios: Lines},
+): string {
+	const screen = screenOf(options);
+	const undecided = undecidedLines(result, screen);
 	const head = [
 		...headline(result, screen),
-		...scoreCapLines(result, screen),
+		// The lines on the exit code name the same doubt.
+		...(undecided.length === 0 ? scoreCapLines(result, screen) : []),
 		...guessLines(result, screen),
 	];
 	// The answers cover all failures, so a run of named scenarios leaves them out.
@@ -150,22 +160,34 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 					...pingLines(result, screen),
 					...dependenceLines(result, screen),
 				];
-	const upper =
-		result.named === true
-			? [...tests, namedScenarios, head]
-			: [head, ...tests, answers, inLabLines(result, screen), ...failureBlocks(result, screen)];
-	const endingWith = (last: Lines): string =>
+	const steps = stepLines(result, screen);
+	const conclusion = [...conclusionLines(result, screen), ...noteLines(result, screen)];
+	const compose = (last: Lines, join: Join): string =>
 		blocksText([
-			...upper,
-			stepLines(result, screen),
-			...blockLines(undecidedBlocks(result), screen),
-			[...conclusionLines(result, screen), ...noteLines(result, screen), ...last],
+			...(result.named === true
+				? [...tests, namedScenarios, head]
+				: [
+						...join([head, ...tests], answers),
+						inLabLines(result, screen),
+						...failureBlocks(result, screen),
+					]),
+			...(undecided.length === 0
+				? join([steps], [...conclusion, ...last])
+				: [steps, undecided, [...conclusion, ...last]]),
 		]);
-	const text = endingWith(closing);
-	return scrolls(text) ? endingWith(closingWithVerdict(result, options, screen)) : text;
+	const text = compose(closingLines(result, options, screen), apart);
+	return scrolls(text) ? compose(closingWithVerdict(result, options, screen), close) : text;
 }
 
-/** The verdict with its score, its evidence, and the columns that both leave free. */
+/** Adds lines to blocks. A screen that scrolls saves the empty line where marks or an indent set them apart. */
+type Join = (blocks: readonly Lines[], next: Lines) => readonly Lines[];
+
+const apart: Join = (blocks, next) => [...blocks, next];
+
+const close: Join = (blocks, next) =>
+	blocks.length === 1 ? [[...blocks.flat(), ...next]] : apart(blocks, next);
+
+/** The verdict, its score, its evidence, and the columns that verdict and evidence leave free. */
 function headlineParts(result: Result, screen: Screen) {
 	const {verdict, engine, scenarios} = result;
 	const isClean = foundNoFlaw(result) && listOpenFindings(result).length === 0;
@@ -178,32 +200,31 @@ function headlineParts(result: Result, screen: Screen) {
 	const evidence =
 		(isPartlyInLab ? 'partly in the lab' : EVIDENCE_TAGS[engine.evidence]) +
 		(isSkewed ? ' on a busy host' : '');
-	const start = tinted(isClean ? 'pass' : VERDICT_TONES[verdict], screen).bold(word) + points;
-	return {start, evidence, spare: screen.width - word.length - points.length - evidence.length};
+	const painted = tinted(isClean ? 'pass' : VERDICT_TONES[verdict], screen).bold(word);
+	return {painted, points, evidence, spare: screen.width - word.length - evidence.length};
 }
 
 /** Renders the verdict's headline. A title that does not fit into it goes beneath. */
 function headline(result: Result, screen: Screen): Lines {
-	const {start, evidence, spare} = headlineParts(result, screen);
-	const room = spare - 4;
+	const {painted, points, evidence, spare} = headlineParts(result, screen);
+	const start = painted + points;
+	const tag = screen.paint.dim(evidence);
+	const room = spare - points.length - 4;
 	const [title = '', more] = hanging('', result.design.title, {
 		...screen,
 		width: Math.max(1, room),
 	});
 	if (room > 0 && more === undefined) {
-		return [`${start}  ${title.padEnd(room)}  ${screen.paint.dim(evidence)}`];
+		return [`${start}  ${title.padEnd(room)}  ${tag}`];
 	}
 	return [
-		...(spare < 2 ? [start, screen.paint.dim(evidence)] : reminder(result, screen)),
+		...(room < -2 ? [start, tag] : [`${start}  ${tag}`]),
 		...clipped(hanging('', result.design.title, screen), TITLE_LINES_MAX, screen),
 	];
 }
 
-/** Repeats the verdict at the end of a long screen, without the design's title. */
-function reminder(result: Result, screen: Screen): Lines {
-	const {start, evidence, spare} = headlineParts(result, screen);
-	return [spare < 2 ? start : `${start}  ${screen.paint.dim(evidence)}`];
-}
+const undecidedLines = (result: Result, screen: Screen): Lines =>
+	blockLines(undecidedBlocks(result), screen).flat();
 
 const scoreCapLines = (result: Result, screen: Screen): Lines =>
 	dimmed(explainScoreCap(result) ?? '', screen);
@@ -263,16 +284,18 @@ function pointerLines(pointers: readonly Pointer[], {paint, width}: Screen): Lin
 const closingLines = (result: Result, options: TerminalOptions, screen: Screen): Lines =>
 	pointerLines(listPointers(result, options), screen);
 
-/** The end of a long screen. The last pointer stands beside the repeated verdict if it has room there. */
+/** The end of a long screen repeats the verdict, with a pointer beside it if that has room. A report has all that `--verbose` shows. */
 function closingWithVerdict(result: Result, options: TerminalOptions, screen: Screen): Lines {
-	const pointers = listPointers(result, options);
+	const pointers = listPointers(result, options).filter(
+		([label]) => label !== 'Details:' || options.reportPath === null,
+	);
 	const last = pointers.slice(-1);
-	const {spare} = headlineParts(result, screen);
-	const verdict = reminder(result, screen);
+	const {painted, evidence, spare} = headlineParts(result, screen);
+	const verdict = spare < 2 ? painted : `${painted}  ${screen.paint.dim(evidence)}`;
 	return widthOf(last) + POINTER_GAP.length + 2 <= spare
 		? [
-				[...verdict, ...pointerLines(last, screen)].join(POINTER_GAP),
+				[verdict, ...pointerLines(last, screen)].join(POINTER_GAP),
 				...pointerLines(pointers.slice(0, -1), screen),
 			]
-		: [...verdict, ...pointerLines(pointers, screen)];
+		: [verdict, ...pointerLines(pointers, screen)];
 }

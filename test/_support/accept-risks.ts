@@ -14,7 +14,7 @@ export function withPrintedAcceptance(
 ) {
 	const screen = terminalSummary(result, {width: 80, colour: false, reportPath: null});
 	const [, printed] =
-		/in\s+the\s+design:\n((?: {4}(?:lines|survive|accept| ).*\n)+)/.exec(screen) ?? [];
+		/add\s+under\s+`requirements`:\n((?: {2}(?:lines|survive|accept| ).*\n)+)/.exec(screen) ?? [];
 	if (printed === undefined) {
 		return null;
 	}

@@ -83,15 +83,18 @@ test('backups stop with their server, and are then no longer among what is not j
 	t.notRegex(describeLimits(result).join(), /backups/);
 });
 
-test('backups on a server that has the guests’ disks are named beside the disks that are not judged', t => {
+test('backups on a server that has the guests’ disks are named among what is not judged', t => {
 	const limitsWith = (to: string, sections: object = {}): string =>
 		describeLimits(checkPair({...sections, traffic: {...PAIR.traffic, backup: {to}}})).join();
 	const onShare = {
 		stack: {...PAIR.stack, nfs: {vms: {server: 'vote', clients: ['n1', 'n2'], over: 'vmbr0'}}},
 		services: {books: {...GUEST, server: 'n1', storage: 'nfs:vms'}},
 	};
-	t.regex(limitsWith('vote', onShare), /disks \(guests and their backups share those of vote\)/);
-	t.regex(limitsWith('n2'), /their backups share those of n2\)/);
+	t.regex(
+		limitsWith('vote', onShare),
+		/the disks of vote, which hold both guests and their backups/,
+	);
+	t.regex(limitsWith('n2'), /the disks of n2, which hold both/);
 	t.notRegex(limitsWith('vote'), /backups/);
 });
 
@@ -193,6 +196,13 @@ test('what is not judged has only what applies', t => {
 	);
 });
 
+test('what is never judged stands once in the report, and not on the screen', async t => {
+	const proof = check(JSON.stringify(PAIR));
+	const general = /disks, the whole site, the router 10\.0\.0\.1 or the users’ own switch/g;
+	t.is((await report(proof, 'markdown')).match(general)?.length, 1);
+	t.notRegex(screenOf(proof.result), /disks|site|router|own switch/);
+});
+
 test('users of a public subnet in a private network depend on a route that is not judged', t => {
 	const design = readFileSync('test/fixtures/reality/owners/r01-hetzner-auction-ceph.yaml', 'utf8');
 	t.regex(screenOf(check(design).result), /the route from the internet into vswitch-public\./);
@@ -207,7 +217,7 @@ test('guests in a split network are lost from the other side, and those behind a
 
 test('a saved run of an earlier release does not say what was not judged', t => {
 	const older = {...pair, notJudged: [], cards: undefined};
-	t.regex(screenOf(pair), /Not judged: disks; backups, power and a second site/);
+	t.regex(screenOf(pair), /Not judged: backups and power \(none is described\)/);
 	t.notRegex(screenOf(older), /Not judged/);
 });
 
@@ -255,7 +265,7 @@ test('advice says where its all-clear ends (long)', async t => {
 		JSON.stringify({...PAIR, stack: {...PAIR.stack, corosync: WITHOUT_QDEVICE}}),
 	);
 	t.true(advice.turning.length > 0);
-	t.regex(advice.limits.at(-1) ?? '', /^Not judged: disks; backups/);
+	t.regex(advice.limits.at(-1) ?? '', /^Not judged: backups and power/);
 });
 
 test('when no node is left, neither quorum nor a disk is the cause', t => {

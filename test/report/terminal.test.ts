@@ -66,6 +66,14 @@ test('every finding that blocks is shown, and a long screen repeats the verdict'
 	t.is(terminalSummary(short, options).match(/Not ready/g)?.length, 1);
 });
 
+test('the last line of a long screen has the verdict, its evidence and the report', t => {
+	const reasons = Array.from({length: 30}, (_, index) => `Reason ${String(index + 1)}.`);
+	const long = completeResult({...result, reasons, findings: undefined, nextSteps: undefined});
+	const reportPath = 'reports/runs/latest/report.html';
+	const text = terminalSummary(long, {width: 80, colour: false, reportPath});
+	t.regex(text, /\n {2}Not ready {2}[a-z ]+ {4}Report: reports\S+\n$/);
+});
+
 test('no risk is left out, however many there are', t => {
 	const findings = Array.from({length: 30}, (_, index) => ({
 		...DRAFT_DEFAULTS,

@@ -34,8 +34,7 @@ export function conclusionLines(result: Result, screen: Screen): Lines {
 function linesOf({number, text, purchase, why, tone, drawback}: ShownStep, screen: Screen): Lines {
 	const inner = {...screen, width: screen.width - INDENT.length};
 	return [
-		...hanging(`${number}.`.padEnd(INDENT.length), text, screen),
-		...hanging(INDENT, purchase ?? '', screen),
+		...hanging(`${number}.`.padEnd(INDENT.length), `${text} ${purchase ?? ''}`.trim(), screen),
 		...(tone === undefined ? dimmed(why ?? '', inner) : marked(tone, why ?? '', inner)).map(
 			line => INDENT + line,
 		),

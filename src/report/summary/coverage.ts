@@ -7,6 +7,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {listLostDataGuesses} from '../../model/workload/traffic/replica-age.ts';
 import type {ReportInput} from '../report.types.ts';
 import {failuresText, partName} from '../failures/failure-names.ts';
+import {describeNeverJudged} from './limits.ts';
 
 /** Open questions of an import first, since they can turn the verdict. */
 export function listReportAssumptions({network, result}: ReportInput): readonly string[] {
@@ -45,6 +46,7 @@ export function untestedOf({result, network, exploration}: ReportInput): readonl
 			? ['Whether users reach the guests: the design has no guest network.']
 			: []),
 		...describeUntestedLines(network),
+		...describeNeverJudged(result),
 		'NIC drivers, switch firmware, the speed of disks, and traffic that the design does not describe.',
 	];
 }

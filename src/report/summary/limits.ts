@@ -4,11 +4,21 @@ import {gistOf, type WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {NotJudged} from '../../judge/scoring/impact.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
-/** What a design could describe and does not, in the order of the line. */
-const UNDESCRIBED: Readonly<Record<string, string>> = {
-	backups: 'backups',
-	power: 'power',
-	site: 'a second site',
+/** The words for each kind of entry in `notJudged`, given its names. */
+type Words = Readonly<Record<string, (names: string) => string>>;
+
+const PARTICULAR: Words = {
+	'separate-backups': names => `the disks of ${names}, which hold both guests and their backups`,
+	'other-power': () => 'any undescribed power',
+	'power-of': names => `the power of ${names}`,
+	'public-subnet': names => `the route from the internet into ${names}`,
+};
+
+const GENERAL: Words = {
+	disks: () => 'disks',
+	site: () => 'the whole site',
+	router: names => `the router ${names}`.trim(),
+	'users-switch': () => 'the users’ own switch',
 };
 
 type Scoped = WithFindings & Pick<Result, 'notJudged' | 'cards' | 'migrated'>;
@@ -33,29 +43,24 @@ function describeEndedSupport(result: Scoped): string | null {
 	return finding === undefined ? null : gistOf(finding, result);
 }
 
+/** Names only what this design leaves open. What holds for nearly every design is in `describeNeverJudged`. */
 function describeNotJudged({notJudged, cards}: Scoped): string | null {
-	const find = (what: string): NotJudged | undefined => notJudged.find(item => item.what === what);
-	const undescribed = notJudged.flatMap(({what}) => UNDESCRIBED[what] ?? []);
-	const unpowered = find('power-of');
-	const shared = find('separate-backups');
+	const undescribed = notJudged.flatMap(({what}) =>
+		['backups', 'power'].includes(what) ? what : [],
+	);
 	const parts = [
-		find('disks') &&
-			`disks${shared ? ` (guests and their backups share those of ${listed(shared.names ?? [])})` : ''}`,
-		undescribed.length > 0 && `${joined(undescribed)} (none is described)`,
-		find('other-power') && 'any undescribed power',
-		unpowered && `the power of ${listed(unpowered.names ?? [])}`,
-		joined(notJudged.flatMap(nameAccess)),
-		cards?.areUnknown === true && 'network cards',
-	].filter(Boolean);
+		...(undescribed.length > 0 ? [`${joined(undescribed)} (none is described)`] : []),
+		...nameUnjudged(notJudged, PARTICULAR),
+		...(cards?.areUnknown === true ? ['network cards'] : []),
+	];
 	return parts.length === 0 ? null : `Not judged: ${parts.join('; ')}.`;
 }
 
-function nameAccess({what, names = []}: NotJudged): readonly string[] {
-	if (what === 'router') {
-		return [['the router', ...names].join(' ')];
-	}
-	if (what === 'public-subnet') {
-		return [`the route from the internet into ${listed(names)}`];
-	}
-	return what === 'users-switch' ? ['the users’ own switch'] : [];
+/** The entry in the report's list of what was not tested. */
+export function describeNeverJudged({notJudged}: Pick<Result, 'notJudged'>): readonly string[] {
+	const parts = nameUnjudged(notJudged, GENERAL);
+	return parts.length === 0 ? [] : [`The failure of ${joined(parts, 'or')}.`];
 }
+
+const nameUnjudged = (items: readonly NotJudged[], words: Words): readonly string[] =>
+	items.flatMap(({what, names = []}) => words[what]?.(listed(names)) ?? []);

@@ -38,6 +38,8 @@ export type ShownStep = {
 	readonly drawback: string | null;
 };
 
+type AfterSteps = NonNullable<Result['afterNeededSteps']>;
+
 type OptionalRemedy = {readonly text: string; readonly line: string};
 
 export type ShownSteps = {
@@ -95,12 +97,7 @@ export function shownSteps(result: Result): ShownSteps {
 				? blockersLeft.map(
 						finding => `Ringproof knows no repair for this: ${mainText(finding, result)}`,
 					)
-				: [
-						...outcomeOf(result),
-						...describeOutagesLeft(
-							result.afterNeededSteps?.blocker === null ? result.afterNeededSteps.outagesLeft : [],
-						),
-					]),
+				: describeOutcome(result)),
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
@@ -321,26 +318,33 @@ function benefitText(result: Result, {findings, stillLost = []}: NextStep): stri
 	return rows.length > 0 ? `It helps if ${partsText(rows, result.consequences)} fails.` : null;
 }
 
-function outcomeOf({afterNeededSteps: after, engine}: Result): readonly string[] {
+/** What the design is after the needed steps, and what can still take most guests then, in one paragraph. */
+function describeOutcome(result: Result): readonly string[] {
+	const after = result.afterNeededSteps;
 	if (after === undefined) {
 		return [];
 	}
+	const outages = describeOutagesLeft(after.blocker === null ? after.outagesLeft : []);
+	return [[outcomeOf(after, result), ...outages].join(' ')];
+}
+
+function outcomeOf(after: AfterSteps, {engine}: Result): string {
 	if (after.isUncertain === true) {
-		return [`That may not be enough, so prove it again: ${after.blocker}`];
+		return `That may not be enough, so prove it again: ${after.blocker}`;
 	}
 	if (after.blocker !== null) {
-		return [`That is not enough: ${after.blocker}`];
+		return `That is not enough: ${after.blocker}`;
 	}
 	if (after.evidence === 'simulated') {
-		const risks = after.risks === 0 ? '' : ', and the other risks are yours to decide';
-		return [`Then it is ready${twoMsClause(after) ?? risks}.`];
+		const risks = after.risks === 0 ? '' : ', with risks to decide';
+		return `Then it is ready${twoMsClause(after) ?? risks}.`;
 	}
 	const caveat =
 		engine.kind === 'static' ? '' : ' The steps were only forecast, so prove it again.';
-	return [`Then it has no fatal flaw by the forecast${twoMsClause(after) ?? ''}.${caveat}`];
+	return `Then it has no fatal flaw by the forecast${twoMsClause(after) ?? ''}.${caveat}`;
 }
 
-function twoMsClause(after: NonNullable<Result['afterNeededSteps']>): string | null {
+function twoMsClause(after: AfterSteps): string | null {
 	if (after.missesTwoMs === true) {
 		return `, but misses ${TARGET_RTT_MS} ms`;
 	}

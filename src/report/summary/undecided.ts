@@ -7,7 +7,7 @@ import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {listUndecidedAnswers} from '../../judge/scoring/undecided.ts';
 import {REASON_PLACEHOLDER} from '../../model/design/reason.ts';
-import {commands, section, text} from '../document/blocks.ts';
+import {commands, text} from '../document/blocks.ts';
 import type {Blocks} from '../document/document.types.ts';
 
 /** Returns no blocks unless the answers on latency, quorum or split brain decide the exit code. */
@@ -39,11 +39,11 @@ export function offerToAccept(title: string, findings: readonly Finding[]): Bloc
 	const lines = formatEntriesToAccept(findings);
 	const others = findings.filter(({toAccept}) => toAccept === undefined);
 	const part = others.length === 0 ? 'that' : 'part of that';
-	const offers = [
-		...(lines.length === 0 ? [] : [text(`To accept ${part}, ${ADD}`), commands(lines)]),
-		...others.flatMap(({acceptance}) => (acceptance === undefined ? [] : [text(acceptance)])),
+	return [
+		text(lines.length === 0 ? `${title}.` : `${title}. To accept ${part}, ${ADD}`),
+		lines.length === 0 ? null : commands(lines),
+		...others.map(({acceptance}) => text(acceptance ?? null)),
 	];
-	return [offers.length === 0 ? text(`${title}.`) : section(title, ...offers)];
 }
 
 /** The same for one finding, as plain text. It is `null` if the finding cannot be accepted. */
@@ -54,7 +54,7 @@ export function describeHowToAcceptFinding(finding: Finding): string | null {
 		: [`To accept it, ${ADD}`, ...lines].join('\n');
 }
 
-const ADD = 'add this under `requirements` in the design:';
+const ADD = 'add under `requirements`:';
 
 function formatEntriesToAccept(findings: readonly Finding[]): readonly string[] {
 	const all = findings.flatMap(({toAccept}) => toAccept ?? []);

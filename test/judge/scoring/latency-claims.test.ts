@@ -113,8 +113,9 @@ test('a ready design with unknown latency scores below 80 everywhere, and the sc
 	);
 	t.regex(
 		terminalSummary(result, {width: 120, colour: false, reportPath: null}),
-		/below 80 while latency is unknown/,
+		/Exit code 2: latency is unknown/,
 	);
+	t.regex(explainScoreCap(result) ?? '', /below 80 while latency is unknown/);
 	t.is(capScore(result), result);
 	t.true(judge({network, runs}).score >= 80, 'the search for repairs does not see the band');
 	t.is((await advise(text, {seed: 1})).advice.score, result.score);

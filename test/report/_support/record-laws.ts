@@ -202,13 +202,16 @@ function checkAllClears(result: Result, screen: string): readonly string[] {
 				rows.filter(({id}) => id.startsWith(`${kind}:`)).length !== Number(count),
 		),
 	);
+	const saysWhereItEnds =
+		!result.notJudged.some(({what}) => what === 'backups') ||
+		screen.includes('Not judged: backups');
 	return [
 		...miscounted.map(({cells}) => `miscounted: ${cells.join(' | ')}`),
 		...[...screen.matchAll(/one of (\d+) parts/g)].flatMap(([words, count]) =>
 			Number(count) === parts.length ? [] : words,
 		),
 		...(/any other|any one part|Nothing more|No further|No part/.exec(screen) ?? []),
-		...(screen.includes('Not judged: disks') ? [] : ['the screen does not say where it ends']),
+		...(saysWhereItEnds ? [] : ['the screen does not say where it ends']),
 	];
 }
 
