@@ -1,7 +1,7 @@
 /** docs/reference/checks.md: every check with its id, as reports, JUnit and `advise` name it. */
 import {CHECKS} from '../../src/judge/checks/index.ts';
 import {groupBy} from '../../src/core/group-by.ts';
-import {CATEGORY_WORDS} from '../../src/report/words.ts';
+import {categoryTitle} from '../../src/report/words.ts';
 import {section} from './reference-page.ts';
 
 const INTRODUCTION = `# Checks
@@ -15,7 +15,7 @@ This page is generated from \`src/judge/checks\` by \`npm run generate\`.
 export function checksPage(): string {
 	const sections = [...groupBy(CHECKS, check => check.category)].map(([category, checks]) =>
 		section(
-			CATEGORY_WORDS[category],
+			categoryTitle(category),
 			['id', 'passes when', 'mandatory', 'source'],
 			checks.map(({id, titles, gate, source}) => [
 				`\`${id}\``,

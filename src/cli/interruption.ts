@@ -3,6 +3,7 @@
  * it ends at once and says how to clean up. SIGTERM counts the same. While there is nothing to clean up, signals keep
  * their own meaning: a simulation that computes is ended on the spot.
  */
+import {once} from 'node:events';
 import {EXIT} from '../core/errors.ts';
 import type {Terminal} from './text/terminal.ts';
 
@@ -46,12 +47,14 @@ export async function interruptible(
 	};
 	try {
 		const running = work({signal, onInterrupt});
-		const code = await Promise.race([running, aborted(signal)]).catch((error: unknown) => {
-			// Work that the interruption cut off fails for that reason alone.
-			if (!signal.aborted) {
-				throw error;
-			}
-		});
+		const code = await Promise.race([running, once(signal, 'abort').then(() => undefined)]).catch(
+			(error: unknown) => {
+				// Work that the interruption cut off fails for that reason alone.
+				if (!signal.aborted) {
+					throw error;
+				}
+			},
+		);
 		if (code !== undefined && !signal.aborted) {
 			return code;
 		}
@@ -65,12 +68,6 @@ export async function interruptible(
 			process.off(name, onSignal);
 		}
 	}
-}
-
-function aborted(signal: AbortSignal): Promise<undefined> {
-	return new Promise(resolve => {
-		signal.addEventListener('abort', () => resolve(undefined));
-	});
 }
 
 /** Resolves when the work has ended, however, or after the limit. */

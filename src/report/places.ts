@@ -11,6 +11,7 @@ import type {CheckResult} from '../judge/scoring/result.types.ts';
 import type {Requirement} from '../model/network/network.types.ts';
 import {parseRequirement} from '../model/network/requirement-line.ts';
 import type {ReportInput} from './report.types.ts';
+import {valueAt} from '../core/shape-problems.ts';
 
 type Places = {
 	readonly place: Place;
@@ -74,7 +75,7 @@ const KEPT_IN: Readonly<Record<string, string>> = {
 function namedThings(design: unknown): ReadonlyMap<string, DocumentPath> {
 	const things = new Map<string, DocumentPath>();
 	for (const [kind, section] of Object.entries(KEPT_IN)) {
-		for (const name of Object.keys(member(design, section) ?? {})) {
+		for (const name of Object.keys(valueAt(design, [section]) ?? {})) {
 			things.set(`${kind}:${name}`, [section, name]);
 			if (!things.has(name)) {
 				things.set(name, [section, name]);
@@ -113,19 +114,11 @@ const METRICS_OF: Readonly<Partial<Record<CheckId, Requirement['metric']>>> = {
 
 /** The design's own limits for the check. */
 function requirementsIn({id}: CheckResult, design: unknown): readonly DocumentPath[] {
-	const lines = Object.values(member(member(design, 'requirements'), 'lines') ?? {});
+	const lines = Object.values(valueAt(design, ['requirements', 'lines']) ?? {});
 	return lines.flatMap((line, index) => {
 		const parsed = parseRequirement(String(line));
 		return 'metric' in parsed && parsed.metric === METRICS_OF[id]
 			? [['requirements', 'lines', index]]
 			: [];
 	});
-}
-
-function member(value: unknown, key: string): object | null {
-	if (typeof value !== 'object' || value === null || !Object.hasOwn(value, key)) {
-		return null;
-	}
-	const found = (value as Record<string, unknown>)[key];
-	return typeof found === 'object' ? found : null;
 }

@@ -79,7 +79,8 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 					active.filter(fault => !isHang(fault)).flatMap(({effects}) => effects),
 				);
 			} else if (event.kind === 'device') {
-				devices.set(event.device, DEVICE_STATES[event.state]);
+				const {device, state} = event;
+				devices.set(device, state === 'killed' || state === 'stopped' ? 'down' : state);
 			} else if (event.kind === 'tunnel') {
 				const tunnel = tunnelKey(event.overlay, event.node, event.peer);
 				downTunnels[event.state === 'down' ? 'add' : 'delete'](tunnel);
@@ -160,13 +161,6 @@ function hungSwitches(network: Network, {targets = [], effects}: FaultEvent): re
 	const named = intersection(silent, targets);
 	return named.length > 0 ? named : silent;
 }
-
-const DEVICE_STATES = {
-	running: 'running',
-	frozen: 'frozen',
-	killed: 'down',
-	stopped: 'down',
-} as const;
 
 /** Returns the same key for both ends of a tunnel, since either end may be the only one to notice that it is down. */
 function tunnelKey(overlay: string, from: string, to: string): string {

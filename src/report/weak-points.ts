@@ -13,24 +13,14 @@ export function weakPoints(network: Network, result: Result): WeakPoints {
 }
 
 /** A site or a shared risk is marked itself; marking each of its devices would say that each alone is a weak point. */
-function partsOf(domain: FailureDomain): readonly string[] {
-	switch (domain.kind) {
-		case 'site':
-		case 'shared-risk': {
-			return [domain.id];
-		}
-		case 'overlay': {
-			return domain.overlays.map(overlay => `overlay:${overlay}`);
-		}
-		case 'cable': {
-			return domain.cables.map(cable => `cable:${cable}`);
-		}
-		case 'device':
-		case 'provider': {
-			return [
-				...domain.devices.map(device => `device:${device}`),
-				...domain.overlays.map(overlay => `overlay:${overlay}`),
-			];
-		}
+function partsOf({id, kind, devices, cables, overlays}: FailureDomain): readonly string[] {
+	if (kind === 'site' || kind === 'shared-risk') {
+		return [id];
 	}
+	return kind === 'cable'
+		? cables.map(cable => `cable:${cable}`)
+		: [
+				...(kind === 'overlay' ? [] : devices).map(device => `device:${device}`),
+				...overlays.map(overlay => `overlay:${overlay}`),
+			];
 }

@@ -1,6 +1,6 @@
 /** The words and figures that all reports share, so that a verdict reads the same everywhere. */
 import {FILL_IN_SUFFIX, isFillIn} from '../engines/interface/fill-in.ts';
-import {counted} from '../core/text.ts';
+import {capital, counted} from '../core/text.ts';
 import type {Category, Status} from '../judge/checks/check.types.ts';
 import type {Evidence} from '../engines/interface/engine.types.ts';
 import type {
@@ -47,16 +47,7 @@ export const VERDICT_MEANINGS: Readonly<Record<Verdict, string>> = {
 	inconclusive: 'A mandatory check was inconclusive; do not sign off on this run.',
 };
 
-export const CATEGORY_WORDS: Readonly<Record<Category, string>> = {
-	latency: 'Latency',
-	quorum: 'Quorum',
-	'split-brain': 'Split brain',
-	redundancy: 'Redundancy',
-	reachability: 'Reachability',
-	storage: 'Storage',
-	recovery: 'Recovery',
-	configuration: 'Configuration',
-};
+export const categoryTitle = (category: Category): string => capital(category.replace('-', ' '));
 
 export const CHECK_STATUS_WORDS: Readonly<Record<Status, string>> = {
 	pass: 'pass',

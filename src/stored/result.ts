@@ -17,46 +17,29 @@ import {RESULT_SCHEMA_VERSION, resultSchema} from '../judge/scoring/result.schem
 import {isMapping} from '../core/ranges.ts';
 
 type Document = Readonly<Record<string, unknown>>;
-type Step = (old: Document) => Document;
-
-/** The migration steps, by the version that each step starts from. */
-const STEPS: ReadonlyMap<unknown, Step> = new Map<unknown, Step>([
-	[1, old => ({...old, schemaVersion: 2, requirements: null})],
-	[
-		2,
-		old => ({
-			...old,
-			schemaVersion: 3,
-			scenarios: addToEachScenario(old['scenarios'], {untrusted: null}),
-		}),
-	],
-	[
-		3,
-		old => ({
-			...old,
-			schemaVersion: 4,
-			consequences: [],
-			requirements: withPurpose(old),
-			scenarios: addToEachScenario(old['scenarios'], {
-				happened: null,
-				expectations: [],
-				standsFor: [],
-			}),
-		}),
-	],
-]);
+/** Gives a result of versions 1 to 3 the fields of version 4. */
+function toVersionFour(old: Document, from: number): Document {
+	const {scenarios} = old;
+	const added = {
+		...(from < 3 && {untrusted: null}),
+		happened: null,
+		expectations: [],
+		standsFor: [],
+	};
+	return {
+		...old,
+		consequences: [],
+		requirements: withPurpose(from === 1 ? {} : old),
+		scenarios: Array.isArray(scenarios)
+			? scenarios.map((scenario: unknown) =>
+					isMapping(scenario) ? {...scenario, ...added} : scenario,
+				)
+			: scenarios,
+	};
+}
 
 function withPurpose({requirements}: Document): unknown {
 	return {profile: '', lines: [], ...(isMapping(requirements) && requirements), purpose: null};
-}
-
-/** Adds to each scenario the fields that the older version did not store. */
-function addToEachScenario(scenarios: unknown, added: Document): unknown {
-	return Array.isArray(scenarios)
-		? scenarios.map((scenario: unknown) =>
-				isMapping(scenario) ? {...scenario, ...added} : scenario,
-			)
-		: scenarios;
 }
 
 const versionFourSchema = z.looseObject({
@@ -101,57 +84,46 @@ function withOutcomes({consequences: rows, cards, ...old}: VersionFour): Documen
 
 type Lack = NonNullable<Result['migrated']>['lacks'][number];
 
-const LACKS: Readonly<Record<Lack, string>> = {
-	failures: 'table of failures',
-	findings: 'findings',
-	'guest-names': 'names of the guests that a failure hits',
-	stalls: 'stalls or lost data',
-	holders: 'holders of a lost address',
-	'test-harm': 'harm beyond what its tests expect',
-	scope: 'list of what was not judged',
-	outcomes: 'timeline of each failure',
-};
-
 function describeLacks(from: number, old: VersionFour) {
 	const cells = old.consequences.flatMap(row => row.cells);
-	const isLacking: Readonly<Record<Lack, boolean>> = {
-		failures: from < 4,
-		findings: old['findings'] === undefined,
-		'guest-names': old.subjects === undefined && cells.length > 0,
-		stalls: cells.some(({evidence}) => evidence === undefined),
-		holders: cells.some(
-			({aspect, consequence, heldTwice}) =>
-				aspect === 'addresses' && consequence === 'down' && heldTwice === undefined,
-		),
+	const all: Readonly<Record<Lack, string | false>> = {
+		failures: from < 4 && 'table of failures',
+		findings: old['findings'] === undefined && 'findings',
+		'guest-names':
+			old.subjects === undefined && cells.length > 0 && 'names of the guests that a failure hits',
+		stalls: cells.some(({evidence}) => evidence === undefined) && 'stalls or lost data',
+		holders:
+			cells.some(
+				({aspect, consequence, heldTwice}) =>
+					aspect === 'addresses' && consequence === 'down' && heldTwice === undefined,
+			) && 'holders of a lost address',
 		'test-harm':
-			old['tests'] === undefined && old.scenarios.some(run => run.expectations.length > 0),
-		scope: old['notJudged'] === undefined,
-		outcomes: true,
+			old['tests'] === undefined &&
+			old.scenarios.some(run => run.expectations.length > 0) &&
+			'harm beyond what its tests expect',
+		scope: old['notJudged'] === undefined && 'list of what was not judged',
+		outcomes: 'timeline of each failure',
 	};
-	const lacks = (Object.keys(LACKS) as Lack[]).filter(lack => isLacking[lack]);
-	const list = joined(lacks.map(lack => `no ${LACKS[lack]}`));
+	const lacks = (Object.keys(all) as Lack[]).filter(lack => all[lack] !== false);
+	const list = joined(lacks.map(lack => `no ${all[lack]}`));
 	const note = `An earlier release saved this result, so it has ${list}. \`ringproof recheck\` judges a saved run again.`;
 	return {from, lacks, note};
 }
 
 /** @throws ZodError if it is no result of a known version */
 export function migrateResult(value: unknown): Result {
-	const from = isMapping(value) ? value['schemaVersion'] : undefined;
-	if (from !== 4 && !STEPS.has(from)) {
+	const from = versionOf(value);
+	if (![1, 2, 3, 4].includes(from)) {
 		return resultSchema.parse(value);
 	}
-	const old = versionFourSchema.parse(
-		[...STEPS].reduce(
-			(document, [version, step]) =>
-				document['schemaVersion'] === version ? step(document) : document,
-			value as Document,
-		),
-	);
-	return completeResult({...withOutcomes(old), migrated: describeLacks(Number(from), old)});
+	const old = versionFourSchema.parse(from === 4 ? value : toVersionFour(value as Document, from));
+	return completeResult({...withOutcomes(old), migrated: describeLacks(from, old)});
+}
+
+function versionOf(value: unknown): number {
+	const version = isMapping(value) ? value['schemaVersion'] : undefined;
+	return typeof version === 'number' ? version : 0;
 }
 
 /** Whether a later version of the tool wrote it. */
-export function isNewerResult(value: unknown): boolean {
-	const version = isMapping(value) ? value['schemaVersion'] : undefined;
-	return typeof version === 'number' && version > RESULT_SCHEMA_VERSION;
-}
+export const isNewerResult = (value: unknown): boolean => versionOf(value) > RESULT_SCHEMA_VERSION;

@@ -5,7 +5,7 @@ import {designArgument} from '../options/design.ts';
 import {upTo} from '../options/counts.ts';
 import {maxRttOption} from '../options/max-rtt.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
-import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
+import {seedOption} from '../options/seed.ts';
 
 const EXAMPLES = `
 It looks for changes that fix each failure that is not survived and each failed mandatory check. It forecasts their
@@ -32,7 +32,7 @@ export const adviseCommand: CliCommand = (program, terminal) => {
 		.option('--alone', 'try single changes only')
 		.option('--pull-request', 'also print the lines that accept its drawbacks against a baseline')
 		.addOption(maxRttOption())
-		.option('--seed <number>', 'random seed', parseSeed, DEFAULT_SEED)
+		.addOption(seedOption())
 		.option(
 			'--workers <threads>',
 			'worker threads (default: one per core)',

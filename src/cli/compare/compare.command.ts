@@ -2,7 +2,7 @@
 import {Option} from 'commander';
 import type {CliCommand} from '../command.types.ts';
 import type {CompareFlags} from './compare-designs.ts';
-import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
+import {seedOption} from '../options/seed.ts';
 
 const EXAMPLES = `
 Each side is a design file, which is tested in the simulator first, or the folder of a saved run.
@@ -23,7 +23,7 @@ export const compareCommand: CliCommand = (program, terminal) => {
 		.argument('<first>', 'a design file or a run folder')
 		.argument('<second>', 'the design file or run folder to compare it with')
 		.option('--static', 'compare the design files only, without the simulator')
-		.option('--seed <number>', 'random seed', parseSeed, DEFAULT_SEED)
+		.addOption(seedOption())
 		.option('--all', 'also show what is the same on both sides')
 		.addOption(
 			new Option(

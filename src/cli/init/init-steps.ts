@@ -194,20 +194,6 @@ function ratedPorts(known: Replies): string {
 	return hasPrivateNetwork ? 'the ports to the private network' : 'the ports';
 }
 
-function ratePrompt(known: Replies, before: Replies): InitPrompt<Replies> {
-	return {
-		text: `How fast are ${ratedPorts(known)}, in Gbit/s? [${before.rate ?? NOT_KNOWN}]`,
-		parse(reply) {
-			const rate = spelledRate(reply).replace(
-				/([gm])bit(?:\/s)?$/,
-				(_, prefix: string) => `${prefix.toUpperCase()}bit`,
-			);
-			return reply === '' ? before : isNetworkRate(rate) ? {rate} : undefined;
-		},
-		help: 'Give a speed such as 1, 2.5 or 10.',
-	};
-}
-
 /** Enter leaves the question open, so that the design lists its layout as an assumption. */
 function hosterPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
 	const prompt = wordPrompt('hoster', PART_QUESTIONS.hoster, before);
@@ -247,35 +233,66 @@ function wordPrompt(
 	return listPrompt(text, entries, Math.max(0, chosen));
 }
 
-function guestsPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
+type OpenQuestion = {
+	readonly text: string;
+	/** Returns the answer that a reply stands for, if it is one. */
+	readonly read: (reply: string) => string | number | null | undefined;
+	readonly help: string;
+};
+
+/** A question that Enter leaves open, or as it was answered before a step back. */
+function openPrompt(
+	name: 'rate' | 'guests' | 'nodeMemory' | 'thirdMachine',
+	before: Replies,
+	{text, read, help}: OpenQuestion,
+): InitPrompt<Replies> {
 	return {
-		text: `How many guests (VMs and containers) are there? [${before.guests ?? NOT_KNOWN}]`,
+		text: `${text} [${before[name] ?? NOT_KNOWN}]`,
 		parse(reply) {
+			const answer = read(reply) ?? null;
+			return reply === '' ? before : answer === null ? undefined : {[name]: answer};
+		},
+		help,
+	};
+}
+
+function ratePrompt(known: Replies, before: Replies): InitPrompt<Replies> {
+	return openPrompt('rate', before, {
+		text: `How fast are ${ratedPorts(known)}, in Gbit/s?`,
+		read(reply) {
+			const rate = spelledRate(reply).replace(
+				/([gm])bit(?:\/s)?$/,
+				(_, prefix: string) => `${prefix.toUpperCase()}bit`,
+			);
+			return isNetworkRate(rate) ? rate : null;
+		},
+		help: 'Give a speed such as 1, 2.5 or 10.',
+	});
+}
+
+function guestsPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
+	return openPrompt('guests', before, {
+		text: 'How many guests (VMs and containers) are there?',
+		read(reply) {
 			const guests = Number(/^\d+$/.exec(reply)?.[0]);
-			return reply === '' ? before : guests >= 1 && guests <= GUESTS_MAX ? {guests} : undefined;
+			return guests >= 1 && guests <= GUESTS_MAX ? guests : null;
 		},
 		help: `Give a whole number from 1 to ${GUESTS_MAX}.`,
-	};
+	});
 }
 
 function memoryPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
-	return {
-		text: `How much memory does a node have, in GiB? [${before.nodeMemory ?? NOT_KNOWN}]`,
-		parse(reply) {
-			const nodeMemory = spelledMemory(reply);
-			return reply === '' ? before : nodeMemory === null ? undefined : {nodeMemory};
-		},
+	return openPrompt('nodeMemory', before, {
+		text: 'How much memory does a node have, in GiB?',
+		read: spelledMemory,
 		help: 'Give a size such as 32, 256 or 1.5 TiB.',
-	};
+	});
 }
 
 function thirdMachinePrompt(_: Replies, before: Replies): InitPrompt<Replies> {
-	return {
-		text: `${THIRD_MACHINE_QUESTION} Give yes or no. [${before.thirdMachine ?? NOT_KNOWN}]`,
-		parse(reply) {
-			const thirdMachine = readYesOrNo(reply);
-			return reply === '' ? before : thirdMachine && {thirdMachine};
-		},
+	return openPrompt('thirdMachine', before, {
+		text: `${THIRD_MACHINE_QUESTION} Give yes or no.`,
+		read: readYesOrNo,
 		help: 'Give yes or no.',
-	};
+	});
 }

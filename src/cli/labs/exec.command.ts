@@ -1,6 +1,7 @@
 /** `ringproof exec NODE -- CMD`: a command inside a device of a lab, its words passed on as they are, never through a shell. */
 import {unavailable} from '../../core/errors.ts';
 import type {CliCommand} from '../command.types.ts';
+import {runOption} from '../options/run.ts';
 
 const EXAMPLES = `
 Examples with a live lab:
@@ -13,7 +14,7 @@ export const execCommand: CliCommand = program => {
 		.description('run a command on a device in a lab')
 		.argument('<device>', 'device name, as in the design')
 		.argument('<command...>', 'the command and its arguments, after `--`')
-		.option('--run <run>', 'the lab, if there are several')
+		.addOption(runOption())
 		.addHelpText('after', EXAMPLES)
 		.run(async (name: string, words: readonly string[], {run}: {run?: string}) => {
 			const {chosenDevice, labToEnter, openLabs} = await import('./labs.ts');

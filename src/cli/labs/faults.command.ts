@@ -2,6 +2,7 @@
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import type {CliCommand} from '../command.types.ts';
+import {runOption} from '../options/run.ts';
 
 const EXAMPLES = `
 Examples with a live lab:
@@ -12,7 +13,7 @@ export const faultsCommand: CliCommand = (program, terminal) => {
 	program
 		.command('faults')
 		.description('list the active faults in a lab')
-		.option('--run <run>', 'the lab, if there are several')
+		.addOption(runOption())
 		.option('--json', 'print one JSON array')
 		.addHelpText('after', EXAMPLES)
 		.run(async ({run, json}: {readonly run?: string; readonly json?: true}) => {

@@ -1,6 +1,7 @@
 /** `ringproof heal [ID…]`: ends faults in a lab of `up`. */
 import {EXIT} from '../../core/errors.ts';
 import type {CliCommand} from '../command.types.ts';
+import {runOption} from '../options/run.ts';
 
 const EXAMPLES = `
 Examples with a live lab:
@@ -12,7 +13,7 @@ export const healCommand: CliCommand = (program, terminal) => {
 		.command('heal')
 		.description('end faults in a lab')
 		.argument('[id...]', 'the faults to end, as listed by `faults` (default: all)')
-		.option('--run <run>', 'the lab, if there are several')
+		.addOption(runOption())
 		.addHelpText('after', EXAMPLES)
 		.run(async (ids: readonly string[], {run}: {readonly run?: string}) => {
 			const {askLab} = await import('./ask.ts');

@@ -2,6 +2,7 @@
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import type {CliCommand} from '../command.types.ts';
+import {runOption} from '../options/run.ts';
 
 type Options = {readonly run?: string; readonly json?: true};
 
@@ -20,7 +21,7 @@ export const injectCommand: CliCommand = (program, terminal) => {
 		.description('start a fault in a lab')
 		.argument('<fault>', 'the kind of fault, such as cable-cut, partition or node-kill')
 		.argument('<target...>', 'the target, such as node:node1, and parameters as KEY=VALUE')
-		.option('--run <run>', 'the lab, if there are several')
+		.addOption(runOption())
 		.option('--json', 'print the fault as JSON')
 		.addHelpText('after', EXAMPLES)
 		.run(async (kind: string, words: readonly string[], {run, json}: Options) => {

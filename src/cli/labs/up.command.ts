@@ -3,7 +3,7 @@ import {Option} from 'commander';
 import {EXIT} from '../../core/errors.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
-import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
+import {seedOption} from '../options/seed.ts';
 
 type Options = {
 	readonly cluster: boolean;
@@ -32,7 +32,7 @@ export const upCommand: CliCommand = (program, terminal) => {
 		.option('--no-cluster', 'start only the network and its tunnels, no corosync')
 		.addOption(new Option('--reset-nodes', 'emulate the watchdog, as by default').hideHelp())
 		.option('--no-reset-nodes', 'let no watchdog reset nodes with HA guests that lose quorum')
-		.option('--seed <number>', 'random seed for the cables', parseSeed, DEFAULT_SEED)
+		.addOption(seedOption('random seed for the cables'))
 		.option('--quiet', 'print only the lab name')
 		.addHelpText('after', EXAMPLES)
 		.run(async (file: string, {cluster, seed, resetNodes = true, quiet = false}: Options) => {

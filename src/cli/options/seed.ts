@@ -1,4 +1,5 @@
 /** The seed as an option: a whole number that every later run can be given again. */
+import {Option} from 'commander';
 import {upTo} from './counts.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
 
@@ -6,3 +7,6 @@ import {COUNT_LIMITS} from '../runs/limits.ts';
 export const DEFAULT_SEED = 1;
 
 export const parseSeed = upTo(COUNT_LIMITS.seed);
+
+export const seedOption = (description = 'random seed'): Option =>
+	new Option('--seed <number>', description).argParser(parseSeed).default(DEFAULT_SEED);

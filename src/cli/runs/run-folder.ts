@@ -28,7 +28,7 @@ import {makeFolder, spareFolder, writeAtomically} from '../../core/files/write.t
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {REPORT_FORMATS} from '../../report/index.ts';
-import type {ReportInput} from '../../report/report.types.ts';
+import type {ReportFormat, ReportInput} from '../../report/report.types.ts';
 import {
 	SAVED_CAPTURES_FOLDER,
 	DESIGN_FILE,
@@ -59,9 +59,7 @@ export async function keepRun(
 			await writeHistories(folder, input.runs);
 			await writeCaptures(folder, captures);
 			await writeLabFiles(folder, labFiles);
-			for (const format of REPORT_FORMATS) {
-				await writeAtomically(join(folder, format.fileName), await format.render(input));
-			}
+			await writeReports(folder, input, REPORT_FORMATS);
 		});
 		if (isLatest) {
 			await pointLink(parent, LATEST_LINK, basename(kept));
@@ -69,8 +67,6 @@ export async function keepRun(
 		return kept;
 	});
 }
-
-const OUTCOME_TEXTS = {passed: 'passed', failed: 'failed', 'could-not-tell': 'could not tell'};
 
 /** A run of tests has no verdict on the design. */
 function outcomeText(result: ReportInput['result']): string {
@@ -82,7 +78,7 @@ function outcomeText(result: ReportInput['result']): string {
 		outcome === 'passed' || testsOf(result).length === 1
 			? `Its ${oneOrMany(testsOf(result), 'test', 'tests')}`
 			: 'At least one of its tests';
-	return `${subject} ${OUTCOME_TEXTS[outcome]}.`;
+	return `${subject} ${outcome.replaceAll('-', ' ')}.`;
 }
 
 export type Unfinished = {
@@ -118,9 +114,21 @@ export function keepUnfinished(unfinished: Unfinished, wanted: string): Promise<
 async function writeBrokenReports(folder: string, input: ReportInput): Promise<void> {
 	const wanted = testOutcomeOf(input.result) === null ? ['junit'] : ['junit', 'markdown', 'html'];
 	if (pipelineOf(input.result).exitCode !== EXIT.ready) {
-		for (const format of REPORT_FORMATS.filter(({id}) => wanted.includes(id))) {
-			await writeAtomically(join(folder, format.fileName), await format.render(input));
-		}
+		await writeReports(
+			folder,
+			input,
+			REPORT_FORMATS.filter(({id}) => wanted.includes(id)),
+		);
+	}
+}
+
+async function writeReports(
+	folder: string,
+	input: ReportInput,
+	formats: readonly ReportFormat[],
+): Promise<void> {
+	for (const format of formats) {
+		await writeAtomically(join(folder, format.fileName), await format.render(input));
 	}
 }
 

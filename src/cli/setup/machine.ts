@@ -1,6 +1,5 @@
 /** Examines the Docker daemon and its host, and tries a lab there. It leaves nothing behind. */
 import {RingproofError} from '../../core/errors.ts';
-import {ownText} from '../../core/files/own.ts';
 import {
 	connectDocker,
 	dockerInfo,
@@ -20,6 +19,7 @@ import {
 import {surveyMachine, type Survey} from '../../engines/docker/survey.ts';
 import type {Lack} from '../../engines/interface/engine.types.ts';
 import {tryLab} from './trial.ts';
+import {isOlder, readManifest} from '../version.ts';
 
 export type MachineFinding = {
 	readonly what: string;
@@ -60,7 +60,7 @@ export async function examine(): Promise<readonly MachineFinding[]> {
 			throw error;
 		}
 		for (const {message, remedy = null} of error.problems) {
-			findings.push({what: step, state: 'lack', found: message, remedy});
+			findings.push(lacking(step, message, remedy));
 		}
 	}
 	return findings;
@@ -73,23 +73,27 @@ const fine = (what: string, found: string): MachineFinding => ({
 	remedy: null,
 });
 
-async function node(): Promise<MachineFinding> {
-	const manifest = JSON.parse(await ownText('package.json')) as {
-		readonly engines: {readonly node: string};
-	};
-	const range = manifest.engines.node;
-	const [wantedMajor = 0, wantedMinor = 0] = numbers(range);
-	const [major = 0, minor = 0] = numbers(process.versions.node);
-	const enough = major > wantedMajor || (major === wantedMajor && minor >= wantedMinor);
-	return {
-		what: 'Node.js',
-		state: enough ? 'fine' : 'lack',
-		found: `${process.versions.node} (${range} is needed)`,
-		remedy: enough ? null : `Install Node.js ${range}.`,
-	};
-}
+const limited = (what: string, found: string, remedy: string | null): MachineFinding => ({
+	what,
+	state: 'limit',
+	found,
+	remedy,
+});
 
-const numbers = (version: string): number[] => (version.match(/\d+/g) ?? []).map(Number);
+const lacking = (what: string, found: string, remedy: string | null): MachineFinding => ({
+	what,
+	state: 'lack',
+	found,
+	remedy,
+});
+
+async function node(): Promise<MachineFinding> {
+	const range = (await readManifest()).engines.node;
+	const found = `${process.versions.node} (${range} is needed)`;
+	return isOlder(process.versions.node, range.replace(/^\D+/, ''))
+		? lacking('Node.js', found, `Install Node.js ${range}.`)
+		: fine('Node.js', found);
+}
 
 /** Looks for Docker Compose. Without it, labs are only limited, since just the tests with a compose file need it. */
 async function compose(): Promise<MachineFinding> {
@@ -100,7 +104,7 @@ async function compose(): Promise<MachineFinding> {
 			throw error;
 		}
 		const found = 'not installed, so tests with a compose file cannot run';
-		return {what: 'Compose', state: 'limit', found, remedy: error.problems[0]?.remedy ?? null};
+		return limited('Compose', found, error.problems[0]?.remedy ?? null);
 	}
 }
 
@@ -119,17 +123,10 @@ function dockerDaemon(info: DockerInfo): readonly MachineFinding[] {
 	];
 }
 
-async function nodeImage(images: readonly string[]): Promise<MachineFinding> {
-	const what = 'node image';
-	return images.length > 0
-		? fine(what, images.join(', '))
-		: {
-				what,
-				state: 'lack',
-				found: `${await nodeImageTag()} is not built`,
-				remedy: 'Run `ringproof setup`.',
-			};
-}
+const nodeImage = async (images: readonly string[]): Promise<MachineFinding> =>
+	images.length > 0
+		? fine('node image', images.join(', '))
+		: lacking('node image', `${await nodeImageTag()} is not built`, 'Run `ringproof setup`.');
 
 async function machine(
 	client: DockerClient,
@@ -155,26 +152,20 @@ const asFinding =
 	({why, remedy}: Lack): MachineFinding => ({what, state, found: why, remedy});
 
 function processors({NCPU: cores}: DockerInfo, {load, processorModel}: Survey): MachineFinding {
-	const busy = load / cores > LOAD_PER_CORE_MAX;
-	return {
-		what: 'processors',
-		state: busy ? 'limit' : 'fine',
-		found: `${cores} × ${processorModel}, load ${load.toFixed(2)}`,
-		remedy: busy
-			? 'Labs still run, but more slowly. Figures that the load skews are marked, and fail no design.'
-			: null,
-	};
+	const found = `${cores} × ${processorModel}, load ${load.toFixed(2)}`;
+	const remedy =
+		'Labs still run, but more slowly. Figures that the load skews are marked, and fail no design.';
+	return load / cores > LOAD_PER_CORE_MAX
+		? limited('processors', found, remedy)
+		: fine('processors', found);
 }
 
 function memory({MemTotal: totalBytes}: DockerInfo, {availableBytes}: Survey): MachineFinding {
 	const nodes = Math.floor(availableBytes / NODE_BYTES);
-	const short = nodes < 3;
-	return {
-		what: 'memory',
-		state: short ? 'lack' : 'fine',
-		found: `${gib(availableBytes)} of ${gib(totalBytes)} GiB available, enough for about ${nodes} nodes`,
-		remedy: short ? 'Free some memory: three nodes take about 300 MB.' : null,
-	};
+	const found = `${gib(availableBytes)} of ${gib(totalBytes)} GiB available, enough for about ${nodes} nodes`;
+	return nodes < 3
+		? lacking('memory', found, 'Free some memory: three nodes take about 300 MB.')
+		: fine('memory', found);
 }
 
 const gib = (bytes: number): string => (bytes / GIB).toFixed(1);
@@ -185,12 +176,10 @@ async function trial(client: DockerClient): Promise<readonly MachineFinding[]> {
 		fine('trial lab', 'two containers formed a corosync cluster over one cable'),
 		realTimeRefusal === null
 			? fine('real time', 'granted')
-			: {
-					what: 'real time',
-					state: 'limit',
-					found: `${realTimeRefusal}; labs run without it`,
-					remedy:
-						'Run the latency tests on an idle machine, or on a Docker daemon that runs as root.',
-				},
+			: limited(
+					'real time',
+					`${realTimeRefusal}; labs run without it`,
+					'Run the latency tests on an idle machine, or on a Docker daemon that runs as root.',
+				),
 	];
 }

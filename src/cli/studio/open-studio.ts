@@ -1,4 +1,5 @@
 /** What `studio` does with its flags. */
+import {once} from 'node:events';
 import {spawn} from 'node:child_process';
 import {requireAble} from '../../app/unsupported-features.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
@@ -39,7 +40,7 @@ export async function openStudio(
 		if (open) {
 			openBrowser(studio.address);
 		}
-		await new Promise(resolve => guard.signal.addEventListener('abort', resolve));
+		await once(guard.signal, 'abort');
 		return EXIT.ready;
 	});
 }

@@ -1,7 +1,7 @@
 /** Asks the npm registry for the newest version, and compares. */
 import {EXIT, unavailable} from '../../core/errors.ts';
 import type {Terminal} from '../text/terminal.ts';
-import {toolVersion} from '../version.ts';
+import {isOlder, toolVersion} from '../version.ts';
 
 const LIMIT_MS = 10_000;
 
@@ -39,10 +39,4 @@ async function newestVersion(registry: string): Promise<string> {
 		throw refused(`it answers with status ${response.status} and no version`);
 	}
 	return version;
-}
-
-function isOlder(candidate: string, other: string): boolean {
-	const [ours, theirs] = [candidate, other].map(version => version.split('.').map(Number));
-	const differing = ours?.findIndex((part, index) => part !== theirs?.[index]) ?? -1;
-	return differing >= 0 && (ours?.[differing] ?? 0) < (theirs?.[differing] ?? 0);
 }

@@ -67,7 +67,8 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 			if (key === 'quit') {
 				return;
 			}
-			chosen = movedBy(key, chosen, parts.length);
+			const step = Number(key === 'down') - Number(key === 'up');
+			chosen = Math.max(0, Math.min(parts.length - 1, chosen + step));
 			const part = parts[chosen];
 			if (key === 'toggle' && part !== undefined) {
 				await toggle(lab, part, broken);
@@ -93,9 +94,4 @@ async function toggle(lab: ScenarioLab, part: WatchedPart, broken: Set<string>):
 		const {id, fault, title, effects} = part;
 		await lab.start({id, fault, title, effects}, null);
 	}
-}
-
-function movedBy(key: Key, chosen: number, count: number): number {
-	const step = {up: -1, down: 1, toggle: 0, heal: 0, quit: 0}[key];
-	return Math.max(0, Math.min(count - 1, chosen + step));
 }

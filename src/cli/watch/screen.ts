@@ -33,7 +33,7 @@ type Pressed = {readonly name?: string; readonly ctrl?: boolean};
 /** Takes standard input and output until it is disposed of. */
 export function openWatchScreen(): WatchScreen {
 	const {stdin, stdout} = process;
-	let waiting: Key[] = [];
+	const waiting: Key[] = [];
 	const onKey = (_text: string | undefined, {name = '', ctrl = false}: Pressed): void => {
 		const key = ctrl && name === 'c' ? 'quit' : KEYS[name];
 		if (key !== undefined) {
@@ -51,11 +51,7 @@ export function openWatchScreen(): WatchScreen {
 			const text = lines.map(line => `${line}${CLEAR_TO_LINE_END}`).join('\r\n');
 			stdout.write(`${HOME}${text}${CLEAR_TO_SCREEN_END}`);
 		},
-		keys: () => {
-			const taken = waiting;
-			waiting = [];
-			return taken;
-		},
+		keys: () => waiting.splice(0),
 		size: () => ({columns: stdout.columns, rows: stdout.rows}),
 		[Symbol.dispose]: () => {
 			stdin.off('keypress', onKey);

@@ -3,7 +3,7 @@ import {InvalidArgumentError, Option} from 'commander';
 import {parseDurationMs} from '../../core/units.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
-import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
+import {seedOption} from '../options/seed.ts';
 import type {WatchFlags} from './watch-design.ts';
 
 const EXAMPLES = `
@@ -31,7 +31,7 @@ export const watchCommand: CliCommand = (program, terminal) => {
 			'targets to break once the cluster has formed, such as uplink1 or server:serveur2',
 		)
 		.option('--for <duration>', 'stop after this time, such as 20s', durationOf)
-		.option('--seed <number>', 'random seed for the cables', parseSeed, DEFAULT_SEED)
+		.addOption(seedOption('random seed for the cables'))
 		.option('--json', 'print each event as a line of JSON')
 		.addHelpText('after', EXAMPLES)
 		.run(async (file: string, flags: WatchFlags) => {

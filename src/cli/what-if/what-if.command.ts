@@ -1,7 +1,7 @@
 /** `ringproof what-if DESIGN FAULT TARGET KEY=VALUE…`: runs some faults, and says what happened. */
 import {Option} from 'commander';
 import type {CliCommand} from '../command.types.ts';
-import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
+import {seedOption} from '../options/seed.ts';
 import {findOption, setOption} from '../options/set.ts';
 import type {WhatIfFlags} from '../options/flags.types.ts';
 
@@ -34,7 +34,7 @@ export const whatIfCommand: CliCommand = (program, terminal) => {
 		)
 		.addOption(setOption())
 		.addOption(findOption('for').conflicts(['save', 'out']))
-		.option('--seed <number>', 'random seed', parseSeed, DEFAULT_SEED)
+		.addOption(seedOption())
 		.option('--verbose', 'list every name and every interruption')
 		.option('--json', 'print the answer as JSON')
 		.option('--save <file>', 'write the faults as a chaos test, for `prove --scenario`')

@@ -71,14 +71,10 @@ export function looksOf(network: Network, moment: Moment): readonly PartLook[] {
 
 /** Returns the look of a device that runs no corosync or has no power. */
 function hardwareLook(power: Moment['devices'][number], kind: string): PartLook {
-	switch (power) {
-		case 'running':
-			return {classes: '', word: kind, sentence: 'running'};
-		case 'frozen':
-			return {classes: 'frozen', word: 'frozen', sentence: 'frozen'};
-		case 'down':
-			return {classes: 'down', word: 'no power', sentence: 'no power'};
-	}
+	const word = power === 'down' ? 'no power' : power;
+	return power === 'running'
+		? {classes: '', word: kind, sentence: word}
+		: {classes: power, word, sentence: word};
 }
 
 const memberLook = memoize((view: NodeView): PartLook => {
@@ -87,9 +83,7 @@ const memberLook = memoize((view: NodeView): PartLook => {
 	const sentence = part + viewWords(view);
 	const belief = part + beliefWords(view);
 	const word =
-		view.members.length > 3
-			? `${part}${wordOf(view)}, ${String(view.members.length)} nodes`
-			: belief;
+		view.members.length > 3 ? `${part}${wordOf(view)}, ${view.members.length} nodes` : belief;
 	return {classes: classesOf(view), word: shortenLabel(word, 28), sentence};
 });
 
@@ -108,8 +102,8 @@ function classesOf({state, quorum, partition}: NodeView): string {
 	if (state === 'down') {
 		return 'down';
 	}
-	const tint = partition === null ? 'p-none' : `p${String(partition % TINTS)}`;
-	const quorate = {yes: 'quorate', no: 'inquorate', counting: 'inquorate'}[quorum];
+	const tint = partition === null ? 'p-none' : `p${partition % TINTS}`;
+	const quorate = quorum === 'yes' ? 'quorate' : 'inquorate';
 	return `${tint} ${quorate}${state === 'frozen' ? ' frozen' : ''}`;
 }
 

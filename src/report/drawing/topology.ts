@@ -4,7 +4,7 @@ import {type Markup, markup} from '../markup.ts';
 import type {WeakPoints} from '../weak-points.ts';
 import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
-import type {PictureLine, PictureLayout, Point} from '../picture/picture.types.ts';
+import type {PictureLayout, PictureLine, Point, Rectangle} from '../picture/picture.types.ts';
 import {
 	busShape,
 	groundShapes,
@@ -52,7 +52,17 @@ export function topologyDrawing(
 		shapes(labelShapes(picture)),
 		...picture.boxes.map(box => deviceBox(box, weak, names)),
 		shapes(letterShapes(picture)),
-		...picture.risks.map(risk => riskBox(risk, weak.has(risk.id))),
+		...picture.risks.map(risk =>
+			markedBox(
+				{
+					...risk,
+					className: 'risk-box',
+					isWeak: weak.has(risk.id),
+					data: markup`data-risk="${risk.id}"`,
+				},
+				riskShapes(risk),
+			),
+		),
 		...weakFrames.map(({x, y, width}) => weakMarker({x: x + width - 4, y: y + 2})),
 	]);
 }
@@ -66,10 +76,9 @@ function deviceBox(
 	weak: WeakPoints,
 	names: readonly string[],
 ): Markup {
-	const {id, x, y, width, details, devices} = box;
+	const {id, x, y, details, devices} = box;
 	const inner = textArea(box);
 	const [{kind}] = devices;
-	const isWeak = weak.has(`device:${id}`);
 	const centre = inner.x + inner.width / 2;
 	const stack = (devices.length === 1 ? [0] : [6, 3, 0]).flatMap(offset =>
 		outlineShapes({...box, x: x + offset, y: y + offset}, kind === 'router' ? 20 : 4),
@@ -85,13 +94,31 @@ function deviceBox(
 			),
 		),
 	];
-	return markup`<g class="device ${kind}${isWeak ? ' weak' : ''}" data-device="${devices.map(device => device.id).join(' ')}"><title>${titles.join(', ')}${isWeak ? ' (single point of failure)' : ''}</title>${shapes([...stack, ...words])}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
+	const data = markup`data-device="${devices.map(device => device.id).join(' ')}"`;
+	return markedBox(
+		{
+			...box,
+			className: `device ${kind}`,
+			title: titles.join(', '),
+			isWeak: weak.has(`device:${id}`),
+			data,
+		},
+		[...stack, ...words],
+	);
 }
 
-function riskBox(risk: PictureLayout['risks'][number], isWeak: boolean): Markup {
-	const {id, title, x, y, width} = risk;
-	return markup`<g class="risk-box${isWeak ? ' weak' : ''}" data-risk="${id}"><title>${title}${isWeak ? ' (single point of failure)' : ''}</title>${shapes(riskShapes(risk))}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
-}
+type Marked = Rectangle & {
+	readonly className: string;
+	readonly title: string;
+	readonly isWeak: boolean;
+	readonly data: Markup;
+};
+
+const markedBox = (
+	{className, title, isWeak, data, x, y, width}: Marked,
+	body: readonly Shape[],
+): Markup =>
+	markup`<g class="${className}${isWeak ? ' weak' : ''}" ${data}><title>${title}${isWeak ? ' (single point of failure)' : ''}</title>${shapes(body)}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
 
 function link(line: PictureLine, weak: WeakPoints, picture: PictureLayout): Markup {
 	const {overlay, cables, from, to} = line;

@@ -3,8 +3,7 @@
  * what fails the pipeline is a failure, or without an answer an error; other findings are skipped, never passed. Seed and
  * command stand as properties, so that a red build can be repeated from its report alone.
  */
-import {uniq} from 'es-toolkit/array';
-import type {Category} from '../../judge/checks/check.types.ts';
+import {sum} from 'es-toolkit/math';
 import {
 	type Blocker,
 	blockerIdOf,
@@ -22,7 +21,7 @@ import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {type Markup, markup} from '../markup.ts';
 import {describeTolerated, describeHowToAccept, listRemarks} from '../pipeline-words.ts';
-import {CATEGORY_WORDS, EVIDENCE_TAGS, valueEntries} from '../words.ts';
+import {categoryTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
 import type {JunitCase, Suite} from './junit.types.ts';
 import type {ReportFormat} from '../report.types.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
@@ -55,7 +54,7 @@ function render(result: Result): string {
 	].filter(({cases}) => cases.length > 0);
 	const all = suites.flatMap(suite => suite.cases);
 	const document = markup`<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: ${result.design.name}" ${counts(all)} time="${seconds(result.durationMs)}">
+<testsuites name="ringproof: ${result.design.name}" ${counts(all)} time="${(result.durationMs / 1000).toFixed(3)}">
 ${suites.map(suite => suiteElement(suite, result))}</testsuites>
 `;
 	return document.markup;
@@ -79,7 +78,7 @@ const regressionSuite = (result: Result): Suite => ({
 });
 
 function designSuites(result: Result): readonly Suite[] {
-	const categories = uniq(result.checks.map(check => check.category));
+	const categories = [...groupBy(result.checks, ({category}) => category)];
 	const pipeline = pipelineOf(result);
 	const gated = ({name, cases}: Suite): Suite => ({
 		name,
@@ -94,7 +93,9 @@ function designSuites(result: Result): readonly Suite[] {
 			name: 'Findings',
 			cases: result.findings.filter(({id}) => id !== UNTESTED).map(findingCase),
 		},
-		...categories.map(category => gated(categorySuite(category, result))),
+		...categories.map(([category, checks]) =>
+			gated({name: categoryTitle(category), cases: checks.map(checkCase)}),
+		),
 		pipeline.exitCode === 0 || isComparison ? gated(scenarios) : scenarios,
 		{
 			name: 'Engines',
@@ -150,14 +151,6 @@ function blockerCase({id, status, reason}: Blocker, result: Result): JunitCase {
 	return {name: id, outcome: JUNIT_OUTCOMES[status], message: reason, details: details ?? ''};
 }
 
-function categorySuite(category: Category, result: Result): Suite {
-	const checks = result.checks.filter(check => check.category === category);
-	return {
-		name: CATEGORY_WORDS[category],
-		cases: checks.map(checkCase),
-	};
-}
-
 function checkCase(check: CheckResult): JunitCase {
 	const values = valueEntries(check.values).map(([name, value]) => `${name}: ${value}`);
 	const details = [
@@ -186,56 +179,39 @@ function scenarioCase(scenario: ScenarioResult): JunitCase {
 }
 
 function suiteElement({name, cases, outcome: ownOutcome}: Suite, result: Result): Markup {
+	const {seed, command, engine, verdict, score} = result;
 	const overall = testOutcomeOf(result);
-	const outcome = overall && (ownOutcome ?? overall);
-	const answer = Object.entries<string | number>(
-		outcome === null ? {verdict: result.verdict, score: result.score} : {outcome},
-	);
-	const total = cases.reduce((sum, {seconds: caseSeconds = 0}) => sum + caseSeconds, 0);
-	return markup`	<testsuite name="${name}" ${counts(cases)} skipped="${countCases(cases, 'skipped')}" time="${seconds(total * 1000)}" timestamp="${result.startedAt}">
+	const properties = Object.entries<string | number>({
+		seed,
+		command,
+		engine: engine.kind,
+		evidence: engine.evidence,
+		...(overall === null ? {verdict, score} : {outcome: ownOutcome ?? overall}),
+	});
+	const total = sum(cases.map(testCase => testCase.seconds ?? 0));
+	return markup`	<testsuite name="${name}" ${counts(cases)} skipped="${countCases(cases, 'skipped')}" time="${total.toFixed(3)}" timestamp="${result.startedAt}">
 		<properties>
-			<property name="seed" value="${result.seed}"/>
-			<property name="command" value="${result.command}"/>
-			<property name="engine" value="${result.engine.kind}"/>
-			<property name="evidence" value="${result.engine.evidence}"/>
-${answer.map(([key, value]) => markup`			<property name="${key}" value="${value}"/>\n`)}		</properties>
+${properties.map(([key, value]) => markup`			<property name="${key}" value="${value}"/>\n`)}		</properties>
 ${cases.map(testCase => caseElement(testCase, name))}	</testsuite>
 `;
 }
 
 function caseElement(
-	{name, outcome, message, details = '', seconds: caseSeconds = 0}: JunitCase,
+	{name, outcome, message, details, seconds = 0}: JunitCase,
 	suite: string,
 ): Markup {
-	const open = markup`		<testcase classname="ringproof.${suite}" name="${name}" time="${seconds(caseSeconds * 1000)}"`;
 	// GitLab shows only an element's text, and not its attribute `message`.
-	const text = [message, details].filter(part => part !== '').join('\n');
-	switch (outcome) {
-		case 'passed': {
-			return markup`${open}>
-			<system-out>${text}</system-out>
+	const text = [message, details].filter(Boolean).join('\n');
+	const body = {
+		passed: markup`<system-out>${text}</system-out>`,
+		skipped: markup`<skipped message="${message}"/>`,
+		failure: markup`<failure type="requirement-missed" message="${message}">${text}</failure>`,
+		error: markup`<error type="no-answer" message="${message}">${text}</error>`,
+	}[outcome];
+	return markup`		<testcase classname="ringproof.${suite}" name="${name}" time="${seconds.toFixed(3)}">
+			${body}
 		</testcase>
 `;
-		}
-		case 'skipped': {
-			return markup`${open}>
-			<skipped message="${message}"/>
-		</testcase>
-`;
-		}
-		case 'failure': {
-			return markup`${open}>
-			<failure type="requirement-missed" message="${message}">${text}</failure>
-		</testcase>
-`;
-		}
-		case 'error': {
-			return markup`${open}>
-			<error type="no-answer" message="${message}">${text}</error>
-		</testcase>
-`;
-		}
-	}
 }
 
 const countCases = (cases: readonly JunitCase[], outcome: JunitCase['outcome']): number =>
@@ -244,7 +220,3 @@ const countCases = (cases: readonly JunitCase[], outcome: JunitCase['outcome']):
 /** Jenkins's schema (junit-10.xsd of its xUnit plugin) allows `skipped` on a suite, but not on the root. */
 const counts = (cases: readonly JunitCase[]): Markup =>
 	markup`tests="${cases.length}" failures="${countCases(cases, 'failure')}" errors="${countCases(cases, 'error')}"`;
-
-function seconds(ms: number): string {
-	return (ms / 1000).toFixed(3);
-}

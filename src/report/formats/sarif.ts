@@ -12,7 +12,7 @@ import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';
 import {type Alert, alertsOf} from './_alerts.ts';
 import {visibleText} from '../markup.ts';
-import {CATEGORY_WORDS} from '../words.ts';
+import {categoryTitle} from '../words.ts';
 import type {ReportFormat, ReportInput} from '../report.types.ts';
 import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
 
@@ -70,7 +70,7 @@ function ruleOf(check: CheckResult): ReportingDescriptor {
 		shortDescription: {text: visibleText(check.title)},
 		fullDescription: {text: visibleText(`${check.title}. ${check.source}`)},
 		defaultConfiguration: {level: check.gate ? 'error' : 'warning'},
-		properties: {tags: [CATEGORY_WORDS[check.category]], gate: check.gate},
+		properties: {tags: [categoryTitle(check.category)], gate: check.gate},
 	};
 }
 

@@ -51,10 +51,32 @@ ${legend(network)}
 }
 
 function legend({cluster}: Network): Markup {
-	const swatch = (classes: string, words: string): Markup =>
-		markup`<li><svg width="28" height="14" class="topology replay" aria-hidden="true"><g class="device ${classes}"><rect class="box" x="1" y="1" width="26" height="12" rx="2"/><rect class="shade" fill="url(#replay-hatch)" x="1" y="1" width="26" height="12" rx="2"/></g></svg>${words}</li>`;
-	const ofQuorum = markup`${swatch('p0 quorate', 'the whole cluster, quorate')}${swatch('p1 quorate', 'a partition with quorum')}${swatch('p1 inquorate', 'a partition without quorum')}${swatch('quorate split', 'one of several with quorum')}`;
-	return markup`<ul class="legend">${cluster === null ? null : ofQuorum}${swatch('down', 'down')}<li><svg width="28" height="14" class="topology replay" aria-hidden="true"><g class="link down"><path class="wire" d="M0 7 h28"/><path class="cross" d="M9 2 l10 10 m0 -10 l-10 10"/></g></svg>link down</li><li><svg width="28" height="14" class="topology replay" aria-hidden="true"><g class="link worse"><path class="wire" d="M0 7 h28"/></g></svg>link impaired</li></ul>`;
+	const item = (classes: string, shape: Markup, words: string): Markup =>
+		markup`<li><svg width="28" height="14" class="topology replay" aria-hidden="true"><g class="${classes}">${shape}</g></svg>${words}</li>`;
+	const size = markup`x="1" y="1" width="26" height="12" rx="2"`;
+	const device = (classes: string, words: string): Markup =>
+		item(
+			`device ${classes}`,
+			markup`<rect class="box" ${size}/><rect class="shade" fill="url(#replay-hatch)" ${size}/>`,
+			words,
+		);
+	const wire = markup`<path class="wire" d="M0 7 h28"/>`;
+	const ofQuorum = [
+		device('p0 quorate', 'the whole cluster, quorate'),
+		device('p1 quorate', 'a partition with quorum'),
+		device('p1 inquorate', 'a partition without quorum'),
+		device('quorate split', 'one of several with quorum'),
+	];
+	return markup`<ul class="legend">${[
+		...(cluster === null ? [] : ofQuorum),
+		device('down', 'down'),
+		item(
+			'link down',
+			markup`${wire}<path class="cross" d="M9 2 l10 10 m0 -10 l-10 10"/>`,
+			'link down',
+		),
+		item('link worse', wire, 'link impaired'),
+	]}</ul>`;
 }
 
 /** Builds each run's replay only when it is needed. Beside simulated runs, those of the lab come first, and each says what it is. */

@@ -1,7 +1,7 @@
 /** Every check that applies, with its figures and its source, and what was required. */
 import {groupBy} from '../../core/group-by.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import {CATEGORY_WORDS, EVIDENCE_TAGS, valueEntries} from '../words.ts';
+import {categoryTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
 import {aside, counter, facts, list, section, table} from '../document/blocks.ts';
 import type {ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
@@ -23,7 +23,7 @@ export function checksSection(result: Result): SectionBlock {
 	const [reported, passed] = [places.get('reported') ?? [], places.get('passed') ?? []];
 	const listed = places.get('listed') ?? [];
 	const categories = [...groupBy(passed, ({category}) => category)].map(
-		([category, categoryChecks]) => section(CATEGORY_WORDS[category], listOf(categoryChecks)),
+		([category, categoryChecks]) => section(categoryTitle(category), listOf(categoryChecks)),
 	);
 	const passedInLab = listed.filter(({status}) => status === 'pass');
 	const warnings = listed.filter(({status}) => status !== 'pass');

@@ -1,6 +1,6 @@
 /** The findings in the words that every format uses. */
 import {sum} from 'es-toolkit/math';
-import {counted} from '../../core/text.ts';
+import {capital, counted} from '../../core/text.ts';
 import {
 	type Finding,
 	foundNoFlaw,
@@ -15,19 +15,12 @@ import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import {type VerdictFacts, describeVerdict} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 
-const STATE_WORDS: Readonly<Record<Finding['state'], string>> = {
-	blocks: 'Blocks',
-	'to-decide': 'To decide',
-	accepted: 'Accepted',
-	note: 'Note',
-};
-
 /** Whether the purpose allows a risk. Only what the owner has listed is called accepted. */
 export const isAllowedByPurpose = (finding: Finding | undefined): boolean =>
 	finding?.accepted?.by === 'purpose';
 
 export const stateWords = (finding: Finding): string =>
-	isAllowedByPurpose(finding) ? 'Allowed' : STATE_WORDS[finding.state];
+	isAllowedByPurpose(finding) ? 'Allowed' : capital(finding.state.replace('-', ' '));
 
 export function findingTone({state, unanswered}: Finding): Tone {
 	const tones = {blocks: 'fail', 'to-decide': 'risk', accepted: 'accepted', note: 'note'} as const;

@@ -28,40 +28,26 @@ export function testSuites(result: Result): readonly Suite[] {
 		const {name, title, outcome, reason, harm, unwatched} = test;
 		const blocker = blockers.find(({id}) => id === name);
 		const why = blocker?.reason ?? (outcome === 'skipped' ? reason : null);
+		const skipped = (what: string, message: string): JunitCase => ({
+			name: `${name}: ${what}`,
+			outcome: 'skipped',
+			message,
+		});
+		const cases = [
+			...test.claims.map(claim => claimCase(result, test, claim)),
+			harm.length > 0 && {
+				...skipped('harm that no expectation mentions', harm.map(({text}) => text).join('; ')),
+				details: lastLinesText(test).join('\n'),
+			},
+			unwatched !== null && skipped('harm that was not watched', unwatched),
+			why !== null && {...skipped(title, why), ...(blocker && {outcome: 'error' as const})},
+		].filter(testCase => testCase !== false);
+		// One run answers all cases, and CI systems add their times up.
+		const seconds = secondsOf(result, test) / cases.length;
 		return {
 			name,
 			outcome: blocker === undefined || outcome === 'failed' ? outcome : 'could-not-tell',
-			cases: withSeconds(secondsOf(result, test), [
-				...test.claims.map(claim => claimCase(result, test, claim)),
-				...(harm.length === 0
-					? []
-					: [
-							{
-								name: `${name}: harm that no expectation mentions`,
-								outcome: 'skipped' as const,
-								message: harm.map(({text}) => text).join('; '),
-								details: lastLinesText(test).join('\n'),
-							},
-						]),
-				...(unwatched === null
-					? []
-					: [
-							{
-								name: `${name}: harm that was not watched`,
-								outcome: 'skipped' as const,
-								message: unwatched,
-							},
-						]),
-				...(why === null
-					? []
-					: [
-							{
-								name: `${name}: ${title}`,
-								outcome: blocker ? 'error' : 'skipped',
-								message: why,
-							} as const,
-						]),
-			]),
+			cases: cases.map(testCase => ({...testCase, seconds})),
 		};
 	});
 }
@@ -75,10 +61,6 @@ function secondsOf({scenarios, durationMs}: Result, {runs}: TestResult): number 
 	const share = totalMs(testScenarios, false) / Math.max(1, totalMs(scenarios, false));
 	return (totalMs(testScenarios, true) + share * restMs) / 1000;
 }
-
-/** One run answers all cases, and CI systems add their times up. */
-const withSeconds = (seconds: number, cases: readonly JunitCase[]): readonly JunitCase[] =>
-	cases.map(testCase => ({...testCase, seconds: seconds / cases.length}));
 
 function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitCase {
 	const {moment, status, found, place} = claim;
