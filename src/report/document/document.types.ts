@@ -99,9 +99,8 @@ export type List = {
 export type TableRow = {
 	readonly cells: readonly string[];
 	readonly tone?: Tone | null | undefined;
-	/** In a page: the id that the first cell leads to, the colour of each further cell, and what ends the last one. */
+	/** In a page: the id that the first cell leads to, and what ends the last one. */
 	readonly link?: string | undefined;
-	readonly colours?: readonly (Tone | null)[] | undefined;
 	readonly markup?: Markup | undefined;
 	/** The mark before each further cell, and the smaller text beneath it. */
 	readonly marks?: readonly (Tone | null)[] | undefined;

@@ -166,14 +166,12 @@ function entryMarkup(item: ListItem, {id, evidence}: ItemEntry, place: Place): M
 }
 
 function tableMarkup({columns, rows, figures = []}: TableBlock, place: Place): Markup {
-	const classOf = (index: number, colour?: Tone | null): Markup | null => {
-		const name = figures.includes(columns[index] ?? '') ? 'number' : colour;
-		return name ? markup` class="${name}"` : null;
-	};
+	const classOf = (index: number): Markup | null =>
+		figures.includes(columns[index] ?? '') ? markup` class="number"` : null;
 	const cellOf = (row: TableRow, cell: string, index: number): Markup => {
 		const note = row.notes?.[index] ?? '';
 		const end = index + 2 === row.cells.length ? (row.markup ?? null) : null;
-		return markup`<td${classOf(index + 1, row.colours?.[index])} data-column="${columns[index + 1] ?? ''}" dir="auto">${markOf(row.marks?.[index])}${prose(cell)}${note === '' ? null : markup` <small>${prose(note)}</small>`}${end}</td>`;
+		return markup`<td${classOf(index + 1)} data-column="${columns[index + 1] ?? ''}" dir="auto">${markOf(row.marks?.[index])}${prose(cell)}${note === '' ? null : markup` <small>${prose(note)}</small>`}${end}</td>`;
 	};
 	const rowOf = (row: TableRow): Markup => {
 		const [first = '', ...cells] = row.cells;

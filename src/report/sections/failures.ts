@@ -71,7 +71,6 @@ function rowOf(line: ShortLine, result: Result): TableRow {
 	return {
 		tone: shortTone(tone),
 		cells: [...cells.slice(0, -1), [...cells.slice(-1), ...furtherStops].join('; '), evidence],
-		colours: [...cells.slice(1).map(() => null), 'note'],
 		...(scenario !== undefined && {
 			link: anchor('scenario', scenario),
 			markup: replayLink(scenario),
