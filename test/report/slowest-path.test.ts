@@ -12,55 +12,42 @@ const checked = check(loadedDesign({more: 'traffic: {backup: {to: pbs}}'}));
 
 type Range = readonly [lowMs: number, highMs: number | null];
 
-/** Reads the ends of the bar's pieces back in milliseconds, by the place of the 2 ms line. */
-function drawn(ranges: readonly Range[], [lowMs, highMs]: Range) {
-	const parts = ranges.map(([low, high]) => ({
+/** Reads the end of each part's bar back in milliseconds, by the place of the 2 ms line. */
+function drawn(ranges: readonly Range[]) {
+	const parts = ranges.map(([lowMs, highMs]) => ({
 		kind: 'cable',
 		title: '<b>',
 		basis: 'published',
-		lowMs: low,
-		typicalMs: low,
-		highMs: high,
+		lowMs,
+		typicalMs: lowMs,
+		highMs,
 	}));
-	const {markup} = slowestPathDrawing({...checked.result.latency, lowMs, highMs, parts} as Latency);
-	const targetPercent = Number(/class="target" x1="([\d.]+)%/.exec(markup)?.[1]);
-	const endsMs = [...markup.matchAll(/<rect [^>]*x="([\d.]+)%"[^>]*width="([\d.]+)%/g)].map(
-		([, x, width]) => Number((((Number(x) + Number(width)) / targetPercent) * 2).toPrecision(2)),
+	const {markup} = slowestPathDrawing({...checked.result.latency, parts} as Latency);
+	const targetPercent = Number(/<line x1="([\d.]+)%/.exec(markup)?.[1]);
+	const endsMs = [...markup.matchAll(/class="pale"[^>]*width="([\d.]+)%/g)].map(([, width]) =>
+		Number(((Number(width) / targetPercent) * 2).toPrecision(2)),
 	);
 	return {markup, endsMs, goesOn: markup.includes('class="onward"')};
 }
 
-test('the bar has the low ends first, and ends at the high end of the total', t => {
-	t.like(
-		drawn(
-			[
-				[0.1, 0.3],
-				[0.5, 1],
-			],
-			[0.6, 1.3],
-		),
-		{endsMs: [0.1, 0.6, 0.8, 1.3], goesOn: false},
-	);
-	t.like(drawn([[24, 30]], [24, 30]), {endsMs: [24, 30], goesOn: false});
-	t.is(drawn([[1, 1.9]], [1, 2.1]).endsMs.at(-1), 2.1);
+test('each part has a bar that ends at its high end, with its range and its basis', t => {
+	const bars = drawn([
+		[0.1, 0.3],
+		[0.5, 1],
+	]);
+	t.like(bars, {endsMs: [0.3, 1], goesOn: false});
+	tells(t, bars.markup, ['0.1 to 0.3 ms (estimated)', '0.5 to 1 ms (estimated)']);
 });
 
-test('an unknown part comes last and has no end, and a very long bar is cut off', t => {
-	t.like(
-		drawn(
-			[
-				[0, null],
-				[0.5, 1],
-			],
-			[0.5, null],
-		),
-		{endsMs: [0.5, 1, 6], goesOn: true},
-	);
-	t.like(drawn([[1, 100]], [1, 100]), {endsMs: [1, 6], goesOn: true});
+test('the bar of an unknown part has no end, and a very long one is cut off', t => {
+	const unknown = drawn([[0, null]]);
+	t.true(unknown.goesOn);
+	tells(t, unknown.markup, ['no upper limit']);
+	t.like(drawn([[1, 100]]), {endsMs: [20], goesOn: true});
 });
 
 test('a part’s title stays text', t => {
-	t.true(drawn([[1, 2]], [1, 2]).markup.includes('<span>&lt;b&gt;</span>'));
+	t.true(drawn([[1, 2]]).markup.includes('<span>&lt;b&gt;</span>'));
 });
 
 test('the page draws the bar, Markdown has a row for each part, and an older result has neither', async t => {

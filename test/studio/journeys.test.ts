@@ -52,7 +52,10 @@ test.serial(
 		t.deepEqual(await flaws(page), []);
 		t.deepEqual(await violations(page), []);
 		await button(page, 'Close').click();
-		await page.getByRole('img', {name: /node1 – node2: 23\.5 /}).waitFor();
+		await page
+			.locator('.slowest-path')
+			.getByText(/23\.5 .*\(pinged\)/)
+			.waitFor();
 		t.like(specOf(await designOf(page)).pings, [{between: ['node1', 'node2'], mean: '23.8ms'}]);
 		t.deepEqual(incidents, []);
 	},

@@ -35,8 +35,8 @@ export const PRINT_STYLE = `@media print {
 	.sheet {
 		display: flex; flex-direction: column; min-height: 268mm;
 		h2 { margin: 7px 0 4px; } .verdict { margin: 2px 0 0; } .verdict-word { font-size: 19px; } .lead { font-size: 11px; }
-		.latency-bars { font-size: 9.5px; line-height: 12px; }
 	}
+	.latency-bars { font-size: 9.5px; line-height: 12px; }
 	.gap { flex: 1; max-height: 18px; }
 	#what-if { margin-top: 5px; tbody th { width: 36%; } td:last-child { min-width: 10em; } }
 	#gists .items > li:not(:last-child) { margin-bottom: 4px; } #basis p { margin: 3px 0 0; }
@@ -52,7 +52,7 @@ export const PRINT_STYLE = `@media print {
 	.engineer {
 		margin-top: 24px; padding: 0; border: 0; line-height: 14px;
 		table { margin-bottom: 5px; }
-		.slowest-path { margin: 4px 0; :is(svg, i, .key) { display: none; } ul { grid-template-columns: minmax(0, auto) auto 1fr; margin: 0; } }
+		.slowest-path { margin: 4px 0; }
 		> .counted { display: block; margin: 4px 0 0; padding: 0; border: 0; > summary { font-size: 11px; } }
 	}
 	.entry > summary { padding: 2px 0; } .story { display: inline; &::before { content: "– "; } }

@@ -5,7 +5,7 @@
  */
 import {COLOURS} from './colours.ts';
 import {PRINT_STYLE} from './print-style.ts';
-import {SLOWEST_PATH_STYLE} from '../drawing/slowest-path-style.ts';
+import {LATENCY_STYLE} from '../drawing/latency-style.ts';
 import {PICTURE_STYLE} from '../picture/style.ts';
 
 const TEXT = `* { box-sizing: border-box; }
@@ -166,7 +166,7 @@ svg text { font-size: 11.5px; fill: var(--ink); unicode-bidi: plaintext; }
 	.cursor { stroke: var(--ink); stroke-width: 1.6; }
 }
 .hatch-ground { fill: var(--hatch-a); } .hatch-line { fill: var(--hatch-b); } .stripe { fill: var(--stripe); }
-${SLOWEST_PATH_STYLE}
+${LATENCY_STYLE}
 ${PICTURE_STYLE}
 .topology {
 	.box { fill: var(--box); stroke: var(--soft); stroke-width: 1.2; }
