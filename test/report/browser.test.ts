@@ -1,7 +1,6 @@
 /** The HTML report as a reader has it before them: in Chromium, by keyboard, without scripts, on a phone, on paper. */
 import test from 'ava';
 import type {Browser, Page} from 'playwright-core';
-import {check} from '../../src/app/check/check.ts';
 import {prove} from '../../src/app/prove/prove.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {html} from '../../src/report/formats/html.ts';
@@ -120,25 +119,6 @@ test.serial('the buttons go from change to change, and playing ends by itself', 
 	t.is(await play.textContent(), 'Pause');
 	await play.dispatchEvent('click');
 	t.is(await play.textContent(), 'Play');
-});
-
-test.serial('the picture zooms, and a filter fades the other networks', async t => {
-	const text = await html.render(check(companyDesign(5, 5)));
-	const {page, incidents} = await openPage(t, browser, {html: text});
-	const width = async () => (await page.locator('#plan svg.topology').boundingBox())?.width ?? 0;
-	const natural = await width();
-	await page.getByRole('button', {name: 'Zoom in'}).click();
-	t.is(Math.round(await width()), Math.round(natural * 1.25));
-	await page.getByRole('button', {name: 'Fit'}).click();
-	t.is(await width(), natural);
-	await page.locator('#plan select').selectOption('Ceph');
-	const lit = page.locator('#plan svg.topology polyline[data-network]:not(.filtered-out)');
-	t.true((await lit.count()) >= 5);
-	t.is(
-		await lit.count(),
-		await page.locator('#plan svg.topology polyline.bond[data-network]').count(),
-	);
-	t.deepEqual(incidents, []);
 });
 
 test.serial(

@@ -1,12 +1,3 @@
 /** An element that the page always has. */
-export function find<Found extends Element>(
-	parent: Element,
-	selector: string,
-	kind: new () => Found,
-): Found {
-	const found = parent.querySelector(selector);
-	if (!(found instanceof kind)) {
-		throw new Error(`The page has no ${selector}.`);
-	}
-	return found;
-}
+export const find = (parent: Element, selector: string): HTMLElement =>
+	parent.querySelector(selector) as HTMLElement;

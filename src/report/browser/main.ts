@@ -1,6 +1,5 @@
 /** The report's one script. The page can be read without it. `npm run generate` bundles it into ../page/script.ts. */
 import {addCopyButton} from './copy.ts';
-import {addPictureControls} from './picture.ts';
 import {addPlayer} from './player.ts';
 
 /** A link to folded evidence unfolds it. */
@@ -20,10 +19,6 @@ unfold(location.hash);
 
 for (const box of document.querySelectorAll<HTMLElement>('pre.commands')) {
 	addCopyButton(box);
-}
-const picture = document.getElementById('plan');
-if (picture !== null) {
-	addPictureControls(picture);
 }
 const replay = document.querySelector<HTMLElement>('[data-replay]');
 if (replay !== null) {

@@ -33,10 +33,10 @@ export function addPlayer(section: HTMLElement): void {
 	const player: Player = {
 		section,
 		data,
-		choice: find(section, 'select', HTMLSelectElement),
-		slider: find(section, 'input[type=range]', HTMLInputElement),
-		status: find(section, '.now', HTMLElement),
-		playButton: find(section, '[data-do=play]', HTMLElement),
+		choice: find(section, 'select') as HTMLSelectElement,
+		slider: find(section, 'input[type=range]') as HTMLInputElement,
+		status: find(section, '.now'),
+		playButton: find(section, '[data-do=play]'),
 		scenario,
 		cursor: null,
 		shown: -1,
@@ -44,7 +44,7 @@ export function addPlayer(section: HTMLElement): void {
 		frame: 0,
 	};
 	listen(player);
-	find(section, '.player', HTMLElement).hidden = false;
+	find(section, '.player').hidden = false;
 	choose(player, data.first);
 }
 
@@ -56,8 +56,8 @@ function listen(player: Player): void {
 		show(player, Number(slider.value));
 	});
 	playButton.addEventListener('click', () => (player.frame === 0 ? play(player) : stop(player)));
-	find(section, '[data-do=back]', HTMLElement).addEventListener('click', () => step(player, -1));
-	find(section, '[data-do=next]', HTMLElement).addEventListener('click', () => step(player, 1));
+	find(section, '[data-do=back]').addEventListener('click', () => step(player, -1));
+	find(section, '[data-do=next]').addEventListener('click', () => step(player, 1));
 	for (const [index, {anchor}] of data.scenarios.entries()) {
 		for (const link of document.querySelectorAll<HTMLElement>(`.to-replay[data-of="${anchor}"]`)) {
 			link.hidden = false;

@@ -41,7 +41,7 @@ export function looksAt(
 
 /** Copies the scenario's timeline below the slider, and gives the line that marks the time. `null`: it has no timeline. */
 export function showTimeline(section: HTMLElement, {anchor}: ScenarioData): Element | null {
-	const bands = find(section, '.bands', HTMLElement);
+	const bands = find(section, '.bands');
 	bands.replaceChildren();
 	const copy = document.querySelector(`#${anchor} svg.timeline`)?.cloneNode(true);
 	if (!(copy instanceof SVGElement)) {
@@ -51,7 +51,7 @@ export function showTimeline(section: HTMLElement, {anchor}: ScenarioData): Elem
 		own.removeAttribute('id');
 	}
 	// A pattern in a closed details element paints nothing.
-	find(copy, 'pattern', SVGElement).id = 'bands-hatch';
+	find(copy, 'pattern').id = 'bands-hatch';
 	for (const hatched of copy.querySelectorAll('[fill]')) {
 		hatched.setAttribute('fill', 'url(#bands-hatch)');
 	}

@@ -1,4 +1,4 @@
-/** The topology with its legend. With scripts, it zooms and filters by network. */
+/** The topology with its legend. */
 import type {Network} from '../../model/network/network.types.ts';
 import type {LegendEntry, Rectangle, Risk} from '../picture/picture.types.ts';
 import {overviewOf, shapes, topologyDrawing, weakMarker} from '../drawing/topology.ts';
@@ -19,8 +19,7 @@ export function pictureSection({network, result}: ReportInput): Markup {
 		markup`<svg width="26" height="8" aria-hidden="true">${body}</svg>`;
 	const {width, height} = picture.view;
 	const shape = width <= Math.max(NARROW_WIDTH_MAX, height) ? 'narrow' : 'wide';
-	return markup`<section id="plan" class="${shape}" ><h2>The design</h2>
-<div class="controls zoom" hidden=""><label>Network <select><option value="">all</option>${picture.legend.map(plainEntry).map(({index, name}) => markup`<option value="${index}">${name}</option>`)}</select></label><span class="buttons"><button type="button" data-zoom="0.8" aria-label="Zoom out">−</button><button type="button" data-zoom="1.25" aria-label="Zoom in">+</button><button type="button" data-zoom="0">Fit</button></span></div>
+	return markup`<section id="plan" class="${shape}"><h2>The design</h2>
 <figure tabindex="0" role="group" aria-label="Topology">${topologyDrawing(network, picture, weak)}${leastRoom(picture.view)}</figure>
 <ul class="legend">${picture.legend.map(entry => markup`<li>${swatch(shapes([swatchShape(entry)]))}${legendText(plainEntry(entry))}</li>`)}
 ${picture.lines.some(({isBond}) => isBond) ? markup`<li>${swatch(markup`<path class="wire bond" d="M0 4h26"/>`)}bond</li>` : null}

@@ -13,7 +13,7 @@ export const PRINT_STYLE = `@media print {
 	:root { color-scheme: light; ${LIGHT_COLOURS} --paper: #ffffff; }
 	body { font-size: 11px; line-height: 15px; -webkit-print-color-adjust: exact; print-color-adjust: exact; }
 	.frame { display: block; padding: 0; max-width: none; }
-	nav, .zoom, .skip, .to-replay, #replay, #logs, .evidence, .entry > summary::after, .folded, .counted > :not(summary), .copyable button, #reasons:empty + .gap { display: none; }
+	nav, .skip, .to-replay, #replay, #logs, .evidence, .entry > summary::after, .folded, .counted > :not(summary), .copyable button, #reasons:empty + .gap { display: none; }
 	.copyable pre { padding-right: .9rem; }
 	.fold-words::after { content: "\\\\\\A    "; } .fold-word::after { content: "\\\\\\A"; }
 	.fold-quoted::after { content: "'\\\\\\A'"; } .fold-comment::after { content: "\\A# "; }

@@ -177,7 +177,7 @@ ${PICTURE_STYLE}
 .marker { path { fill: var(--fail); stroke: var(--paper); } .sign { stroke-width: 1.8; } }
 #plan { .topology { margin: 0 auto; } .legend { justify-content: center; } figure { margin-bottom: .4rem; } }
 .least-room { display: none; }
-@media screen { #plan .topology { max-width: none; width: var(--zoomed, auto); } }
+@media screen { #plan .topology { max-width: none; } }
 .replay {
 	.box { stroke-width: 1.4; }
 	${[0, 1, 2, 3, 4, 5].map(tint => `.p${tint} .box { fill: var(--p${tint}); }`).join(' ')}
@@ -223,7 +223,7 @@ const NARROW_SCREENS = `@media screen and (max-width: 62rem) {
 	#costs :is(td, thead th) { overflow-wrap: normal; }
 }
 @media screen and (max-width: 40rem) {
-	#plan .topology { width: var(--zoomed, 100%); }
+	#plan .topology { width: 100%; }
 	.matrix tbody th { min-width: 8.5rem; white-space: normal; }
 	.verdict { flex-direction: column; align-items: start; > :is(:first-child, :last-child) { max-width: 100%; } }
 	.sheet .verdict, .facts { grid-template-columns: minmax(0, 1fr); } #prices tbody { columns: 1; }

@@ -246,7 +246,7 @@ export function textShape(className: string, {x, y}: Point, words: string): Shap
 export const pointsText = (points: readonly Point[]): string =>
 	points.map(({x, y}) => `${px(x)},${px(y)}`).join(' ');
 
-/** A page filters by `data-network`. */
+/** The studio filters by `data-network`. */
 function coloured(className: string, entry: LegendEntry | null): Shape['attributes'] {
 	return entry === null
 		? {class: className}
