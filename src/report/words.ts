@@ -136,21 +136,6 @@ export const EVIDENCE_TAGS: Readonly<Record<Evidence, string>> = {
 	static: 'forecast',
 };
 
-/** Counts failures by their evidence, such as `19 failures simulated, 65 taken from an identical part, 21 forecast`. */
-export function evidenceCounts(
-	rows: readonly {readonly evidence: Evidence; readonly sameAs?: string | undefined}[],
-): string {
-	const fromIdentical = 'taken from an identical part';
-	const tags = rows.map(({evidence, sameAs}) =>
-		sameAs === undefined ? EVIDENCE_TAGS[evidence] : fromIdentical,
-	);
-	return [EVIDENCE_TAGS.measured, EVIDENCE_TAGS.simulated, fromIdentical, EVIDENCE_TAGS.static]
-		.map(tag => ({tag, count: tags.filter(other => other === tag).length}))
-		.filter(({count}) => count > 0)
-		.map(({tag, count}, index) => `${index === 0 ? counted(count, 'failure') : count} ${tag}`)
-		.join(', ');
-}
-
 /** A tick means survived or met, and nothing else. */
 export const TONE_MARKS = {
 	pass: '✓',

@@ -1,13 +1,15 @@
+import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {readFileSync} from 'node:fs';
 import {writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {prove} from '../../src/app/prove/prove.ts';
-import type {QuestionAnswer} from '../../src/report/summary/answer.types.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
+import {limitsText, linkRows} from '../../src/report/summary/latency-facts.ts';
+import {terminalSummary} from '../../src/report/terminal.ts';
 
 /** Three nodes on bonds whose standby cables are slow: one of them in the path adds 3 ms to a round trip. */
 const SLOW_STANDBY = JSON.stringify({
@@ -43,11 +45,17 @@ const SLOW_STANDBY = JSON.stringify({
 	stack: {preset: 'proxmox-ve-9'},
 });
 
-const fact = (answer: QuestionAnswer | undefined, label: string): string =>
-	answer?.facts.find(entry => entry.label === label)?.text ?? '';
+const detailsOf = (result: Result): string =>
+	terminalSummary(result, {width: 100, colour: false, reportPath: null, verbose: true}).replaceAll(
+		/\s+/g,
+		' ',
+	);
+
+const linksOf = ({answers: {latency}}: Result) => (latency ? linkRows(latency) : []);
 
 test('latency is given healthy and after the worst failure, against 2 ms and the verdict’s limit', t => {
-	const [latency] = answersOf(check(SLOW_STANDBY).result);
+	const {result} = check(SLOW_STANDBY);
+	const [latency] = answersOf(result);
 	t.like(latency, {
 		tone: 'accepted',
 		question: 'Is latency below 2 ms?',
@@ -59,26 +67,25 @@ test('latency is given healthy and after the worst failure, against 2 ms and the
 		question: 'Is latency below 2 ms?',
 		text: 'Latency can exceed 2 ms: 0.4 ms idle, 3.4 ms if cable n1-0 fails (stated). Your limit is 2 ms.',
 	});
-	t.is(fact(latency, 'Idle'), '0.4 ms');
-	t.regex(fact(latency, 'One failure'), /^3.4 ms, if cable n\d-0/);
-	t.regex(fact(latency, 'Required'), /p99 below 5 ms \(Proxmox VE/);
+	t.regex(detailsOf(result), /\(active\) 0.4 ms .*if cable n\d-0 fails 3.4 ms/);
+	t.regex(limitsText(result), /p99 below 5 ms \(Proxmox VE/);
 });
 
 test('the injected ramp counts neither for the idle figure nor as a margin', async t => {
-	const [latency, quorum] = answersOf((await prove(SLOW_STANDBY)).result);
-	t.regex(fact(latency, 'Idle'), /^0.4\d* ms$/);
-	t.notRegex(latency?.facts.map(({text}) => text).join(' ') ?? '', /\b\d{3,} ms(?<!\.\d+ ms)/);
-	t.regex(fact(latency, 'Under load'), /^not tested/);
-	t.is(fact(quorum, 'Lost with'), 'switch “sw”');
-	t.regex(fact(quorum, 'Holds with'), /^the loss of any one node, cable/);
-	t.regex(quorum?.text ?? '', /^Quorum is lost if switch “sw” fails/);
+	const {result} = await prove(SLOW_STANDBY);
+	const [[, idle = '', loaded = ''] = []] = linksOf(result);
+	t.regex(idle, /^0.4\d* ms$/);
+	t.notRegex(linksOf(result).flat().join(' '), /\b\d{3,} ms(?<!\.\d+ ms)/);
+	t.regex(loaded, /^not tested/);
+	t.deepEqual(result.answers.quorum?.exceptions, ['switch:sw']);
+	t.regex(answersOf(result)[1]?.text ?? '', /^Quorum is lost if switch “sw” fails/);
 });
 
 test('the owner of HA guests learns how long the whole network may be down', t => {
-	const quorumOf = (text: string) => answersOf(check(text).result)[1];
 	const company = readFileSync('topology/gallery/company.yaml', 'utf8');
-	t.regex(fact(quorumOf(company), 'Whole network'), /^may be down for 41 s/);
-	t.false(quorumOf(SLOW_STANDBY)?.facts.some(({label}) => label === 'Whole network'));
+	const safeOutage = /all corosync links are down for more than 41 s/;
+	t.regex(detailsOf(check(company).result), safeOutage);
+	t.notRegex(detailsOf(check(SLOW_STANDBY).result), /all corosync links are down/);
 });
 
 test('split brain is possible with two_node, and open where only a run can tell', t => {

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {failureKindsOf} from '../../src/report/comparison/failure-kinds.ts';
-import {failuresSection} from '../../src/report/sections/failures.ts';
+import {costsSection} from '../../src/report/sections/failures.ts';
 import {listWholeTable} from './_support/whole-table.ts';
 import {networkOf} from '../_support/networks.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
@@ -35,7 +35,7 @@ test('no failure is shown as survived while a loop floods the network', t => {
 
 test('a table that leaves out failures for a loop says so, and no other table does', t => {
 	const sectionOf = (spanningTree: string): string =>
-		JSON.stringify(failuresSection(withoutAdvice(ringWith(spanningTree))));
+		JSON.stringify(costsSection(withoutAdvice(ringWith(spanningTree))));
 	t.regex(sectionOf(''), /A loop floods the network before anything fails/);
 	t.notRegex(sectionOf('spanningTree: rstp, '), /A loop floods/);
 });

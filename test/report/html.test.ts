@@ -1,7 +1,6 @@
 import {createHash} from 'node:crypto';
 import test from 'ava';
 import {html} from '../../src/report/formats/html.ts';
-import {answersOf} from '../../src/report/summary/answers.ts';
 import {hostileInput} from '../_support/hostile.ts';
 import {sampleNetwork} from '../_support/sample-network.ts';
 import {sampleInput} from '../_support/sample-run.ts';
@@ -128,13 +127,8 @@ test('what a sentence has between backticks is code on the page, wherever the se
 	const {checks, scenarios} = result;
 	// A finding's text and remedy stand in its step. The engineer's page repeats the text, and refers to the step.
 	const findings = 3;
-	const answers = answersOf({
-		...result,
-		checks: checks.map(check => ({...check, status: 'fail', reason: sentence})),
-	});
-	const quoted = answers.flatMap(({facts}) => facts).filter(({text}) => text === sentence).length;
 	// A note of the run, the assumption, three sentences of each check, one of each scenario and of the lab.
-	t.is(written, 2 + findings + quoted + 3 * checks.length + scenarios.length + input.runs.length);
+	t.is(written, 2 + findings + 3 * checks.length + scenarios.length + input.runs.length);
 });
 
 test('64 nodes make a page of less than 1.5 MB', async t => {

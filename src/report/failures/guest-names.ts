@@ -4,7 +4,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {nameRanges, naturalOrder} from '../../core/name-ranges.ts';
 import {joined, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {countGuests, dataLostText} from './amounts.ts';
+import {dataLostText} from './amounts.ts';
 import type {DataLost, Disruption} from '../../outcome/outcome.types.ts';
 import {dataLostOf} from '../../outcome/disruptions.ts';
 
@@ -47,8 +47,18 @@ function areWorthNaming({length}: readonly string[], {most, total}: Count): bool
 	return length > 0 && (isOneOfFew || length !== total);
 }
 
-export const describeGuests = (count: Count): string =>
-	nameGuests(count) ?? countGuests(count, count.total, 'short');
+export const describeGuests = (count: Count): string => nameGuests(count) ?? countGuests(count);
+
+/** Such as `all 40` or `up to 8`. */
+function countGuests({most, isSame, total}: Count): string {
+	if (most === 0) {
+		return 'some';
+	}
+	if (!isSame && most > 1) {
+		return `up to ${most}`;
+	}
+	return most === total ? (['the only one', 'both'][total - 1] ?? `all ${total}`) : String(most);
+}
 
 /** The data that a group of guests loses, to follow what happens to them. A bound is never said of a guest that has no replica. */
 export function describeDataLost(lost: DataLost, members: readonly Member[] = []): string {

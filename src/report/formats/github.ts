@@ -6,7 +6,7 @@ import {visibleText} from '../markup.ts';
 import {pipelineWords} from '../pipeline-words.ts';
 import {scoreWords} from '../words.ts';
 import type {ReportFormat, ReportInput} from '../report.types.ts';
-import {answersOf, answerText} from '../summary/answers.ts';
+import {answersOf} from '../summary/answers.ts';
 import {summariseTests} from '../test/words.ts';
 import {verdictWords} from '../summary/findings.ts';
 
@@ -39,7 +39,7 @@ function render(input: ReportInput): string {
 	const summary = `${statusText(input.result)}: ${input.result.design.title}`;
 	const answers =
 		testOutcomeOf(input.result) === null
-			? answersOf(input.result).map(answerText)
+			? answersOf(input.result).map(({question, text}) => `${question} ${text}`)
 			: [summariseTests(input.result).summary];
 	const notice = command('notice', {title: 'Ringproof'}, [summary, ...answers].join('\n'));
 	return `${[...lines, notice].join('\n')}\n`;

@@ -25,7 +25,7 @@ import {categoryTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
 import type {JunitCase, Suite} from './junit.types.ts';
 import type {ReportFormat} from '../report.types.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
-import {answersOf, answerText} from '../summary/answers.ts';
+import {answersOf} from '../summary/answers.ts';
 import {JUNIT_OUTCOMES, testSuites} from '../test/junit-suites.ts';
 import {stateWords} from '../summary/findings.ts';
 import {describeHowToAcceptFinding} from '../summary/undecided.ts';
@@ -133,7 +133,7 @@ function answerCase(answer: QuestionAnswer): JunitCase {
 	return {
 		name: answer.question,
 		outcome: answer.tone === 'pass' ? 'passed' : 'skipped',
-		message: answerText(answer),
+		message: answer.text,
 	};
 }
 

@@ -1,14 +1,14 @@
 /** What `--verbose` adds: the figures behind the answers, every failure, finding and check, and every scenario. */
 import {formatDurationMs} from '../../core/units.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {facts, section, text} from '../document/blocks.ts';
+import {section, text} from '../document/blocks.ts';
 import type {SectionBlock} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
 import {checksSection} from '../sections/checks.ts';
-import {failuresSection} from '../sections/failures.ts';
+import {costsSection} from '../sections/failures.ts';
 import {findingSections} from '../sections/findings.ts';
 import {harmSections} from '../sections/harm.ts';
-import {slowestPathBlocks} from '../sections/latency.ts';
+import {linkBlocks, slowestPathBlocks} from '../sections/latency.ts';
 import {scenariosSection} from '../sections/scenarios.ts';
 import {answersOf} from '../summary/answers.ts';
 import {purposeText, readyForText, triedText} from '../summary/verdict-scope.ts';
@@ -29,7 +29,7 @@ export function detailBlocks(result: Result, screen: Screen): readonly Lines[] {
 		[
 			...answerSections(result),
 			...stepBlocks(result),
-			failuresSection(result),
+			costsSection(result),
 			...findingSections(result),
 			...harmSections(result),
 			checksSection(result),
@@ -44,7 +44,8 @@ const answerSections = (result: Result): readonly SectionBlock[] =>
 		section(
 			answer.question,
 			{...text(answer.text), tone: answer.tone},
-			...(answer.id === 'latency' ? slowestPathBlocks(result, false) : []),
-			facts(answer.facts),
+			...(answer.id === 'latency'
+				? [...linkBlocks(result), ...slowestPathBlocks(result, false)]
+				: []),
 		),
 	);

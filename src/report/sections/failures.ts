@@ -28,19 +28,9 @@ import {costText, describeCondition} from '../failures/findings.ts';
 const FLOODED = 'A loop floods the network before anything fails, so no failure is listed.';
 
 /** The table, and beneath it what follows for a restart of the switches and for a whole year. */
-export function costsSection(result: Result, runs: readonly ScenarioRun[]): SectionBlock {
+export function costsSection(result: Result, runs: readonly ScenarioRun[] = []): SectionBlock {
 	const {yearlyDowntime: downtime, checks} = result;
-	const failures = failuresSection(result, runs);
 	const watchdog = checks.find(({id}) => id === 'token-vs-watchdog');
-	const outage = watchdog === undefined ? null : safeOutageText(watchdog);
-	const yearly = downtime && `${downtimeText(downtime)}. ${countedText(downtime)}`;
-	return {
-		...failures,
-		blocks: [...failures.blocks, text(outage), {...text(yearly), label: 'Downtime per year'}],
-	};
-}
-
-export function failuresSection(result: Result, runs: readonly ScenarioRun[] = []): SectionBlock {
 	const {columns, lines, minorLines, outsideLines} = shortTable(result);
 	const all = [...lines, ...minorLines, ...outsideLines];
 	const rows = all.map(line => ({
@@ -60,6 +50,11 @@ export function failuresSection(result: Result, runs: readonly ScenarioRun[] = [
 					.join(' · '),
 			),
 			text(remedy),
+			text(watchdog && safeOutageText(watchdog)),
+			{
+				...text(downtime && `${downtimeText(downtime)}. ${countedText(downtime)}`),
+				label: 'Downtime per year',
+			},
 		),
 		id: 'costs',
 	};

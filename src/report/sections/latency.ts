@@ -22,7 +22,7 @@ export function latencySection(
 	};
 }
 
-function linkBlocks(result: Result): Blocks {
+export function linkBlocks(result: Result): Blocks {
 	const {latency: answer} = result.answers;
 	const rows = answer === undefined ? [] : linkRows(answer);
 	if (rows.length === 0) {

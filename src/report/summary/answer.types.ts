@@ -24,8 +24,6 @@ export type QuestionAnswer = {
 	readonly text: string;
 	/** The words that `text` begins with, without their punctuation. */
 	readonly opening: string;
-	/** The figures and failures behind the answer, for the engineer. */
-	readonly facts: readonly Fact[];
 };
 
 /** A result, or a judgement with its network's requirements. */

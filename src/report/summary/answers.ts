@@ -1,4 +1,4 @@
-/** The four answers of a result as the formats show them: each with its question, and with the figures behind it. */
+/** The four answers of a result as the formats show them, each with its question. */
 import {memoize} from '../../core/memoize.ts';
 import {listStatements} from '../../judge/scoring/answers/statements/index.ts';
 import {
@@ -8,10 +8,7 @@ import {
 	toSentence,
 	toWord,
 } from '../../judge/scoring/answers/statements/statement.ts';
-import type {Fact, JudgedWithAnswers, QuestionAnswer} from './answer.types.ts';
-import {guestFacts} from './guest-facts.ts';
-import {latencyFacts} from './latency-facts.ts';
-import {quorumFacts, splitBrainFacts} from './quorum-facts.ts';
+import type {JudgedWithAnswers, QuestionAnswer} from './answer.types.ts';
 
 const QUESTIONS = {
 	latency: {label: 'Latency', question: 'Is latency below 2 ms?'},
@@ -26,7 +23,7 @@ const statementsOf = memoize((judged: JudgedWithAnswers) =>
 
 /** Every answer, in the order of the questions. */
 export const answersOf = (judged: JudgedWithAnswers): readonly QuestionAnswer[] =>
-	statementsOf(judged).map(statement => toAnswer(judged, statement));
+	statementsOf(judged).map(toAnswer);
 
 /** What a first screen says. What is broken before anything fails comes first, and a cluster that does not form has no answers about failures. */
 export function listLeadingStatements(judged: JudgedWithAnswers): readonly Statement[] {
@@ -39,9 +36,9 @@ export function listLeadingStatements(judged: JudgedWithAnswers): readonly State
 }
 
 export const leadingAnswersOf = (judged: JudgedWithAnswers): readonly QuestionAnswer[] =>
-	listLeadingStatements(judged).map(statement => toAnswer(judged, statement));
+	listLeadingStatements(judged).map(toAnswer);
 
-const toAnswer = (judged: JudgedWithAnswers, statement: Statement): QuestionAnswer => ({
+const toAnswer = (statement: Statement): QuestionAnswer => ({
 	id: statement.question,
 	...QUESTIONS[statement.question],
 	tone: statement.mark,
@@ -49,26 +46,4 @@ const toAnswer = (judged: JudgedWithAnswers, statement: Statement): QuestionAnsw
 	cause: toCause(statement),
 	text: toSentence(statement),
 	opening: toOpening(statement).replace(/[.:]$/, ''),
-	facts: listFacts(judged, statement).filter(({text}) => text !== ''),
 });
-
-function listFacts(judged: JudgedWithAnswers, {question}: Statement): readonly Fact[] {
-	const {latency, quorum} = judged.answers;
-	switch (question) {
-		case 'latency':
-			return latency === undefined ? [] : latencyFacts(judged, latency);
-		case 'quorum':
-			return quorum === undefined ? [] : quorumFacts(judged, quorum);
-		case 'split-brain':
-			return splitBrainFacts(judged);
-		case 'users':
-			return guestFacts(judged);
-	}
-}
-
-/** Writes the question with its answer, and then one fact a line, for formats that have only plain text. */
-export function answerText({question, text: answer, facts}: QuestionAnswer): string {
-	return [`${question} ${answer}`, ...facts.map(({label, text}) => `  ${label}: ${text}`)].join(
-		'\n',
-	);
-}

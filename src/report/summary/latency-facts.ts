@@ -1,7 +1,7 @@
 /** Lists the stored figures behind the latency answer. */
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {LatencyAnswer, LinkFigures, Range} from '../../judge/scoring/answers/schema.ts';
-import type {Fact, JudgedWithAnswers} from './answer.types.ts';
+import type {JudgedWithAnswers} from './answer.types.ts';
 import {allRttLimitsIn} from '../../model/network/stored-requirements.ts';
 import {highEndMs, largest} from '../../judge/checks/latency/_ranges.ts';
 import {formatRequirementLimit} from '../../judge/checks/_requirements.ts';
@@ -12,24 +12,6 @@ import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 /** Links whose figures differ by less than this count as equally fast. */
 const NOISE_FACTOR = 1.02;
-
-export function latencyFacts(judged: JudgedWithAnswers, answer: LatencyAnswer): readonly Fact[] {
-	const {idle, loaded, links} = answer;
-	if (idle === null) {
-		const ring = judged.checks.find(({id}) => id === 'ring-latency');
-		return [{label: 'Idle', text: ring?.reason ?? ''}];
-	}
-	// Without `usualMs`, the typical figure of a ping is its p99, which is not what a reply typically takes.
-	const lacksUsual =
-		idle.usualMs === undefined && judged.latency?.parts.some(({kind}) => kind === 'ping') === true;
-	return [
-		{label: 'Idle', text: lacksUsual ? formatRoundTrips(idle.lowMs, idle.highMs) : rangeText(idle)},
-		{label: 'One failure', text: failureText(answer)},
-		{label: 'Under load', text: loadedText(loaded)},
-		...(links.some(({use}) => use !== 'active') ? links.map(linkFact) : []),
-		{label: 'Required', text: limitsText(judged)},
-	];
-}
 
 export const limitsText = (judged: JudgedWithAnswers): string =>
 	allRttLimitsIn(judged)
@@ -83,19 +65,6 @@ function rangeText({lowMs, typicalMs, highMs, usualMs}: Range): string {
 	return range === typical || highMs === null ? range : `${range}, typically ${typical}`;
 }
 
-/** A failure can leave corosync a detour on its link, or bring it onto another link. */
-function failureText(answer: LatencyAnswer): string {
-	const {afterFailure: detour} = answer;
-	const fallback = slowerFallback(answer);
-	const slower = [
-		detour !== null &&
-			detour.failure !== null &&
-			`${rangeText(detour)}, if ${detour.failure} fails`,
-		fallback !== undefined && `${rangeText(fallback)}, on the fallback link`,
-	].filter(text => text !== false);
-	return slower.length === 0 && detour !== null ? 'no remaining path is slower' : slower.join('; ');
-}
-
 /** The idle range of the slowest link that corosync can fall back to, if that is slower than the active one. */
 export function slowerFallback({idle: active, links}: LatencyAnswer): Range | undefined {
 	const isSlower = (range: Range): boolean =>
@@ -113,16 +82,4 @@ function loadedText(loaded: LatencyAnswer['loaded']): string {
 	return loaded.cause === null
 		? 'no bulk traffic delays corosync'
 		: `${rangeText(loaded)}, when ${loaded.cause}`;
-}
-
-function linkFact({link, over, use, idle, loaded}: LinkFigures): Fact {
-	const isDelayed = loaded !== null && loaded.cause !== null;
-	const figures = [
-		...(use === 'active' || idle === null ? [] : [`idle ${rangeText(idle)}`]),
-		...(use === 'active' || !isDelayed ? [] : [`under load ${loadedText(loaded)}`]),
-	];
-	return {
-		label: `Link ${link}`,
-		text: [over === '' ? use : `${use}, over ${over}`, ...figures].join('; '),
-	};
 }

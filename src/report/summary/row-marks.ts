@@ -10,18 +10,10 @@ import {findingTone} from './findings.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {needsRepair} from '../../outcome/severity.ts';
 
-/** The word for each outcome, in the order of the table's lines. */
-export const OUTCOME_WORDS: Readonly<Record<Tone, string>> = {
-	fail: 'not allowed',
-	unknown: 'unclear',
-	risk: 'to decide',
-	accepted: 'accepted',
-	note: 'noted',
-	pass: 'survived',
-	rare: 'not in the verdict',
-};
+/** The order of the table's lines. */
+const TONES: readonly Tone[] = ['fail', 'unknown', 'risk', 'accepted', 'note', 'pass', 'rare'];
 
-export const toneRank = (tone: Tone): number => Object.keys(OUTCOME_WORDS).indexOf(tone);
+export const toneRank = (tone: Tone): number => TONES.indexOf(tone);
 
 /** The finding that gives each row its mark: its own, or a more severe one that warns of its failure. */
 export function findingsByRow(result: WithFindings): ReadonlyMap<string, Finding> {

@@ -11,7 +11,7 @@ import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {failureKind, coveringFailureId} from '../../../src/model/network/failure-ids.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {mayMissTarget} from '../../../src/model/network/two-ms.ts';
-import {latencyFacts} from '../../../src/report/summary/latency-facts.ts';
+import {slowerFallback} from '../../../src/report/summary/latency-facts.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {isUnformed} from '../../../src/judge/scoring/answers/state-and-mark.ts';
 import {listLeadingStatements} from '../../../src/report/summary/answers.ts';
@@ -26,14 +26,13 @@ const breaches = (laws: Record<string, boolean>): string[] =>
 export function latencyBreaches(result: Result): string[] {
 	const {latency: answer} = result.answers;
 	return answer?.idle
-		? [...rangeBreaches(result, answer, answer.idle), ...loadBreaches(result, answer)]
+		? [...rangeBreaches(answer, answer.idle), ...loadBreaches(result, answer)]
 		: [];
 }
 
-function rangeBreaches(result: Result, answer: LatencyAnswer, idle: Range): string[] {
+function rangeBreaches(answer: LatencyAnswer, idle: Range): string[] {
 	const fallbacks = answer.links.flatMap(link => (link.isFallback ? (link.idle ?? []) : []));
 	const worse = [answer.loaded, answer.afterFailure].filter(range => range !== null);
-	const failure = latencyFacts(result, answer).find(({label}) => label === 'One failure')?.text;
 	return breaches({
 		'a typical figure lies within its range': [idle, ...worse, ...fallbacks].every(
 			range => range.lowMs <= range.typicalMs && range.typicalMs <= highEndMs(range),
@@ -43,7 +42,7 @@ function rangeBreaches(result: Result, answer: LatencyAnswer, idle: Range): stri
 		),
 		'a slower fallback link counts as what a failure leaves':
 			fallbacks.every(range => range.typicalMs <= 1.1 * idle.typicalMs) ||
-			failure?.includes('fallback link') === true,
+			slowerFallback(answer) !== undefined,
 	});
 }
 

@@ -3,7 +3,7 @@ import test from 'ava';
 import {check} from '../../../../src/app/index.ts';
 import {documentText} from '../../../../src/report/document/terminal.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
-import {failuresSection} from '../../../../src/report/sections/failures.ts';
+import {costsSection} from '../../../../src/report/sections/failures.ts';
 
 const PAIR_ON_ONE_FEED = `schemaVersion: 2
 name: pair
@@ -38,7 +38,7 @@ const findingOf = ({findings}: Result, failure: string) =>
 
 /** Returns the fix in the line of the table that has these words. */
 function fixBeneath(result: Result, words: string): string | undefined {
-	const document = {title: '', meta: '', blocks: [failuresSection(result)]};
+	const document = {title: '', meta: '', blocks: [costsSection(result)]};
 	const text = documentText(document, {width: 400, colour: false});
 	return /Fix:? +(.*)/.exec(text.slice(text.indexOf(words)))?.[1];
 }
