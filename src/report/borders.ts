@@ -1,11 +1,11 @@
 /** The borders of a setting at a terminal: one row for each range of values. */
 import {uniq} from 'es-toolkit/array';
-import {capital, folded, joined} from '../core/text.ts';
+import {capital, folded} from '../core/text.ts';
 import type {Borders, ValueRange} from './borders.types.ts';
 import {facts} from './document/blocks.ts';
 import {blockLines} from './document/terminal.ts';
 import {blocksText, dimmed, hanging, screenOf, type ScreenOptions} from './screen/lines.ts';
-import {EVIDENCE_TAGS} from './words.ts';
+import {EVIDENCE_TAGS, titleWithSettings} from './words.ts';
 
 const EFFECTS_SHOWN = 4;
 
@@ -38,7 +38,6 @@ export function bordersText(
 		...faults.map(describeFault),
 		...(faults.some(fault => path in fault) ? [] : [`${path}=${searched}`]),
 	];
-	const settings = design.settings === undefined ? '' : `, with ${joined(design.settings)}`;
 	const runs = `${EVIDENCE_TAGS[evidence]} at ${tried.length} values${seeds > 1 ? `, with up to ${seeds} seeds` : ''}`;
 	const blocks = [
 		facts(rows),
@@ -50,7 +49,7 @@ export function bordersText(
 	return blocksText([
 		[
 			...hanging('', heading.join(', '), screen).map(line => screen.paint.bold(line)),
-			...dimmed(`${design.title}${settings}: ${runs}. Other values may differ.`, screen),
+			...dimmed(`${titleWithSettings(design)}: ${runs}. Other values may differ.`, screen),
 		],
 		...blockLines(blocks, screen),
 		limits.flatMap(text => hanging('', text, screen)),

@@ -2,7 +2,6 @@
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../core/group-by.ts';
 import {maxOf, minOf} from '../core/lists.ts';
-import {joined} from '../core/text.ts';
 import {formatDurationMs} from '../core/units.ts';
 import {testTimeText} from '../engines/readings/faults/fault-words.ts';
 import {HARM_MS} from '../engines/readings/thresholds.ts';
@@ -25,7 +24,7 @@ import {
 	type WhatIfRuns,
 } from './what-if/asked.ts';
 import {listLines} from './what-if/table.ts';
-import {EVIDENCE_TAGS} from './words.ts';
+import {EVIDENCE_TAGS, titleWithSettings} from './words.ts';
 
 export function whatIfText(
 	network: Network,
@@ -36,7 +35,6 @@ export function whatIfText(
 	const {design, evidence, faults, otherSeeds, stops, limits} = answer;
 	const outcomes = [answer, ...otherSeeds].map(({outcome}) => outcome);
 	const asked = {...answer, network, verbose, outcomes};
-	const settings = design.settings === undefined ? '' : `, with ${joined(design.settings)}`;
 	const seeds = outcomes.length > 1 ? ` with ${outcomes.length} seeds` : '';
 	const isSeveral = faults.length > 1;
 	const also = stops.map(({what, isPartly}) => FORMS.effect(isPartly ? `some-${what}` : what));
@@ -61,7 +59,7 @@ export function whatIfText(
 				),
 			),
 			...dimmed(
-				`${design.title}${settings}: ${EVIDENCE_TAGS[evidence]}${seeds}. Times count from the ${isSeveral ? 'first ' : ''}fault.`,
+				`${titleWithSettings(design)}: ${EVIDENCE_TAGS[evidence]}${seeds}. Times count from the ${isSeveral ? 'first ' : ''}fault.`,
 				screen,
 			),
 		],

@@ -1,6 +1,6 @@
 /** The words and figures that all reports share, so that a verdict reads the same everywhere. */
 import {FILL_IN_SUFFIX, isFillIn} from '../engines/interface/fill-in.ts';
-import {capital, counted} from '../core/text.ts';
+import {capital, counted, joined} from '../core/text.ts';
 import type {Category, Status} from '../judge/checks/check.types.ts';
 import type {Evidence} from '../engines/interface/engine.types.ts';
 import type {
@@ -178,3 +178,12 @@ type Titled = {readonly id: string; readonly title: string};
  */
 export const scenarioTitle = (run: Titled, all: readonly Titled[]): string =>
 	(isFillIn(run) ? all.find(({id}) => id + FILL_IN_SUFFIX === run.id)?.title : null) ?? run.title;
+
+/** A design's title with what `--set` has changed. */
+export const titleWithSettings = ({
+	title,
+	settings,
+}: {
+	readonly title: string;
+	readonly settings?: readonly string[] | undefined;
+}): string => (settings === undefined ? title : `${title}, with ${joined(settings)}`);

@@ -20,7 +20,7 @@ import type {TestResult} from '../../judge/scoring/tests/schema.ts';
 import {describeHowToAccept, describeHowToAcceptClaim, listRemarks} from '../pipeline-words.ts';
 import {placesIn} from '../places.ts';
 import type {ReportInput} from '../report.types.ts';
-import {failureText} from '../test/words.ts';
+import {describeTestHarm, failureText, nameClaim} from '../test/words.ts';
 import {type DesignCause, listCauses} from '../summary/causes.ts';
 
 export type Alert = Pick<CheckResult, 'title' | 'reason' | 'remedy' | 'evidence'> & {
@@ -154,7 +154,7 @@ function testAlerts(result: Result, test: TestResult): readonly TestAlert[] {
 	const unmet = test.claims
 		.filter(({status}) => status === 'fail' || status === 'unknown')
 		.map((claim): TestAlert => {
-			const id = `${test.name}, ${claim.moment}: ${claim.claim}`;
+			const id = nameClaim(test, claim);
 			const otherwise = claim.status === 'fail' ? 'warning' : 'open';
 			return {
 				id,
@@ -167,7 +167,7 @@ function testAlerts(result: Result, test: TestResult): readonly TestAlert[] {
 			};
 		});
 	const id = `${test.name}: harm that no expectation mentions`;
-	const reason = `${test.harm.map(({text}) => text).join('; ')}.`;
+	const reason = `${describeTestHarm(test)}.`;
 	const place = test.claims.at(-1)?.place ?? null;
 	return test.harm.length === 0 || unmet.length > 0
 		? unmet

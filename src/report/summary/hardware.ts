@@ -21,13 +21,12 @@ import {failoverIpsOf, needsPublicSubnet} from '../../model/workload/public-addr
 export type HardwareItem = NonNullable<Result['hardware']>[number];
 
 /**
- * The names of the items, by kind. A stored result has only an item's name, so a name that changes has to stay listed.
+ * The names of the items that are told apart by their kind. A stored result has only an item's name, so a name that changes has to stay listed.
  * A quote is the price of the whole design, and replaces the prices of the parts in every total.
  */
 const ITEMS = {
 	node: ['Cluster node'],
 	server: ['Server'],
-	appliance: ['QDevice host', 'Firewall', 'Gateway', 'Storage array', 'Storage server'],
 	switch: [
 		'Switch',
 		'Unmanaged switch',
@@ -37,12 +36,20 @@ const ITEMS = {
 		'Provider’s switched network with a public subnet',
 	],
 	cable: ['Cable', 'Cable between sites'],
-	supply: ['Uplink to a provider', 'UPS', 'Power feed'],
 	other: ['Site', 'Provider’s network', 'Other part'],
 	quote: ['Whole quote'],
 } as const;
 
-type ItemName = (typeof ITEMS)[keyof typeof ITEMS][number];
+type ItemName =
+	| (typeof ITEMS)[keyof typeof ITEMS][number]
+	| 'QDevice host'
+	| 'Firewall'
+	| 'Gateway'
+	| 'Storage array'
+	| 'Storage server'
+	| 'Uplink to a provider'
+	| 'UPS'
+	| 'Power feed';
 
 export const isItem = (kind: keyof typeof ITEMS, item: string): boolean =>
 	ITEMS[kind].some(name => name === item);

@@ -3,6 +3,7 @@ import {listed} from '../../core/text.ts';
 import {type Blocker, partsOfClaim} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
+import {nameClaim} from '../test/words.ts';
 
 export type Regression = Blocker & {
 	readonly parts: readonly Blocker[];
@@ -23,7 +24,7 @@ export function regressionsOf(result: Result, blockers: readonly Blocker[]): rea
 			worse.forEach(({id}) => left.delete(id));
 			if (worse.length > 0) {
 				expectations.push({
-					id: `${test.name}, ${claim.moment}: ${claim.claim}`,
+					id: nameClaim(test, claim),
 					status: worse.some(({status}) => status === 'fail') ? 'fail' : 'unknown',
 					// The summary of all parts may describe one that failed in the baseline too.
 					reason:

@@ -8,9 +8,11 @@ import type {JunitCase, Suite} from '../formats/junit.types.ts';
 import {describeHowToAcceptClaim, describeTolerated} from '../pipeline-words.ts';
 import {
 	closingFacts,
+	describeTestHarm,
 	failureText,
 	lastLinesText,
 	leadingFacts,
+	nameClaim,
 	OUTPUT_TITLE,
 	shortenedCommand,
 } from './words.ts';
@@ -36,7 +38,7 @@ export function testSuites(result: Result): readonly Suite[] {
 		const cases = [
 			...test.claims.map(claim => claimCase(result, test, claim)),
 			harm.length > 0 && {
-				...skipped('harm that no expectation mentions', harm.map(({text}) => text).join('; ')),
+				...skipped('harm that no expectation mentions', describeTestHarm(test)),
 				details: lastLinesText(test).join('\n'),
 			},
 			unwatched !== null && skipped('harm that was not watched', unwatched),
@@ -63,7 +65,7 @@ function secondsOf({scenarios, durationMs}: Result, {runs}: TestResult): number 
 }
 
 function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitCase {
-	const {moment, status, found, place} = claim;
+	const {status, found, place} = claim;
 	const isUnmet = status === 'fail' || status === 'unknown';
 	const isKnown = isUnmet && !isBlocking(result, test, claim);
 	const facts = [
@@ -79,7 +81,7 @@ function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitC
 		place === null ? '' : `${place.file}:${place.line}`,
 	];
 	return {
-		name: `${test.name}, ${moment}: ${claim.claim}`,
+		name: nameClaim(test, claim),
 		outcome: isKnown ? 'skipped' : JUNIT_OUTCOMES[status],
 		message: isKnown ? `${describeTolerated(pipelineOf(result))}. ${found}` : found + why,
 		details: details.filter(line => line !== '').join('\n'),

@@ -150,7 +150,7 @@ export function leadingFacts({
 	remedy,
 	disagreements = [],
 }: TestResult): readonly TestFact[] {
-	const texts = harm.map(({text}) => text).join('; ');
+	const texts = describeTestHarm({harm});
 	const lead = claims.some(({key}) => key === REQUIREMENTS_KEY)
 		? 'Within what the design allows,'
 		: 'No expectation mentions that';
@@ -246,3 +246,9 @@ export const ONLY_A_TEST =
 /** A test without a title of its own has its name for one. */
 export const nameAndTitle = ({name, title}: Pick<TestResult, 'name' | 'title'>): string =>
 	title === name ? name : `${name}: ${title}`;
+
+export const nameClaim = ({name}: TestResult, {moment, claim}: ClaimResult): string =>
+	`${name}, ${moment}: ${claim}`;
+
+export const describeTestHarm = ({harm}: Pick<TestResult, 'harm'>): string =>
+	harm.map(({text}) => text).join('; ');
