@@ -1,7 +1,6 @@
 /** What was done to the network and what came of it. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {missesRequirement} from '../summary/harm.ts';
 import {EVIDENCE_TAGS, quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
 import {counter, list, section} from '../document/blocks.ts';
 import type {ListItem, SectionBlock} from '../document/document.types.ts';
@@ -10,7 +9,7 @@ import {type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
 /** Makes the items of one list. Those of the HTML report open to their timelines. */
 export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly ListItem[];
 
-type Place = 'listed' | 'reported' | 'routine' | 'uneventful';
+type Place = 'listed' | 'reported' | 'uneventful';
 
 /**
  * Lists the unusual scenarios that no other section reports, and those of a live lab. The others are counted, and unfold. The section itself is
@@ -35,7 +34,6 @@ export function scenariosSection(
 			'Scenarios',
 			list(itemsOf(listed)),
 			folded('reported', 'Covered by the failures above'),
-			folded('routine', 'Other partitions and cold starts'),
 			folded('uneventful', 'Uneventful'),
 			counter('Not applicable', skipped.length, list(skipped)),
 		),
@@ -47,24 +45,8 @@ export function scenariosSection(
 const isDoubtful = ({status, untrusted}: MarkedScenario): boolean =>
 	status !== 'completed' || untrusted !== null;
 
-/** Most proofs have these. One that does more harm than the loss of a node has a mark, and is listed with that harm. */
-const ROUTINE_SCENARIOS = new Set([
-	'cut-and-heal',
-	'servers-apart',
-	'halves-apart',
-	'cold-start-one-node',
-	'cold-start-one-missing',
-]);
-
-const isRoutine = (scenario: MarkedScenario): boolean =>
-	ROUTINE_SCENARIOS.has(scenario.id) &&
-	!missesRequirement(scenario) &&
-	scenario.healed.every(
-		({quorate, members}) => quorate && members.length === scenario.healed.length,
-	);
-
 /** A scenario is uneventful if it went like one without a fault, and left every node quorate. */
-function placeOf(scenario: MarkedScenario, {scenarios, named}: Result): Place {
+function placeOf(scenario: MarkedScenario, {scenarios}: Result): Place {
 	const {tone, evidence, happened, settled} = scenario;
 	if (evidence === 'measured' || isDoubtful(scenario)) {
 		return 'listed';
@@ -75,10 +57,7 @@ function placeOf(scenario: MarkedScenario, {scenarios, named}: Result): Place {
 	const isLikeSteady = scenarios.some(
 		other => other.faults.length === 0 && other.happened === happened,
 	);
-	if (isLikeSteady && settled.every(({quorate}) => quorate)) {
-		return 'uneventful';
-	}
-	return named !== true && isRoutine(scenario) ? 'routine' : 'listed';
+	return isLikeSteady && settled.every(({quorate}) => quorate) ? 'uneventful' : 'listed';
 }
 
 export function scenarioItem(scenario: MarkedScenario, {engine}: Result): ListItem {
