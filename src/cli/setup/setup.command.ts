@@ -9,10 +9,8 @@ type SetupFlags = {readonly install: boolean; readonly onHypervisor?: true};
 const EXAMPLES = `
 On Debian and Ubuntu, as root, it installs Docker where none answers. At a terminal it asks first. Nothing else needs root.
 The node image is built from Debian's packages once, which takes a minute or two.
-For a design it holds only the daemons that the design needs, from the release that its stack has:
-Debian 11 for Proxmox VE 6 and 7, 12 for 8, 13 for 9. Debian 12 stands in for 11 with iSCSI, NFS, WireGuard, ucarp
-and Ceph's newer elections. At the end it tries a small lab, as \`doctor\` does. The simulator needs none of this.
-
+For a design it holds only the daemons that the design needs, from the Debian release of its stack (\`ringproof --version\`).
+At the end it tries a small lab, as \`doctor\` does. The simulator needs none of this.
 On a hypervisor, or any host with a bridge that may have guests, it stops, because Docker can cut them off.
 With --on-hypervisor it installs Docker without networking.
 
