@@ -12,7 +12,11 @@ export function addPlayer(section: HTMLElement): void {
 	const choice = find(section, 'select') as HTMLSelectElement;
 	let chosen = new AbortController();
 	const choose = (index: number): void => {
-		const scenario = data.scenarios[index] as ScenarioData;
+		const scenario = data.scenarios[index];
+		if (scenario === undefined) {
+			return;
+		}
+
 		chosen.abort();
 		chosen = new AbortController();
 		choice.value = String(index);
