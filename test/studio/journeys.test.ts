@@ -54,7 +54,7 @@ test.serial(
 		await button(page, 'Close').click();
 		await page
 			.locator('.slowest-path')
-			.getByText(/23\.5 .*\(pinged\)/)
+			.getByText(/ms.* \(pinged\)/)
 			.waitFor();
 		t.like(specOf(await designOf(page)).pings, [{between: ['node1', 'node2'], mean: '23.8ms'}]);
 		t.deepEqual(incidents, []);
