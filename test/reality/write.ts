@@ -1,11 +1,9 @@
-/** `npm run task accuracy`: tries every case whose truth is known, and writes down where the tool is wrong. */
-import {writeFileSync} from 'node:fs';
+/** `npm run task accuracy`: tries every case whose truth is known, and renews the list of those in which the tool is wrong. */
 import {incidents} from './_support/cases.ts';
 import type {Finding} from './_support/finding.types.ts';
 import {designFindings} from './_support/judge-design.ts';
 import {judgeStatement} from './_support/judge-incident.ts';
-import {keepDisagreements, knownDisagreements} from './_support/known.ts';
-import {accuracyPage, PAGE} from './_support/page.ts';
+import {keepDisagreements} from './_support/known.ts';
 
 const findings: Finding[] = [];
 const tell = (finding: Finding): void => {
@@ -23,7 +21,6 @@ for (const incident of incidents()) {
 	}
 }
 keepDisagreements(findings);
-writeFileSync(PAGE, accuracyPage(knownDisagreements()));
 process.stdout.write(
 	`${findings.filter(({agrees}) => agrees).length} of ${findings.length} right\n`,
 );

@@ -5,9 +5,9 @@ import type {Finding} from './finding.types.ts';
 
 const FILE = 'test/fixtures/reality/disagreements.json';
 
-export type Known = Readonly<Record<string, string>>;
+type Known = Readonly<Record<string, string>>;
 
-export function knownDisagreements(): Known {
+function knownDisagreements(): Known {
 	return JSON.parse(readFileSync(FILE, 'utf8')) as Known;
 }
 
