@@ -4,7 +4,7 @@ import {join} from 'node:path';
 
 export const CASES = 'test/fixtures/reality';
 
-export type DesignCase = {
+type DesignCase = {
 	readonly file: string;
 	readonly title: string;
 	/** What happens to its owner; of a sound one, whose advice it follows. */

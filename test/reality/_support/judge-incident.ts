@@ -4,7 +4,7 @@ import type {Finding} from './finding.types.ts';
 import {observe} from './observe.ts';
 import {proved} from './prove.ts';
 
-export function statementId({name}: Incident, index: number): string {
+function statementId({name}: Incident, index: number): string {
 	return `${name} ${index + 1}`;
 }
 
