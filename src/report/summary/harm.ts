@@ -26,7 +26,7 @@ export const HARM_WORDS: Readonly<Record<ListedHarm['kind'], string>> = {
 };
 
 /** Whether a run fails a mandatory check, or an expectation of its scenario. */
-export const missesRequirement = ({failedGates = [], expectations}: ScenarioResult): boolean =>
+const missesRequirement = ({failedGates = [], expectations}: ScenarioResult): boolean =>
 	failedGates.length > 0 || expectations.some(({status}) => status === 'fail');
 
 /** Lists the harms, with the worst of each kind first. */
