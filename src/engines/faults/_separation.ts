@@ -17,6 +17,7 @@ import {mlagState, switchGroups} from '../../model/network/queries/mlag.ts';
 import {canExchangeMessages, memberReach} from '../../model/network/queries/reach.ts';
 import {type Removal, removal} from '../../model/network/queries/removal.ts';
 import {memoize} from '../../core/memoize.ts';
+import {leavesOf} from '../../model/network/queries/leaves.ts';
 
 /** The most assignments that are tried. That is enough to search a network of 14 switches completely. */
 const TRIES_MAX = 20_000;
@@ -114,20 +115,35 @@ function withoutNeedless(wanted: Separation, cuts: readonly CableId[]): readonly
 	const {network, groups} = wanted;
 	const before = memberReach(network);
 	const across = acrossGroups(groups);
-	return cuts.reduce<readonly CableId[]>((kept, cable) => {
-		const fewer = kept.filter(other => other !== cable);
-		const cut = removal({cables: fewer});
+	const joinedDespite = (cables: readonly CableId[]) => {
+		const cut = removal({cables});
 		const cases = withEachActivePart(network, cut);
 		// Nodes that corosync connected count as partitioned once it cannot. Other pairs count only if no frame gets
 		// through.
-		const isJoined = (pair: readonly [DeviceId, DeviceId]): boolean =>
+		return (pair: readonly [DeviceId, DeviceId]): boolean =>
 			wanted.networks === 'corosync' && before.get(pair[0])?.has(pair[1]) === true
 				? cases.some(gone => canExchangeMessages(network, pair, gone))
 				: isConnected(network, pair, cut.cables);
+	};
+	const isParted = !across.some(joinedDespite(cuts));
+	return cuts.reduce<readonly CableId[]>((kept, cable) => {
+		const fewer = kept.filter(other => other !== cable);
+		const isJoined = joinedDespite(fewer);
 		const {a, b} = cableOf(network, cable);
 		const likeliest = across.filter(pair => pair.includes(a.device) || pair.includes(b.device));
-		return likeliest.some(isJoined) || across.some(isJoined) ? kept : fewer;
+		const mayJoinOthers = !isParted || !concernsOneLeaf(network, cable, kept);
+		return likeliest.some(isJoined) || (mayJoinOthers && across.some(isJoined)) ? kept : fewer;
 	}, cuts);
+}
+
+/** Whether a cable changes only the connections of the server at its end. It may do more for a switch that has no other cable left. */
+function concernsOneLeaf(network: Network, id: CableId, cuts: readonly CableId[]): boolean {
+	const leaf = leavesOf(network).byCable.get(id);
+	const far = leaf && otherEnd(cableOf(network, id), leaf);
+	return (
+		far !== undefined &&
+		deviceOf(network, far).ports.some(({cable}) => cable !== null && !cuts.includes(cable))
+	);
 }
 
 /**

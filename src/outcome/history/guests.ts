@@ -70,7 +70,15 @@ const toUnreachable = (reading: Reading, guest: Guest, {loss, ...span}: CutOff):
 
 function readGuest(reading: GuestReading): readonly Disruption[] {
 	const {network, run, within, downtime, stays, cutOffsOf} = reading;
-	const {name, guest, hung, twice} = downtime;
+	const {name, guest, away, hung, twice} = downtime;
+	const readOnly = outagesIn(reading, listReadOnlySpans(network, run).get(name) ?? []);
+	// Most guests notice nothing of a run.
+	if (
+		away.length + hung.length + twice.length + readOnly.length === 0 &&
+		stays.every(({host}) => cutOffsOf(guest, host).length === 0)
+	) {
+		return [];
+	}
 	const stops = outagesIn(reading, withRefusedStarts(reading));
 	const whileRunning = (span: Span) => outagesIn(reading, complement(stops, span));
 	const cutOffs = stays.flatMap(stay =>
@@ -80,7 +88,6 @@ function readGuest(reading: GuestReading): readonly Disruption[] {
 				.map(span => ({...span, loss})),
 		),
 	);
-	const readOnly = outagesIn(reading, listReadOnlySpans(network, run).get(name) ?? []);
 	const hangs = hung.flatMap(whileRunning).flatMap(span => complement(readOnly, span));
 	const outages = mergeSpans([...stops, ...hangs, ...cutOffs]);
 	const own = {subject: 'guest', ids: [name]} as const;
