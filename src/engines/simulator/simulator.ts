@@ -90,6 +90,7 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 				if (world.effects.has(id)) {
 					throw new Error(`The fault ${id} is in force already`);
 				}
+				world.hasBegun = true;
 				changeNetwork(session, () => {
 					applyEffects(world, id, effects);
 				});
@@ -112,6 +113,7 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 		isHaAtWork: () => session.ha !== null && isHaAtWork(world, session.ha),
 		record: happening => {
 			world.journal.record(happening);
+			world.hasBegun ||= happening.kind === 'phase' && happening.phase === 'faults';
 			if (happening.kind === 'scenario' && happening.state === 'begin') {
 				beginRecordingPorts(world);
 			}

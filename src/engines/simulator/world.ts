@@ -35,6 +35,8 @@ export type World = {
 	/** The same as one list. */
 	active: readonly Effect[];
 	nowMs: number;
+	/** Whether a scenario has reached its steps, or anything was broken. What comes before only sets the scene. */
+	hasBegun: boolean;
 	/** TCP connections opened so far. */
 	connections: number;
 	/** Orderly ends that are under way. */
@@ -74,6 +76,7 @@ export function createWorld({network, seed, profile, ...make}: WorldOptions): Wo
 		effects: new Map(),
 		active: [],
 		nowMs: 0,
+		hasBegun: false,
 		connections: 0,
 		endings: 0,
 		ranks: 0,

@@ -51,6 +51,16 @@ test('the simulator starts as many guests at a time as there are workers, and th
 	);
 });
 
+test('a run begins with its guests running, without turns', async t => {
+	const [run] = await simulate(crowd(20, withWorkers(1)), 'node-crash:pve1');
+	const startsMs = (run?.events ?? [])
+		.filter(event => event.kind === 'holder' && event.held && event.of.startsWith('service:'))
+		.slice(0, 20)
+		.map(({atMs}) => atMs);
+	t.is(startsMs.length, 20);
+	t.true(Math.max(...startsMs) - Math.min(...startsMs) < 19 * START_MS);
+});
+
 const NODES = [1, 2, 3, 4, 5];
 
 function rackRow(guests: Guests, gib: number): Row | undefined {

@@ -269,7 +269,10 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 		unlockMs: () => (races.next() < 0.5 ? 0 : 1),
 		otherGuests: name => ha.otherGuests.get(name) ?? 0,
 		scheduler: staticScheduler(world.network),
-		workers: world.network.traffic.migrationsAtOnce,
+		// A run begins with its guests running, so their first starts take no turns.
+		get workers() {
+			return world.hasBegun ? world.network.traffic.migrationsAtOnce : Infinity;
+		},
 		runningCount: () => ha.running.get(on)?.size ?? 0,
 		isRunning: guest => isRunning({ha, guest, on}),
 		start: guest => startService(world, {ha, guest, on}),
