@@ -2,7 +2,7 @@
  * Derives the outcome of a part's failure from the runs of an interchangeable part, since only one of them is tested. The part keeps its own
  * guests and capacity. It takes the times from those runs, and whatever differed from their forecast.
  */
-import {difference} from 'es-toolkit/array';
+import {difference, intersection} from 'es-toolkit/array';
 import type {DeviceId} from '../core/ids.ts';
 import {maxOf} from '../core/lists.ts';
 import {SLOWEST_TURNS_RATIO} from '../model/cluster/ha/times.ts';
@@ -15,6 +15,7 @@ import type {Forecast} from './forecast/forecast.ts';
 import type {Disruption, Outcome, WithOutcome} from './outcome.types.ts';
 import {worstFirst} from './severity.ts';
 import {summarise} from './summary.ts';
+import {cablesOfDevices, devicesJoinedBy} from '../model/network/queries/cable-ends.ts';
 
 type Tested = WithOutcome & {readonly forecast: Forecast};
 
@@ -60,12 +61,11 @@ const isSameKind = (a: Disruption, b: Disruption): boolean =>
 /** Pairs the servers that only one of two failures touches, because their roles are swapped. */
 function pairServers(network: Network, there: Failure, here: Failure): ReadonlyMap<string, string> {
 	const touchedBy = ({dead, damage}: Failure): readonly DeviceId[] => {
-		const cut = new Set(damage.cables);
-		const ends = network.cables
-			.filter(({id, a, b}) => cut.has(id) || dead.has(a.device) || dead.has(b.device))
-			.flatMap(({a, b}) => [a.device, b.device]);
+		const ends = [...(damage.cables ?? []), ...cablesOfDevices(network, [...dead])].flatMap(id =>
+			devicesJoinedBy(network, id),
+		);
 		const stopped = nodeIds(network).filter(node => dead.has(node));
-		return stopped.length > 0 ? stopped : nodeIds(network).filter(node => ends.includes(node));
+		return stopped.length > 0 ? stopped : intersection(nodeIds(network), ends);
 	};
 	const [own, other] = [touchedBy(here), touchedBy(there)];
 	const onlyHere = difference(own, other);

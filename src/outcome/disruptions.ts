@@ -5,6 +5,7 @@ import {keyJoiner} from '../core/key-joiner.ts';
 import {maxOf} from '../core/lists.ts';
 import {memoize} from '../core/memoize.ts';
 import type {DataLost, Disruption, Outcome, Times, Topic} from './outcome.types.ts';
+import {getOrCreate} from '../core/get-or-create.ts';
 
 export const NO_OUTCOME: Outcome = {disruptions: [], unseen: []};
 
@@ -112,8 +113,7 @@ const indexBySubject = memoize((disruptions: readonly Disruption[]) => {
 	const index = new Map<string, Disruption[]>();
 	for (const disruption of disruptions) {
 		for (const id of disruption.ids) {
-			const key = subjectKey(disruption, id);
-			index.set(key, [...(index.get(key) ?? []), disruption]);
+			getOrCreate(index, subjectKey(disruption, id), () => []).push(disruption);
 		}
 	}
 	return index;

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {CAUSE_KINDS} from './causes.ts';
 import type {Outcome} from './outcome.types.ts';
 import {BLIND_SPOTS, CONSEQUENCES, STATES, TOPICS} from './states.ts';
+import {textsSchema} from '../engines/interface/parts.schema.ts';
 
 export const evidenceSchema = z
 	.enum(['static', 'simulated', 'measured'])
@@ -15,11 +16,9 @@ export const consequenceSchema = z.enum(CONSEQUENCES);
 
 const flag = (meaning: string) => z.literal(true).describe(meaning).optional();
 
-const names = z.array(z.string());
-
 const disruptionSchema = z.object({
 	subject: z.enum(Object.keys(STATES)),
-	ids: names.describe('All that have this same disruption.'),
+	ids: textsSchema.describe('All that have this same disruption.'),
 	state: z.enum(Object.values(STATES).flat()),
 	fromMs: z.number().describe('Times count from the first fault.'),
 	toMs: z.number().nullable().describe('null: until somebody acts. A forecast gives the earliest.'),
@@ -28,14 +27,14 @@ const disruptionSchema = z.object({
 		.looseObject({
 			kind: z.enum(CAUSE_KINDS),
 			extent: z.enum(['some-users', 'users-down']).optional(),
-			resetNodes: names.optional(),
+			resetNodes: textsSchema.optional(),
 		})
 		.describe('The first cause. Each kind has further facts, such as its `node`.'),
 	evidence: evidenceSchema,
 	restartsOn: z.string().describe('The node on which the guests boot again.').optional(),
 	dataLostMs: z.number().positive().describe('The most that they then lose.').optional(),
 	dataLostUnbounded: flag('Their replica never catches up.'),
-	nodes: names.describe('Only these lose the store.').optional(),
+	nodes: textsSchema.describe('Only these lose the store.').optional(),
 	isAssumed: flag('It rests on a guess of where the users are.'),
 	isStandby: flag('The guest is the standby of a router, and serves nobody.'),
 	isForecastOnly: flag('No run can disprove it.'),
@@ -50,7 +49,7 @@ const blindSpotSchema = z.object({
 	why: z
 		.enum(BLIND_SPOTS)
 		.describe('`not-run`: it is only forecast. `untimed`: no model shows how long Ceph pauses.'),
-	ids: names.optional(),
+	ids: textsSchema.optional(),
 });
 
 export const outcomeSchema = z

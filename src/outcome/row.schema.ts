@@ -6,6 +6,7 @@ import {ROOT_CAUSES} from './causes.ts';
 import {evidenceSchema, outcomeSchema} from './outcome.schema.ts';
 import type {WithOutcome} from './outcome.types.ts';
 import {TOPICS} from './states.ts';
+import {textsSchema} from '../engines/interface/parts.schema.ts';
 
 /** What the failures of a design can harm. */
 export type Subjects = DeepReadonly<z.infer<typeof subjectsSchema>>;
@@ -30,8 +31,8 @@ export const subjectsSchema = z.object({
 			highlyAvailable: z.boolean().optional(),
 		}),
 	),
-	storage: z.array(z.string()),
-	addresses: z.array(z.string()),
+	storage: textsSchema,
+	addresses: textsSchema,
 	quorum: z
 		.enum(['none', 'needed', 'ignored'])
 		.describe('`none`: there is no corosync. `ignored`: Pacemaker goes on without quorum.'),
@@ -49,7 +50,7 @@ export const rowSchema = z.object({
 	title: z.string(),
 	outcome: outcomeSchema,
 	evidence: evidenceSchema,
-	runs: z.array(z.string()).describe('The scenarios that showed it; empty: a forecast.'),
+	runs: textsSchema.describe('The scenarios that showed it; empty: a forecast.'),
 	sameAs: z
 		.string()
 		.describe('The identical part that these scenarios broke in its place.')
@@ -93,9 +94,9 @@ const remedySchema = z.object({
 		'routing',
 		'watch',
 	]),
-	bonds: z.array(z.string()).describe('The names of the servers’ bonds to change.'),
+	bonds: textsSchema.describe('The names of the servers’ bonds to change.'),
 	lags: z
-		.array(z.object({name: z.string(), switches: z.array(z.string())}))
+		.array(z.object({name: z.string(), switches: textsSchema}))
 		.optional()
 		.describe('The LAGs between switches to change, if there are any.'),
 });

@@ -1,7 +1,7 @@
 /** Shortens an outcome to what a row of the table needs: for each subject, the worst time that it had in each state. */
 import {groupBy} from '../core/group-by.ts';
 import {memoizeByList} from '../core/memoize.ts';
-import {clip, mergeSpans} from '../engines/interface/spans.ts';
+import {mergeSpans, overlapsSpan} from '../engines/interface/spans.ts';
 import type {Span} from '../engines/interface/timeline.ts';
 import {about, dataLostOf, isLasting, isRestart, shareAlike} from './disruptions.ts';
 import type {DataLost, Disruption, Outcome, Times} from './outcome.types.ts';
@@ -44,7 +44,7 @@ function joinOutages(own: readonly Disruption[]): readonly Disruption[] {
 		const outage = outages.findLast(({fromMs}) => fromMs <= entry.fromMs);
 		const stops = own.filter(
 			other =>
-				other.state === 'down' && outage !== undefined && clip([spanOf(other)], outage).length > 0,
+				other.state === 'down' && outage !== undefined && overlapsSpan([spanOf(other)], outage),
 		);
 		if (outage === undefined || stops.length === 0 || damagesData(entry)) {
 			return entry;

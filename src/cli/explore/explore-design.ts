@@ -1,7 +1,7 @@
 /** Runs `explore`: searches, and then builds the result, unless this is only one part of a search. */
 import {formatExploreCommand} from '../../app/explore/explore.ts';
 import {limitToSupported, requirePlan, search, type Searched} from '../../app/explore/search.ts';
-import {EXIT, RingproofError} from '../../core/errors.ts';
+import {EXIT, usage} from '../../core/errors.ts';
 import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
 import type {SearchOptions} from '../../judge/explore/run/search-plan.ts';
@@ -92,21 +92,17 @@ function shardOf(text: string | undefined): Shard {
 	}
 	const shard = text === 'auto' ? shardFromEnvironment(process.env) : parseShard(text);
 	if (shard === undefined) {
-		throw new RingproofError(EXIT.usage, [
-			text === 'auto'
-				? {
-						code: 'no-shard',
-						message:
-							'No environment variable specifies which part of the search is this machine’s.',
-						remedy:
-							'Set RINGPROOF_SHARD=2/8, or JOB_COMPLETION_INDEX with RINGPROOF_SHARDS; GitLab and Slurm set theirs.',
-					}
-				: {
-						code: 'invalid-shard',
-						message: `\`${text}\` is not a valid part of a search.`,
-						remedy: 'Write `2/8` for the second of eight, or `auto`.',
-					},
-		]);
+		throw text === 'auto'
+			? usage(
+					'no-shard',
+					'No environment variable specifies which part of the search is this machine’s.',
+					'Set RINGPROOF_SHARD=2/8, or JOB_COMPLETION_INDEX with RINGPROOF_SHARDS; GitLab and Slurm set theirs.',
+				)
+			: usage(
+					'invalid-shard',
+					`\`${text}\` is not a valid part of a search.`,
+					'Write `2/8` for the second of eight, or `auto`.',
+				);
 	}
 	return shard;
 }

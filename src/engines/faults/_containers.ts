@@ -1,5 +1,5 @@
 /** The user's containers as targets. They are no part of a design, and come from a compose file or from `attach`. */
-import {invalidInput} from '../../core/errors.ts';
+import {invalid} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
 import {type ContainerOnNode, containerText} from '../interface/containers.ts';
 import type {Target} from './_target.types.ts';
@@ -32,7 +32,5 @@ export function containersNamed(
 		all.length === 0
 			? 'Place the services of a compose file with `compose`.'
 			: suggest(wanted, valid, 'Valid');
-	throw invalidInput([
-		{code: 'unknown-name', message: `There is no container "${wanted}".`, remedy},
-	]);
+	throw invalid('unknown-name', `There is no container "${wanted}".`, remedy);
 }

@@ -10,14 +10,39 @@ import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {hasDaemon} from '../../model/overlays/index.ts';
 import {notRealisable} from './_fault.ts';
 import type {Target} from './_target.types.ts';
+import {devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
+import {deviceOf} from '../../model/network/queries/lookup.ts';
 
 type Action = 'kill' | 'stop' | 'freeze';
+
+type Cut = Extract<Effect, {kind: 'cut'}>;
+
+export const devicesOfTargets = (targets: readonly Target[]): readonly DeviceId[] =>
+	uniq(targets.flatMap(({devices}) => devices));
+
+export const cablesOfTargets = (targets: readonly Target[]): readonly CableId[] =>
+	uniq(targets.flatMap(({cables}) => cables));
+
+/** Throws with this message unless the targets are two different nodes. */
+export function twoNodesOf(
+	targets: readonly Target[],
+	message: string,
+): readonly [DeviceId, DeviceId] {
+	const [first, second, ...more] = devicesOfTargets(targets);
+	if (first === undefined || second === undefined || more.length > 0) {
+		throw notRealisable(message);
+	}
+	return [first, second];
+}
+
+export const endsAtSwitch = (network: Network, cable: CableId): boolean =>
+	devicesJoinedBy(network, cable).some(id => deviceOf(network, id).kind === 'switch');
 
 export function onEachDevice(
 	targets: readonly Target[],
 	action: Action | 'reboot',
 ): readonly Effect[] {
-	return uniq(targets.flatMap(({devices}) => devices)).map(device => ({
+	return devicesOfTargets(targets).map(device => ({
 		kind: 'device',
 		device,
 		action,
@@ -26,7 +51,7 @@ export function onEachDevice(
 
 /** Returns effects that take all power from the targets' devices, and so from the BMCs through which they are fenced. */
 export function powerCuts({cluster}: Network, targets: readonly Target[]): readonly Effect[] {
-	return uniq(targets.flatMap(({devices}) => devices)).map(device => ({
+	return devicesOfTargets(targets).map(device => ({
 		kind: 'device',
 		device,
 		action: 'kill',
@@ -43,15 +68,12 @@ export function onEachContainer(
 		.map(({name, node}) => ({kind: 'container', device: node, name, action}));
 }
 
-/** Returns effects that drop all frames on these cables while the links stay up. */
-export const silentCuts = (cables: readonly CableId[]): readonly Effect[] =>
-	cuts(uniq(cables), 'silent');
+/** Returns effects that drop all frames on the targets' cables while the links stay up. */
+export const silentCuts = (targets: readonly Target[]) => cuts(cablesOfTargets(targets), 'silent');
 
 /** Returns effects that cut these cables in both directions. */
-export const cuts = (
-	cables: readonly CableId[],
-	mode: Extract<Effect, {kind: 'cut'}>['mode'],
-): readonly Effect[] => cables.map(cable => ({kind: 'cut', cable, direction: 'both', mode}));
+export const cuts = (cables: readonly CableId[], mode: Cut['mode']): readonly Cut[] =>
+	cables.map(cable => ({kind: 'cut', cable, direction: 'both', mode}));
 
 /**
  * Words for daemons in a scenario. `pve-ha-manager` is the LRM, the CRM and the watchdog multiplexer together, or

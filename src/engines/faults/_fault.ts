@@ -1,5 +1,5 @@
 /** Defines a fault: a named way to break a network, and the effects that do it. The engine ends effects by their id. */
-import type {z} from 'zod';
+import {z} from 'zod';
 
 import {EXIT, invalidInput, RingproofError} from '../../core/errors.ts';
 import type {Effect} from '../interface/effect.types.ts';
@@ -63,7 +63,7 @@ type Definition<S extends z.ZodObject> = Omit<
 	Fault,
 	'params' | 'start' | 'healsAfterMs' | 'statedMs' | 'rhythm' | 'details' | 'targets'
 > & {
-	readonly params: S;
+	readonly params?: S;
 	readonly unseen: readonly BlindSpotId[];
 	readonly start: (request: FaultRequest<z.output<S>>) => readonly Effect[];
 	readonly statedMs?: (params: z.output<S>) => number | undefined;
@@ -73,20 +73,21 @@ type Definition<S extends z.ZodObject> = Omit<
 
 /** Ties a fault's parameters to the schema that parsed them, and forgets their type for the registry. */
 export function defineFault<S extends z.ZodObject>(definition: Definition<S>): Fault {
-	const {bootTime} = definition;
-	const statedMs: Fault['statedMs'] = params =>
-		definition.statedMs?.(params as unknown as z.output<S>);
+	const fault = {...DEFAULTS, ...definition} as unknown as Omit<Fault, 'healsAfterMs'>;
+	const {bootTime, statedMs} = fault;
 	return {
-		...definition,
-		start: request =>
-			definition.start({...request, params: request.params as unknown as z.output<S>}),
-		statedMs,
+		...fault,
 		healsAfterMs: (params, network) =>
 			statedMs(params) ?? (bootTime === undefined ? null : timeMs(network, bootTime)),
-		details: params => definition.details?.(params as unknown as z.output<S>) ?? [],
-		rhythm: params => definition.rhythm?.(params as unknown as z.output<S>),
 	};
 }
+
+const DEFAULTS = {
+	params: z.strictObject({}),
+	statedMs: () => undefined,
+	rhythm: () => undefined,
+	details: () => [],
+};
 
 /** Returns the error for a fault that cannot happen on this network. */
 export function notRealisable(message: string, remedy?: string): RingproofError {

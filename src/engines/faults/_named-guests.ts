@@ -16,9 +16,12 @@ export function guestsNamed(network: Network, names: readonly string[]): readonl
 	return names.flatMap(namesIn).map(name => {
 		const guest = guestNamed(network, name);
 		if (guest === undefined) {
-			const valid = network.workload.services.map(known => known.name);
+			const valid = listGuestNames(network);
 			throw notRealisable(`The design has no guest "${name}".`, suggest(name, valid, 'Valid'));
 		}
 		return guest;
 	});
 }
+
+export const listGuestNames = ({workload}: Network): readonly string[] =>
+	workload.services.map(({name}) => name);

@@ -1,13 +1,15 @@
 /** Lists the parts of a network that a fault can target by name. */
-import {uniq} from 'es-toolkit/array';
+import {intersection, uniq} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
-import type {Cable, Device, Network, Overlay} from '../../model/network/network.types.ts';
+import type {Cable, FailureDomain, Network, Overlay} from '../../model/network/network.types.ts';
 import {cablesLostWith} from '../../model/network/queries/lines-on-nic.ts';
-import {deviceOf, switchesOf} from '../../model/network/queries/lookup.ts';
+import {switchesOf} from '../../model/network/queries/lookup.ts';
 import type {Target, TargetKind} from './_target.types.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {cablesOfDevices} from '../../model/network/queries/cable-ends.ts';
 
 /** The words before the colon in a selector. An uplink is a cable that ends at a provider, a gateway a server that forwards. */
 export const NAMED_TARGET_KINDS = [
@@ -33,49 +35,55 @@ export function targetsOfKind(
 ): readonly Target[] {
 	switch (kind) {
 		case 'node':
-			return network.devices.filter(isServer).map(device => deviceTarget(network, 'node', device));
 		case 'gateway':
 			return network.devices
-				.filter(device => device.kind === 'server' && device.forwards)
-				.map(device => deviceTarget(network, 'node', device));
+				.filter(device => device.kind === 'server' && (kind === 'node' || device.forwards))
+				.map(({id}) => nodeTarget(network, id));
 		case 'controller':
 			return controllerTargets(network);
 		case 'switch':
-			return switchesOf(network).map(device => deviceTarget(network, 'switch', device));
+			return switchesOf(network).map(({id}) => targetOf(network, [kind, id], [id]));
 		case 'provider':
 			return providerTargets(network);
 		case 'cable':
-			return network.cables.map(cable => cableTarget(network, 'cable', cable));
 		case 'uplink':
 			return network.cables
-				.filter(cable => cable.kind === 'uplink')
-				.map(cable => cableTarget(network, 'uplink', cable));
+				.filter(cable => kind === 'cable' || cable.kind === kind)
+				.map(cable => cableTarget(network, kind, cable));
 		case 'site':
 			return siteTargets(network);
 		case 'overlay':
 			return network.overlays.map(overlay => overlayTarget(network, overlay));
 		case 'shared-risk':
-			return network.failureDomains
-				.filter(domain => domain.kind === 'shared-risk')
-				.map(domain => sharedRiskTarget(network, domain));
+			return ofKind(network.failureDomains, kind).map(domain => sharedRiskTarget(network, domain));
 	}
 }
 
-/** Returns a node as a target. An unknown id is an internal error. */
-export function nodeTarget(network: Network, id: DeviceId): Target {
-	return deviceTarget(network, 'node', deviceOf(network, id));
-}
-
-/** Returns one target for several nodes, with a name such as `minority`. */
-export function groupTarget(network: Network, name: string, nodes: readonly DeviceId[]): Target {
+function targetOf(
+	network: Network,
+	[kind, name]: readonly [TargetKind, string],
+	devices: readonly DeviceId[],
+): Target {
 	return {
-		kind: 'group',
-		selector: name,
+		kind,
+		selector: `${kind}:${name}`,
 		name,
-		devices: nodes,
-		cables: cablesOfDevices(network, nodes),
+		devices,
+		cables: cablesOfDevices(network, devices),
 	};
 }
+
+/** Returns a node as a target. */
+export const nodeTarget = (network: Network, id: DeviceId): Target =>
+	targetOf(network, ['node', id], [id]);
+
+/** Returns one target for several nodes, with a name such as `minority`, or an empty list if there are none. */
+export const groupTargets = (
+	network: Network,
+	name: string,
+	nodes: readonly DeviceId[],
+): readonly Target[] =>
+	nodes.length === 0 ? [] : [{...targetOf(network, ['group', name], nodes), selector: name}];
 
 /** Returns one target for several cables, or an empty list if there are none. */
 export function cablesTarget(
@@ -83,7 +91,10 @@ export function cablesTarget(
 	name: string,
 	wanted: readonly CableId[],
 ): readonly Target[] {
-	const found = cables.map(({id}) => id).filter(id => wanted.includes(id));
+	const found = intersection(
+		cables.map(({id}) => id),
+		wanted,
+	);
 	return found.length === 0
 		? []
 		: [{kind: 'cable', selector: name, name, devices: [], cables: found}];
@@ -96,27 +107,6 @@ function cableTarget(network: Network, kind: 'cable' | 'uplink', cable: Cable): 
 		name: cable.id,
 		devices: [],
 		cables: cablesLostWith(network, cable),
-	};
-}
-
-/** The cables with at least one end at one of these devices. */
-function cablesOfDevices(network: Network, devices: readonly DeviceId[]): readonly CableId[] {
-	return network.cables
-		.filter(({a, b}) => devices.includes(a.device) || devices.includes(b.device))
-		.map(cable => cable.id);
-}
-
-function isServer(device: Device): boolean {
-	return device.kind === 'server';
-}
-
-function deviceTarget(network: Network, kind: TargetKind, device: Device): Target {
-	return {
-		kind,
-		selector: `${kind}:${device.id}`,
-		name: device.id,
-		devices: [device.id],
-		cables: cablesOfDevices(network, [device.id]),
 	};
 }
 
@@ -139,59 +129,34 @@ function providerTargets(network: Network): readonly Target[] {
 	const byProvider = groupBy(owned, device =>
 		device.kind === 'router' ? device.provider : device.id,
 	);
-	return [...byProvider].map(([provider, providerDevices]) => {
-		const devices = providerDevices.map(({id}) => id);
-		return {
-			kind: 'provider',
-			selector: `provider:${provider}`,
-			name: provider,
-			devices,
-			cables: cablesOfDevices(network, devices),
-		};
-	});
+	return [...byProvider].map(([provider, devices]) =>
+		targetOf(
+			network,
+			['provider', provider],
+			devices.map(({id}) => id),
+		),
+	);
 }
 
 /** Returns the sites that have devices. */
-function siteTargets(network: Network): readonly Target[] {
-	return network.sites.flatMap(site => {
-		const devices = network.devices
-			.filter(device => device.site === site.id)
-			.map(device => device.id);
-		return devices.length === 0
-			? []
-			: [
-					{
-						kind: 'site' as const,
-						selector: `site:${site.id}`,
-						name: site.id,
-						devices,
-						cables: cablesOfDevices(network, devices),
-					},
-				];
-	});
-}
+const siteTargets = (network: Network): readonly Target[] =>
+	network.sites
+		.map(({id: name}) =>
+			targetOf(
+				network,
+				['site', name],
+				network.devices.flatMap(({id, site}) => (site === name ? id : [])),
+			),
+		)
+		.filter(({devices}) => devices.length > 0);
 
-function sharedRiskTarget(
-	network: Network,
-	{id, devices, cables}: Network['failureDomains'][number],
-): Target {
-	return {
-		kind: 'shared-risk',
-		selector: id,
-		name: nameInId({id}),
-		devices,
-		cables: uniq([...cables, ...cablesOfDevices(network, devices)]),
-	};
+function sharedRiskTarget(network: Network, domain: FailureDomain): Target {
+	const target = targetOf(network, ['shared-risk', nameInId(domain)], domain.devices);
+	return {...target, selector: domain.id, cables: uniq([...domain.cables, ...target.cables])};
 }
 
 function overlayTarget(network: Network, overlay: Overlay): Target {
 	const servers = overlay.members.filter(member => member.role === 'server');
 	const devices = (servers.length > 0 ? servers : overlay.members).map(member => member.device);
-	return {
-		kind: 'overlay',
-		selector: `overlay:${overlay.id}`,
-		name: overlay.id,
-		devices,
-		cables: cablesOfDevices(network, devices),
-	};
+	return targetOf(network, ['overlay', overlay.id], devices);
 }

@@ -1,21 +1,16 @@
 /** Calculates what a full queue in front of a cable does to the frames behind it. */
 import type {CableId} from '../../core/ids.ts';
 import type {Impairment, Network} from '../../model/network/network.types.ts';
-import type {CableDirection} from '../../model/network/queries/removal.ts';
 import {queueMs} from '../../model/workload/traffic/share.ts';
 import {notRealisable} from './_fault.ts';
+import {cableOf} from '../../model/network/queries/lookup.ts';
 
 /** Both directions of a cable, each with the design's own settings. */
-export function directionsOf(
-	{cables}: Network,
-	cable: CableId,
-): readonly {readonly direction: CableDirection; readonly designed: Impairment}[] {
-	return cables
-		.filter(({id}) => id === cable)
-		.flatMap(({impairment}) =>
-			(['aToB', 'bToA'] as const).map(direction => ({direction, designed: impairment[direction]})),
-		);
-}
+export const directionsOf = (network: Network, cable: CableId) =>
+	(['aToB', 'bToA'] as const).map(direction => ({
+		direction,
+		designed: cableOf(network, cable).impairment[direction],
+	}));
 
 /** How long a frame waits behind the full queue. `written` is a size in bytes that replaces the design's. */
 export function waitingMs(

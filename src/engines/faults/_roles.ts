@@ -1,9 +1,9 @@
 /** Selectors that find their targets by votes, nodeids or roles. */
-import {uniq} from 'es-toolkit/array';
+import {difference, uniq} from 'es-toolkit/array';
 import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {memberVotes} from '../../model/network/queries/votes.ts';
-import type {CableId} from '../../core/ids.ts';
-import type {ClusterMember} from '../../model/network/cluster.types.ts';
+import type {CableId, DeviceId} from '../../core/ids.ts';
+import type {ClusterMember, Ring} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
@@ -11,11 +11,12 @@ import {ringPath, ringPaths} from '../../model/network/queries/reach.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {cablesTarget, groupTarget, nodeTarget, targetsOfKind} from './_named-targets.ts';
+import {cablesTarget, groupTargets, nodeTarget, targetsOfKind} from './_named-targets.ts';
 import type {Target} from './_target.types.ts';
 import {cablesBeneathLinks} from '../../model/network/queries/ports-beneath.ts';
 import {cablesFilledByStorage} from '../../model/workload/traffic/filled-by-storage.ts';
 import {sendingLinks} from '../../model/workload/traffic/round-trips.ts';
+import {cableOf} from '../../model/network/queries/lookup.ts';
 
 type Role = {
 	readonly describes: string;
@@ -44,11 +45,11 @@ export const ROLES: Readonly<Record<string, Role>> = {
 	},
 	minority: {
 		describes: 'the nodes with the highest nodeids that together hold less than half of the votes',
-		find: network => votingGroup(network, 'minority', (votes, total) => 2 * votes < total),
+		find: network => groupTargets(network, 'minority', minorityOf(network)),
 	},
 	majority: {
 		describes: 'all nodes that are not in the minority',
-		find: majority,
+		find: findMajority,
 	},
 	half: {
 		describes: 'the nodes with the highest nodeids that together hold exactly half of the votes',
@@ -62,28 +63,20 @@ export const ROLES: Readonly<Record<string, Role>> = {
 	members: {
 		describes:
 			'all nodes of the cluster together; without corosync the servers that share storage or an address, or else all servers, each with one vote',
-		find: network =>
-			nodesOf(network).length === 0 ? [] : [groupTarget(network, 'members', nodesOf(network))],
+		find: network => groupTargets(network, 'members', nodesOf(network)),
 	},
 	'all-but-one': {
 		describes:
 			'all nodes but the one with most votes, of equal ones the one with the highest nodeid',
 		find: network => {
-			const members = votersOf(network);
-			const missing = members.reduce<(typeof members)[number] | undefined>(
-				(most, member) => (member.votes >= (most?.votes ?? 0) ? member : most),
-				undefined,
+			const missing = votersOf(network)
+				.toSorted((a, b) => a.votes - b.votes)
+				.at(-1);
+			return groupTargets(
+				network,
+				'all-but-one',
+				nodesOf(network).filter(node => node !== missing?.device),
 			);
-			const others = members.filter(member => member !== missing);
-			return others.length === 0
-				? []
-				: [
-						groupTarget(
-							network,
-							'all-but-one',
-							others.map(({device}) => device),
-						),
-					];
 		},
 	},
 	arbiter: {
@@ -118,10 +111,7 @@ export const ROLES: Readonly<Record<string, Role>> = {
 	},
 	'active-rings': {
 		describes: 'as `ring:NUMBER`, for the links on which corosync sends while nothing has failed',
-		find: network => {
-			const cables = cablesBeneathLinks(network, sendingLinks(network));
-			return targetsOfKind(network, 'cable').filter(({name}) => cables.has(name));
-		},
+		find: network => linkCableTargets(network, sendingLinks(network)),
 	},
 	'ring-cable': {
 		describes:
@@ -187,41 +177,31 @@ function ringCables(network: Network): readonly CableId[] {
 }
 
 /** Returns the cables of these paths without the uplinks, which have their own fault. */
-function withoutUplinks({cables}: Network, paths: readonly Path[]): readonly CableId[] {
-	const uplinks = new Set(cables.filter(({kind}) => kind === 'uplink').map(({id}) => id));
-	return paths.flatMap(cablesOf).filter(id => !uplinks.has(id));
+const withoutUplinks = (network: Network, paths: readonly Path[]): readonly CableId[] =>
+	paths.flatMap(cablesOf).filter(id => cableOf(network, id).kind !== 'uplink');
+
+/** Returns the most nodes, taken from the highest nodeid down, that hold no more than these votes. */
+function lastNodesWithin(network: Network, votesMax: number): readonly DeviceId[] {
+	const voters = votersOf(network);
+	return voters
+		.filter((_, index) => memberVotes(voters.slice(index)) <= votesMax)
+		.map(({device}) => device);
 }
 
-/** Returns the largest group of nodes, taken from the highest nodeid down, whose votes satisfy `fits`. */
-function votingGroup(
-	network: Network,
-	name: string,
-	fits: (votes: number, total: number) => boolean,
-): readonly Target[] {
-	const total = memberVotes(votersOf(network));
-	const chosen: ClusterMember[] = [];
-	for (const member of votersOf(network).toReversed()) {
-		const votes = memberVotes([...chosen, member]);
-		if (!fits(votes, total)) {
-			break;
-		}
-		chosen.unshift(member);
-	}
-	return chosen.length === 0
-		? []
-		: [
-				groupTarget(
-					network,
-					name,
-					chosen.map(({device}) => device),
-				),
-			];
+const minorityOf = (network: Network): readonly DeviceId[] =>
+	lastNodesWithin(network, (memberVotes(votersOf(network)) - 1) / 2);
+
+/** Returns the cables through which corosync's links leave their nodes, including those below bonds, bridges, tunnels and a routed mesh. */
+export function linkCableTargets(network: Network, links: readonly Ring[]): readonly Target[] {
+	const cables = cablesBeneathLinks(network, links);
+	return targetsOfKind(network, 'cable').filter(({name}) => cables.has(name));
 }
 
 export function findHalf(network: Network): readonly Target[] {
-	return votingGroup(network, 'half', (votes, total) => 2 * votes <= total).filter(
-		({devices}) => 2 * votesOf(network, devices) === memberVotes(votersOf(network)),
-	);
+	const halfVotes = memberVotes(votersOf(network)) / 2;
+	const nodes = lastNodesWithin(network, halfVotes);
+	const votes = memberVotes(votersOf(network).filter(({device}) => nodes.includes(device)));
+	return votes === halfVotes ? groupTargets(network, 'half', nodes) : [];
 }
 
 function findQdeviceSide(network: Network): readonly Target[] {
@@ -231,7 +211,7 @@ function findQdeviceSide(network: Network): readonly Target[] {
 	}
 	const [half] = findHalf(network);
 	if (half === undefined) {
-		return majority(network);
+		return findMajority(network);
 	}
 	const {tieBreaker} = qdevice;
 	const preferred =
@@ -239,20 +219,16 @@ function findQdeviceSide(network: Network): readonly Target[] {
 		members.at(tieBreaker === 'highest' ? -1 : 0);
 	const halfWins = half.devices.some(device => device === preferred?.device);
 	const side = nodesOf(network).filter(device => half.devices.includes(device) === halfWins);
-	return [groupTarget(network, 'qdevice-side', side)];
+	return groupTargets(network, 'qdevice-side', side);
 }
 
-function majority(network: Network): readonly Target[] {
-	const [minority] = votingGroup(network, 'minority', (votes, total) => 2 * votes < total);
-	const rest = nodesOf(network).filter(device => minority?.devices.includes(device) !== true);
-	return minority === undefined || rest.length === 0
+function findMajority(network: Network): readonly Target[] {
+	const minority = minorityOf(network);
+	return minority.length === 0
 		? []
-		: [groupTarget(network, 'majority', rest)];
+		: groupTargets(network, 'majority', difference(nodesOf(network), minority));
 }
 
 const votersOf = (network: Network): readonly ClusterMember[] =>
 	network.cluster?.members ??
 	nodesOf(network).map((device, index) => ({device, nodeid: index + 1, votes: 1}));
-
-const votesOf = (network: Network, devices: Target['devices']): number =>
-	memberVotes(votersOf(network).filter(({device}) => devices.includes(device)));

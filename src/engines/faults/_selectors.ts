@@ -9,19 +9,21 @@
  *   any-one-node    one of them, chosen by the seed
  *   minority        a group or a role, worked out from votes and roles
  */
-import {invalidInput} from '../../core/errors.ts';
+import {invalid} from '../../core/errors.ts';
 import {nearest, suggest} from '../../core/nearest.ts';
 import type {Prng} from '../../core/prng.ts';
 import {expandRanges} from '../../core/ranges.ts';
 import {intersects} from '../../core/lists.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
-import {cablesBeneathLinks} from '../../model/network/queries/ports-beneath.ts';
+import type {Device, Network} from '../../model/network/network.types.ts';
+import {deviceOf, memberIds, serverIds} from '../../model/network/queries/lookup.ts';
 import type {ContainerOnNode} from '../interface/containers.ts';
 import {containersNamed, containerTarget} from './_containers.ts';
 import {NAMED_TARGET_KINDS, type NamedTargetKind, targetsOfKind} from './_named-targets.ts';
-import {ROLES} from './_roles.ts';
+import {linkCableTargets, ROLES} from './_roles.ts';
 import type {Target} from './_target.types.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {endDevices} from '../../model/network/queries/cable-ends.ts';
+import {unknownNameError} from './_unknown-name.ts';
 
 const ANY_ONE = 'any-one-';
 
@@ -52,32 +54,25 @@ export type SelectorContext = {
 	readonly words?: readonly string[] | undefined;
 };
 
-/** A parsed selector that is not yet resolved for a network. */
-type Parsed =
-	| {readonly form: 'named' | 'each-named'; readonly kind: NamedTargetKind; readonly name: string}
-	| {readonly form: 'each' | 'all' | 'any-one'; readonly kind: NamedTargetKind}
-	| {readonly form: 'ring'; readonly linkNumber: number}
-	| {readonly form: 'role'; readonly role: string};
+/** A selector of a kind of target. Its `prefix` is `each:`, `all:`, `any-one-` or empty. */
+type Parsed = {
+	readonly prefix: string;
+	readonly kind: NamedTargetKind;
+	readonly name: string | undefined;
+};
 
 /** Whether a selector gives a separate run for each target. */
-export function isEachSelector(text: string): boolean {
-	return parseSelector(text)?.form.startsWith('each') === true;
-}
+export const isEachSelector = (text: string): boolean => parseSelector(text)?.prefix === 'each:';
 
 /** Whether a selector stands for all parts of a kind, however many there are. */
-export function isAllSelector(text: string): boolean {
-	return parseSelector(text)?.form === 'all';
-}
+export const isAllSelector = (text: string): boolean => parseSelector(text)?.prefix === 'all:';
 
 /** Whether a selector's target differs from run to run. */
-export function isVaryingSelector(text: string): boolean {
-	return isEachSelector(text) || parseSelector(text)?.form === 'any-one';
-}
+export const isVaryingSelector = (text: string): boolean =>
+	isEachSelector(text) || parseSelector(text)?.prefix === ANY_ONE;
 
 /** Whether a selector names a part of a particular design. */
-export function isNamedSelector(text: string): boolean {
-	return parseSelector(text)?.form === 'named';
-}
+export const isNamedSelector = (text: string): boolean => parseSelector(text)?.prefix === '';
 
 /** Every form of a selector, for error messages and the reference. */
 export function selectorForms(): readonly string[] {
@@ -91,41 +86,29 @@ export function selectorForms(): readonly string[] {
 
 /** Returns a selector's targets on this network, which may be none. Throws `unknown-name` or `invalid-selector`. */
 export function resolveSelector(text: string, context: SelectorContext): readonly Target[] {
-	const parsed = parseOrThrow(text, context);
-	const {network, prng} = context;
-	switch (parsed.form) {
-		case 'named':
-		case 'each-named':
-			return namesIn(parsed.name).flatMap(name => namedTargets(context, {kind: parsed.kind, name}));
-		case 'each':
-		case 'all':
-			return allOfKind(context, parsed.kind);
-		case 'any-one': {
-			const candidates = allOfKind(context, parsed.kind);
-			return candidates.length === 0
-				? []
-				: candidates.slice(prng.fork(text).below(candidates.length)).slice(0, 1);
-		}
-		case 'ring':
-			return ringCables(network, parsed.linkNumber);
-		case 'role':
-			return ROLES[parsed.role]?.find(network) ?? [];
+	const {network, prng, words} = context;
+	const nodes: readonly string[] = serverIds(network);
+	// A word that names no node may as well be a misspelt role.
+	if (!SELECTOR_PATTERN.test(text) && !(BARE_NAME.test(text) && intersects(namesIn(text), nodes))) {
+		throw invalid(
+			'invalid-selector',
+			`"${text}" does not select anything.`,
+			remedyFor(text, nodes, words),
+		);
 	}
-}
-
-function parseOrThrow(text: string, context: SelectorContext): Parsed {
 	const parsed = parseSelector(text);
-	const nodes = context.network.devices.flatMap(({kind, id}) => (kind === 'server' ? id : []));
-	if (parsed === undefined || isUnknownWord(text, nodes)) {
-		throw invalidInput([
-			{
-				code: 'invalid-selector',
-				message: `"${text}" does not select anything.`,
-				remedy: remedyFor(text, nodes, context.words),
-			},
-		]);
+	if (parsed === undefined) {
+		const links = network.cluster?.rings.filter(ring => text === `ring:${ring.linkNumber}`) ?? [];
+		return ROLES[text]?.find(network) ?? linkCableTargets(network, links);
 	}
-	return parsed;
+	const {prefix, kind} = parsed;
+	if (parsed.name !== undefined) {
+		return namesIn(parsed.name).flatMap(name => namedTargets(context, {kind, name}));
+	}
+	const all = allOfKind(context, kind);
+	return prefix === ANY_ONE && all.length > 0
+		? all.slice(prng.fork(text).below(all.length)).slice(0, 1)
+		: all;
 }
 
 /** The selectors that an expectation is likely to need. */
@@ -145,44 +128,17 @@ function remedyFor(text: string, nodes: readonly string[], words?: readonly stri
 	return meant === undefined ? valid : `Did you mean \`${meant}\`? ${valid}`;
 }
 
-/** A word that names no node may as well be a misspelt role. */
-const isUnknownWord = (text: string, nodes: readonly string[]): boolean =>
-	!SELECTOR_PATTERN.test(text) && !intersects(namesIn(text), nodes);
+const OF_KIND = new RegExp(`^(each:|all:|${ANY_ONE})?(${KINDS})(?::(.+))?$`);
 
+/** Returns `undefined` for a role or a ring. */
 function parseSelector(text: string): Parsed | undefined {
-	const [, word = '', name] = /^([a-z-]+)(?::(.+))?$/.exec(text) ?? [];
-	const parsed = name === undefined ? parseWord(word) : parsePair(word, name);
-	return parsed ?? (BARE_NAME.test(text) ? {form: 'named', kind: 'node', name: text} : undefined);
-}
-
-function parseWord(word: string): Parsed | undefined {
-	if (Object.hasOwn(ROLES, word)) {
-		return {form: 'role', role: word};
+	if (!SELECTOR_PATTERN.test(text)) {
+		return BARE_NAME.test(text) ? {prefix: '', kind: 'node', name: text} : undefined;
 	}
-	const kind = word.startsWith(ANY_ONE) ? namedKind(word.slice(ANY_ONE.length)) : undefined;
-	return kind === undefined ? undefined : {form: 'any-one', kind};
-}
-
-function parsePair(word: string, name: string): Parsed | undefined {
-	if (word === 'ring') {
-		return /^[0-7]$/.test(name) ? {form: 'ring', linkNumber: Number(name)} : undefined;
-	}
-	if (word === 'each' && name.includes(':')) {
-		const named = parseSelector(name);
-		return named?.form === 'named' ? {...named, form: 'each-named'} : undefined;
-	}
-	if (word === 'each' || word === 'all') {
-		const kind = namedKind(name);
-		return kind === undefined ? undefined : {form: word, kind};
-	}
-	const kind = namedKind(word);
-	return kind === undefined ? undefined : {form: 'named', kind, name};
-}
-
-function namedKind(word: string): NamedTargetKind | undefined {
-	return Object.hasOwn(REPORTED_KINDS, word)
-		? REPORTED_KINDS[word]
-		: NAMED_TARGET_KINDS.find(kind => kind === word);
+	const [, prefix = '', word, name] = OF_KIND.exec(text) ?? [];
+	return word === undefined || Object.hasOwn(ROLES, text)
+		? undefined
+		: {prefix, kind: REPORTED_KINDS[word] ?? (word as NamedTargetKind), name};
 }
 
 /** Expands a range such as `vm1..3` into names. Throws `wrong-range`. */
@@ -206,26 +162,22 @@ function namedTargets(
 			: undefined) ??
 		(kind === 'uplink' ? onlyUplinkOf(network, name) : undefined);
 	if (found === undefined) {
-		const valid = candidates.map(target => target.name);
-		throw invalidInput([
-			{
-				code: 'unknown-name',
-				message: `The design "${network.name}" has no ${kind} "${name}".`,
-				remedy: suggest(name, valid, 'Valid'),
-			},
-		]);
+		throw unknownNameError(
+			`The design "${network.name}" has no ${kind} "${name}".`,
+			name,
+			candidates.map(target => target.name),
+		);
 	}
 	return [found];
 }
 
 /** Resolves `uplink:SERVER` for a server that has exactly one uplink. */
 function onlyUplinkOf(network: Network, server: string): Target | undefined {
-	const uplinks = network.cables.filter(
-		({kind, a, b}) => kind === 'uplink' && [a.device, b.device].some(end => end === server),
+	const [uplink, other] = ofKind(network.cables, 'uplink').filter(cable =>
+		endDevices(cable).some(end => end === server),
 	);
-	const [uplink] = uplinks;
-	return uplinks.length === 1 && uplink !== undefined
-		? targetsOfKind(network, 'uplink').find(target => target.name === uplink.id)
+	return other === undefined
+		? targetsOfKind(network, 'uplink').find(({name}) => name === uplink?.id)
 		: undefined;
 }
 
@@ -246,25 +198,11 @@ function allOfKind(
 		return targets.filter(({devices}) => intersects(devices, members));
 	}
 	if (kind === 'provider') {
-		const internet = new Set(
-			network.devices.flatMap(device =>
-				device.kind === 'router' && device.scope === 'internet' ? [device.id] : [],
-			),
-		);
-		return targets.filter(({devices}) => !devices.every(device => internet.has(device)));
+		const isInternet = (device: Device): boolean =>
+			device.kind === 'router' && device.scope === 'internet';
+		return targets.filter(({devices}) => !devices.every(id => isInternet(deviceOf(network, id))));
 	}
-	if (kind === 'cable') {
-		const plain = new Set<string>(
-			network.cables.filter(cable => cable.kind === 'cable').map(cable => cable.id),
-		);
-		return targets.filter(target => plain.has(target.name));
-	}
-	return targets;
-}
-
-/** Returns the cables through which a corosync link leaves its nodes, including those below bonds, bridges, tunnels and a routed mesh. */
-function ringCables(network: Network, linkNumber: number): readonly Target[] {
-	const links = network.cluster?.rings.filter(ring => ring.linkNumber === linkNumber) ?? [];
-	const wanted = cablesBeneathLinks(network, links);
-	return targetsOfKind(network, 'cable').filter(target => wanted.has(target.name));
+	return kind === 'cable'
+		? targets.filter((_, index) => network.cables[index]?.kind === kind)
+		: targets;
 }

@@ -10,7 +10,7 @@
  */
 import {difference, uniq} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../core/ids.ts';
-import {unorderedPairs} from '../../core/lists.ts';
+import {intersects, unorderedPairs} from '../../core/lists.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {mlagState, switchGroups} from '../../model/network/queries/mlag.ts';
@@ -18,6 +18,8 @@ import {canExchangeMessages, memberReach} from '../../model/network/queries/reac
 import {type Removal, removal} from '../../model/network/queries/removal.ts';
 import {memoize} from '../../core/memoize.ts';
 import {leavesOf} from '../../model/network/queries/leaves.ts';
+import {devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
 
 /** The most assignments that are tried. That is enough to search a network of 14 switches completely. */
 const TRIES_MAX = 20_000;
@@ -74,10 +76,10 @@ export function findSeparation(
 	if (best === undefined) {
 		return undefined;
 	}
-	const key = JSON.stringify([groups, wanted.networks, best]);
-	const needed = neededCuts(network).get(key) ?? withoutNeedless(wanted, best);
-	neededCuts(network).set(key, needed);
-	return needed;
+	const cuts = best;
+	return getOrCreate(neededCuts(network), JSON.stringify([groups, wanted.networks, cuts]), () =>
+		withoutNeedless(wanted, cuts),
+	);
 }
 
 /** A comparison plans a design's scenarios again for each run that it repeats, and in a large cluster this takes seconds. */
@@ -103,11 +105,8 @@ function costOf(
 
 /** Whether the cable joins one of these servers to a switch or a router. */
 export function unplugs(network: Network, cable: CableId, servers: readonly DeviceId[]): boolean {
-	const {a, b} = cableOf(network, cable);
-	return (
-		[a, b].some(({device}) => servers.includes(device)) &&
-		[a, b].some(({device}) => deviceOf(network, device).kind !== 'server')
-	);
+	const ends = devicesJoinedBy(network, cable);
+	return intersects(ends, servers) && ends.some(id => deviceOf(network, id).kind !== 'server');
 }
 
 /** Undoes each cut without which the groups stay partitioned. */
@@ -129,8 +128,7 @@ function withoutNeedless(wanted: Separation, cuts: readonly CableId[]): readonly
 	return cuts.reduce<readonly CableId[]>((kept, cable) => {
 		const fewer = kept.filter(other => other !== cable);
 		const isJoined = joinedDespite(fewer);
-		const {a, b} = cableOf(network, cable);
-		const likeliest = across.filter(pair => pair.includes(a.device) || pair.includes(b.device));
+		const likeliest = across.filter(pair => intersects(pair, devicesJoinedBy(network, cable)));
 		const mayJoinOthers = !isParted || !concernsOneLeaf(network, cable, kept);
 		return likeliest.some(isJoined) || (mayJoinOthers && across.some(isJoined)) ? kept : fewer;
 	}, cuts);
@@ -169,35 +167,40 @@ function withEachActivePart(network: Network, cut: Removal): readonly Removal[] 
 }
 
 /** Whether frames still find a way between two devices through switches and routers only. */
-function isConnected(
+const isConnected = (
 	network: Network,
 	[from, to]: readonly [DeviceId, DeviceId],
 	cut: ReadonlySet<CableId>,
-): boolean {
-	const reached = new Set([from]);
+): boolean => reachedFrom(network, [from], cut).has(to);
+
+/** The devices that frames from these reach through switches and routers only, the nearest first. */
+function reachedFrom(
+	network: Network,
+	devices: readonly DeviceId[],
+	cut?: ReadonlySet<CableId>,
+): ReadonlySet<DeviceId> {
+	const reached = new Set(devices);
 	for (const device of reached) {
-		if (device !== from && !forwards(network, device)) {
+		if (!devices.includes(device) && !forwards(network, device)) {
 			continue;
 		}
 		for (const cable of network.cables) {
-			const next = cut.has(cable.id) ? undefined : otherEnd(cable, device);
+			const next = cut?.has(cable.id) === true ? undefined : otherEnd(cable, device);
 			if (next !== undefined) {
 				reached.add(next);
 			}
 		}
 	}
-	return reached.has(to);
+	return reached;
 }
 
 function holdsTogether(
 	{network, groups, bystanders}: Separation,
 	cut: ReadonlySet<CableId>,
 ): boolean {
-	const mustReach = groups.flatMap((group, side) => [
+	const mustReach = groups.flatMap(group => [
 		...unorderedPairs(group),
-		...bystanders.flatMap(bystander =>
-			(groups[side] ?? []).map(server => [bystander, server] as const),
-		),
+		...bystanders.flatMap(bystander => group.map(server => [bystander, server] as const)),
 	]);
 	return (
 		mustReach.every(pair => isConnected(network, pair, cut)) &&
@@ -227,18 +230,8 @@ function cablesBetweenSides(
 }
 
 /** Returns the switches and routers, nearest to these devices first, so that good assignments are tried early. */
-function outwardFrom(network: Network, devices: readonly DeviceId[]): readonly DeviceId[] {
-	const reached = new Set(devices);
-	for (const device of reached) {
-		for (const cable of network.cables) {
-			const next = otherEnd(cable, device);
-			if (next !== undefined && forwards(network, next)) {
-				reached.add(next);
-			}
-		}
-	}
-	return difference([...reached], devices);
-}
+const outwardFrom = (network: Network, devices: readonly DeviceId[]): readonly DeviceId[] =>
+	difference([...reachedFrom(network, devices)], devices).filter(id => forwards(network, id));
 
 /** Orders the sides by how many of a forwarder's neighbours are on each, so that the first cuts the fewest cables. */
 function sidesByAttachment(

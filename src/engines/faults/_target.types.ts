@@ -2,19 +2,16 @@
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import type {ContainerOnNode} from '../interface/containers.ts';
 
-export const TARGET_KINDS = [
-	'node',
-	'switch',
-	'provider',
-	'cable',
-	'site',
-	'overlay',
-	'shared-risk',
-	'group',
-	'container',
-] as const;
-
-export type TargetKind = (typeof TARGET_KINDS)[number];
+export type TargetKind =
+	| 'node'
+	| 'switch'
+	| 'provider'
+	| 'cable'
+	| 'site'
+	| 'overlay'
+	| 'shared-risk'
+	| 'group'
+	| 'container';
 
 export type Target = {
 	readonly kind: TargetKind;

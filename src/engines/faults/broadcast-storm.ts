@@ -2,13 +2,16 @@ import {uniq} from 'es-toolkit/array';
 import * as z from 'zod';
 
 import {share} from '../../core/quantity-schemas.ts';
-import type {CableId} from '../../core/ids.ts';
+import type {CableId, DeviceId} from '../../core/ids.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {setting, shareText} from './_params.ts';
 import {directionsOf, waitingMs} from './_queues.ts';
 import {OF_BAD_PATH} from './_unseen.ts';
+import {cablesOfDevices} from '../../model/network/queries/cable-ends.ts';
+import {deviceOf} from '../../model/network/queries/lookup.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 /** The share of frames that a storm pushes out of the queues. This is a guess, as reports only say that almost nothing passes. */
 const LOSS_RATIO = 0.5;
@@ -25,7 +28,7 @@ export const broadcastStorm = defineFault({
 	}),
 	details: ({loss}) => setting('loss', loss, shareText),
 	start: ({network, targets, params: {loss = LOSS_RATIO}}) =>
-		uniq(targets.flatMap(({name}) => flooded(network, name))).flatMap(cable =>
+		uniq(devicesOfTargets(targets).flatMap(name => flooded(network, name))).flatMap(cable =>
 			directionsOf(network, cable).map(({direction, designed}): Effect => ({
 				kind: 'impair',
 				cable,
@@ -42,10 +45,10 @@ export const broadcastStorm = defineFault({
 });
 
 /** Returns every cable of the broadcast domain. */
-function flooded({segments, devices, cables}: Network, name: string): readonly CableId[] {
-	const device = devices.find(({id}) => id === name);
+function flooded(network: Network, name: DeviceId): readonly CableId[] {
+	const device = deviceOf(network, name);
 	if (
-		device?.kind === 'switch' &&
+		device.kind === 'switch' &&
 		(device.stormControl?.broadcastPacketsPerSecond ?? null) !== null
 	) {
 		throw notRealisable(
@@ -53,12 +56,8 @@ function flooded({segments, devices, cables}: Network, name: string): readonly C
 			'Target a switch without `stormControl`.',
 		);
 	}
-	const switches = new Set(
-		segments
-			.filter(segment => segment.switches.some(id => id === name))
-			.flatMap(segment => segment.switches),
+	return cablesOfDevices(
+		network,
+		network.segments.flatMap(({switches}) => (switches.includes(name) ? switches : [])),
 	);
-	return cables
-		.filter(({a, b}) => switches.has(a.device) || switches.has(b.device))
-		.map(({id}) => id);
 }

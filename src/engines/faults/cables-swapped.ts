@@ -1,12 +1,13 @@
-import * as z from 'zod';
+import {intersection} from 'es-toolkit/array';
 
 import type {CableId} from '../../core/ids.ts';
-import {unorderedPairs} from '../../core/lists.ts';
+import {intersects, unorderedPairs} from '../../core/lists.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
-import {portOf} from '../../model/network/queries/lookup.ts';
+import {cableOf, deviceOf, portOf} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import type {Target} from './_target.types.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
 
 export const cablesSwapped = defineFault({
 	kind: 'cables-swapped',
@@ -18,7 +19,6 @@ export const cablesSwapped = defineFault({
 		'Aimed at two cables, or at a server for its first two that lead into different networks.',
 	accepts: ['cable', 'node'],
 	unseen: OF_SILENT_OUTAGE,
-	params: z.strictObject({}),
 	start: ({network, targets}) => [{kind: 'swap', cables: pairOf(network, targets)}],
 });
 
@@ -49,16 +49,13 @@ function pairOf(network: Network, targets: readonly Target[]): Pair {
 /** Returns why swapping these two cables is impossible or changes nothing, or `null` if the swap is a real fault. */
 function whyNot(network: Network, [first, second]: Pair): string | null {
 	const ends = [first, second].flatMap(cable => endsOf(network, cable));
-	const shared = ends.find(
-		({device}, index) => index < 2 && ends.slice(2).some(other => other.device === device),
-	);
+	const [shared] = intersection(devicesJoinedBy(network, first), devicesJoinedBy(network, second));
 	if (shared === undefined) {
 		return `${first} and ${second} do not end at one server.`;
 	}
-	const farEnds = ends.filter(({device}) => device !== shared.device);
+	const farEnds = ends.filter(({device}) => device !== shared);
 	const isPlain = (end: PortRef): boolean =>
-		network.devices.some(({id, kind}) => id === end.device && kind === 'switch') &&
-		portOf(network, end).vlans === null;
+		deviceOf(network, end.device).kind === 'switch' && portOf(network, end).vlans === null;
 	if (!farEnds.every(isPlain)) {
 		return `${first} and ${second} do not both lead to switch ports without VLANs.`;
 	}
@@ -67,12 +64,10 @@ function whyNot(network: Network, [first, second]: Pair): string | null {
 		: null;
 }
 
-function endsOf({cables}: Network, id: CableId): readonly PortRef[] {
-	return cables.filter(cable => cable.id === id).flatMap(({a, b}) => [a, b]);
+function endsOf(network: Network, id: CableId): readonly PortRef[] {
+	const {a, b} = cableOf(network, id);
+	return [a, b];
 }
 
-function segmentOf(network: Network, id: CableId): string | undefined {
-	const ends = endsOf(network, id);
-	return network.segments.find(({switches}) => ends.some(({device}) => switches.includes(device)))
-		?.id;
-}
+const segmentOf = (network: Network, id: CableId) =>
+	network.segments.find(({switches}) => intersects(switches, devicesJoinedBy(network, id)));

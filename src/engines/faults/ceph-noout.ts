@@ -1,6 +1,5 @@
-import * as z from 'zod';
-
 import {defineFault, notRealisable} from './_fault.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 export const cephNoout = defineFault({
 	kind: 'ceph-noout',
@@ -9,10 +8,10 @@ export const cephNoout = defineFault({
 		'`ceph osd set-group noout HOST`: while the fault lasts, Ceph does not mark these hosts’ OSDs out after ten minutes, and so rebuilds none of their copies.',
 	accepts: ['node', 'group'],
 	unseen: [],
-	params: z.strictObject({}),
 	start({network, targets}) {
-		const servers = new Set(targets.flatMap(({devices}) => devices));
-		const hosts = network.workload.ceph?.osdHosts.filter(({device}) => servers.has(device)) ?? [];
+		const servers = devicesOfTargets(targets);
+		const hosts =
+			network.workload.ceph?.osdHosts.filter(({device}) => servers.includes(device)) ?? [];
 		if (hosts.length === 0) {
 			throw notRealisable(
 				'None of these servers has an OSD.',

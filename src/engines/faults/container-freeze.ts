@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {onEachContainer} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 
@@ -10,6 +8,5 @@ export const containerFreeze = defineFault({
 		'Every process of one of your containers is stalled. Its connections stay open, and its node stays up.',
 	accepts: ['container'],
 	unseen: ['containers'],
-	params: z.strictObject({}),
 	start: ({targets}) => onEachContainer(targets, 'freeze'),
 });

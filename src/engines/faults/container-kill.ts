@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {onEachContainer} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 
@@ -10,6 +8,5 @@ export const containerKill = defineFault({
 		'One of your containers is killed while its node stays up. It stays down until the fault ends, whatever its restart policy says.',
 	accepts: ['container'],
 	unseen: ['containers'],
-	params: z.strictObject({}),
 	start: ({targets}) => onEachContainer(targets, 'kill'),
 });

@@ -1,9 +1,9 @@
-import {difference, uniq} from 'es-toolkit/array';
-import * as z from 'zod';
+import {difference} from 'es-toolkit/array';
 import {nodesOf} from '../../model/workload/participants.ts';
 
 import {defineFault, notRealisable} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 export const firewallDrops = defineFault({
 	kind: 'firewall-drops',
@@ -13,9 +13,8 @@ export const firewallDrops = defineFault({
 		'Everybody else still reaches it, so that it looks healthy from outside.',
 	accepts: ['node'],
 	unseen: OF_SILENT_OUTAGE,
-	params: z.strictObject({}),
 	start({network, targets}) {
-		const withRule = uniq(targets.flatMap(({devices}) => devices));
+		const withRule = devicesOfTargets(targets);
 		const members = nodesOf(network);
 		const pairs = withRule.flatMap((device, index) => {
 			// Two nodes that both have the rule are one pair.

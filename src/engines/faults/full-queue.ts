@@ -6,7 +6,6 @@
  *
  * and the queue drops the few frames that tell the sender so.
  */
-import {uniq} from 'es-toolkit/array';
 import * as z from 'zod';
 
 import {share, lineQueueBytes} from '../../core/quantity-schemas.ts';
@@ -17,6 +16,7 @@ import {defineFault} from './_fault.ts';
 import {bytesText, directionSchema, setting, shareText} from './_params.ts';
 import {directionsOf, waitingMs} from './_queues.ts';
 import {OF_BAD_PATH} from './_unseen.ts';
+import {cablesOfTargets} from './_effects.ts';
 
 const params = z.strictObject({
 	queue: lineQueueBytes('The queue in front of each cable, instead of the design’s.').optional(),
@@ -38,7 +38,7 @@ export const fullQueue = defineFault({
 		...setting('loss', loss, shareText),
 	],
 	start({network, targets, params: settings}) {
-		const cables = uniq(targets.flatMap(target => target.cables));
+		const cables = cablesOfTargets(targets);
 		return cables.flatMap(cable => filled(network, cable, settings));
 	},
 });

@@ -2,6 +2,7 @@ import * as z from 'zod';
 
 import {defineFault, notRealisable} from './_fault.ts';
 import {guestNames, guestsNamed} from './_named-guests.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 export const guestsStop = defineFault({
 	kind: 'guests-stop',
@@ -17,10 +18,10 @@ export const guestsStop = defineFault({
 			.describe('Names or ranges. Default: all that the design puts on these servers.'),
 	}),
 	start({network, targets, params}) {
-		const servers = new Set(targets.flatMap(({devices}) => devices));
+		const servers = devicesOfTargets(targets);
 		const guests =
 			params.guests === undefined
-				? network.workload.services.filter(({server}) => servers.has(server))
+				? network.workload.services.filter(({server}) => servers.includes(server))
 				: guestsNamed(network, params.guests);
 		if (guests.length === 0) {
 			throw notRealisable('The design puts no guest on these servers.');

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 
@@ -12,7 +10,6 @@ export const haDisarm = defineFault({
 		'Until the fault ends, no node is reset and no guest is moved or started, and a `node-maintenance` is dropped.',
 	accepts: ['node', 'group'],
 	unseen: ['ha-manager'],
-	params: z.strictObject({}),
 	start({network}) {
 		if (movedGuests(network).length === 0 || haManagerOf(network) === 'pacemaker') {
 			throw notRealisable(

@@ -1,4 +1,3 @@
-import {uniq} from 'es-toolkit/array';
 import * as z from 'zod';
 
 import {wholeNumber} from '../../core/fields.ts';
@@ -11,6 +10,7 @@ import {spedUp} from '../interface/sped-up.ts';
 import {defineFault, Mistake} from './_fault.ts';
 import {bytesText, directionSchema, setting, shareText} from './_params.ts';
 import {OF_BAD_PATH} from './_unseen.ts';
+import {cablesOfTargets} from './_effects.ts';
 
 const params = z.strictObject({
 	extraDelay: lineDelayMs(
@@ -76,7 +76,7 @@ export const impairment = defineFault({
 		// A ramp's next value starts before the last one ends. Other settings replace each other, but extra delays of one ramp would add up without its id.
 		const extraDelay =
 			ms === undefined ? undefined : {ms, ...(step.ramp !== undefined && {ramp: step.ramp})};
-		const effects = uniq(targets.flatMap(({cables}) => cables)).map((cable): Effect => ({
+		const effects = cablesOfTargets(targets).map((cable): Effect => ({
 			kind: 'impair',
 			cable,
 			direction,

@@ -4,6 +4,7 @@ import {wholeNumber} from '../../core/fields.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 export const interfaceMtu = defineFault({
 	kind: 'interface-mtu',
@@ -17,16 +18,14 @@ export const interfaceMtu = defineFault({
 		mtu: wholeNumber('In bytes, at most the design’s.', {min: 576, max: 65_535}),
 	}),
 	start: ({network, targets, params: {interface: port, mtu: mtuBytes}}) =>
-		targets
-			.flatMap(({devices}) => devices)
-			.map(device => {
-				const designed = deviceOf(network, device).ports.find(({name}) => name === port);
-				if (designed === undefined || designed.mtuBytes < mtuBytes) {
-					throw notRealisable(
-						`${device} has no interface \`${port}\` with an MTU of ${mtuBytes} or more.`,
-						'Give the design the largest MTU that the interface ever has.',
-					);
-				}
-				return {kind: 'mtu', device, port, mtuBytes};
-			}),
+		devicesOfTargets(targets).map(device => {
+			const designed = deviceOf(network, device).ports.find(({name}) => name === port);
+			if (designed === undefined || designed.mtuBytes < mtuBytes) {
+				throw notRealisable(
+					`${device} has no interface \`${port}\` with an MTU of ${mtuBytes} or more.`,
+					'Give the design the largest MTU that the interface ever has.',
+				);
+			}
+			return {kind: 'mtu', device, port, mtuBytes};
+		}),
 });

@@ -6,16 +6,16 @@ import {possibleGuestPorts} from '../../model/workload/traffic/flows.ts';
 import {listTrafficLoads} from '../../model/workload/traffic/loads.ts';
 import {linksInUse, slowest, worstRoundTrip} from '../../model/workload/traffic/round-trips.ts';
 import {defineFault, NotModelled, notRealisable} from './_fault.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 const params = z.strictObject({
 	traffic: z
 		.enum(['worst', ...TRAFFIC_KINDS])
 		.prefault('worst')
-		.meta({
-			description:
-				'Which traffic runs. `rebuild`: storage restores copies; `disks`: guests use shared storage; ' +
+		.describe(
+			'Which traffic runs. `rebuild`: storage restores copies; `disks`: guests use shared storage; ' +
 				'`guests`: their own NICs. Default: `worst`, whichever delays corosync most.',
-		}),
+		),
 });
 
 export const load = defineFault({
@@ -27,13 +27,15 @@ export const load = defineFault({
 	unseen: ['scale-model', 'ha-manager'],
 	params,
 	start({network, targets, params: {traffic}}) {
-		const nodes = new Set(targets.flatMap(({devices}) => devices));
+		const nodes = devicesOfTargets(targets);
 		const loads = listTrafficLoads(network)
 			.filter(({kind}) => traffic === 'worst' || kind === traffic)
-			.filter(({node}) => node === null || nodes.has(node))
+			.filter(({node}) => node === null || nodes.includes(node))
 			.map(source => ({
 				...source,
-				flows: source.flows.filter(({from, to}) => nodes.has(from.device) || nodes.has(to.device)),
+				flows: source.flows.filter(
+					({from, to}) => nodes.includes(from.device) || nodes.includes(to.device),
+				),
 			}))
 			.filter(({flows}) => flows.length > 0);
 		const trips = linksInUse(network).map(ring =>
@@ -42,7 +44,7 @@ export const load = defineFault({
 		const chosen = slowest(trips)?.load ?? loads[0];
 		const lacksGuests =
 			(traffic === 'worst' || traffic === 'guests') &&
-			[...nodes].some(node => possibleGuestPorts(network, node).length > 0);
+			nodes.some(node => possibleGuestPorts(network, node).length > 0);
 		if (chosen === undefined && lacksGuests) {
 			throw new NotModelled(
 				'The guests’ traffic cannot be run, because the design does not say which network they are on. Give them a `network`.',

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {defineFault, notRealisable} from './_fault.ts';
@@ -15,7 +13,6 @@ export const multicastBlock = defineFault({
 		'At a node or an overlay it is also dropped inside the tunnels, which a block at a cable or a switch does not see.',
 	accepts: ['cable', 'switch', 'provider', 'node', 'overlay'],
 	unseen: OF_OUTAGE,
-	params: z.strictObject({}),
 	start: ({network, targets}) => targets.flatMap(target => blocksAt(network, target)),
 });
 

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {defineFault} from './_fault.ts';
 import {onEachDevice} from './_effects.ts';
 import {OF_OUTAGE} from './_unseen.ts';
@@ -11,6 +9,5 @@ export const nodeCrash = defineFault({
 		'The node stops at once, as in `node-kill`, but its BMC keeps its power and can confirm a fence. It boots when the fault ends.',
 	accepts: ['node', 'group'],
 	unseen: OF_OUTAGE,
-	params: z.strictObject({}),
 	start: ({targets}) => onEachDevice(targets, 'kill'),
 });

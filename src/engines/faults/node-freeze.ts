@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {defineFault} from './_fault.ts';
 import {onEachDevice} from './_effects.ts';
 import {OF_OUTAGE} from './_unseen.ts';
@@ -11,6 +9,5 @@ export const nodeFreeze = defineFault({
 		'Every process hangs, as in a stalled virtual machine, and resumes when the fault ends.',
 	accepts: ['node', 'group'],
 	unseen: OF_OUTAGE,
-	params: z.strictObject({}),
 	start: ({targets}) => onEachDevice(targets, 'freeze'),
 });

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {defineFault} from './_fault.ts';
 import {powerCuts} from './_effects.ts';
 import {OF_OUTAGE} from './_unseen.ts';
@@ -11,6 +9,5 @@ export const nodeKill = defineFault({
 		'The node loses power without a shutdown, and so does its BMC, which then confirms no fence. It boots when the fault ends.',
 	accepts: ['node', 'group'],
 	unseen: OF_OUTAGE,
-	params: z.strictObject({}),
 	start: ({network, targets}) => powerCuts(network, targets),
 });

@@ -1,8 +1,6 @@
-import {uniq} from 'es-toolkit/array';
-import * as z from 'zod';
-
 import {isHaManaged} from '../interface/cluster-daemons.ts';
 import {defineFault, notRealisable} from './_fault.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 export const nodeMaintenance = defineFault({
 	kind: 'node-maintenance',
@@ -12,9 +10,8 @@ export const nodeMaintenance = defineFault({
 		'and return when the fault ends. What the HA manager does not run stays.',
 	accepts: ['node'],
 	unseen: ['ha-manager', 'migration-data'],
-	params: z.strictObject({}),
 	start({network, targets}) {
-		const devices = uniq(targets.flatMap(target => target.devices));
+		const devices = devicesOfTargets(targets);
 		const stranger = devices.find(device => !isHaManaged(network, device));
 		if (stranger !== undefined) {
 			throw notRealisable(

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {defineFault} from './_fault.ts';
 import {onEachDevice} from './_effects.ts';
 import {OF_OUTAGE} from './_unseen.ts';
@@ -10,6 +8,5 @@ export const nodeStop = defineFault({
 	description: 'The node shuts down cleanly. It boots when the fault ends.',
 	accepts: ['node', 'group'],
 	unseen: [...OF_OUTAGE, 'migration-data'],
-	params: z.strictObject({}),
 	start: ({targets}) => onEachDevice(targets, 'stop'),
 });

@@ -1,3 +1,4 @@
+import {difference, isSubset} from 'es-toolkit/array';
 import * as z from 'zod';
 
 import type {CableId, DeviceId} from '../../core/ids.ts';
@@ -10,7 +11,7 @@ import {NOTHING_REMOVED, removal, type Removal} from '../../model/network/querie
 import {nodesOf} from '../../model/workload/participants.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {deviceAddressesOf} from '../interface/effective.ts';
-import {cuts} from './_effects.ts';
+import {cuts, twoNodesOf} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
 import {acrossGroups, findSeparation, type Separation} from './_separation.ts';
@@ -61,7 +62,7 @@ function areInContact(
 	cut: Removal,
 ): boolean {
 	const [from, to] = pair;
-	return pair.every(server => memberIds(network).includes(server))
+	return isSubset(memberIds(network), pair)
 		? canExchangeMessages(network, pair, cut)
 		: deviceAddressesOf(network, to).some(
 				address => pathTo(network, {from, address}, cut) !== null,
@@ -78,11 +79,11 @@ export const nonTransitivePartition = defineFault({
 	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({mode: linkLossSchema.default('silent'), networks: networksSchema}),
 	start({network, targets, params: {mode, networks}, isOwnTest, isNamed, isLiteral}) {
-		const [first, second, ...more] = targets.flatMap(({devices}) => devices);
-		if (first === undefined || second === undefined || first === second || more.length > 0) {
-			throw notRealisable('A non-transitive partition is between exactly two different nodes.');
-		}
-		const bystanders = nodesOf(network).filter(device => device !== first && device !== second);
+		const [first, second] = twoNodesOf(
+			targets,
+			'A non-transitive partition is between exactly two different nodes.',
+		);
+		const bystanders = difference(nodesOf(network), [first, second]);
 		const written = [[first], [second]];
 		const groups = isLiteral === true ? written : inFixedOrder(network, written);
 		const effects =

@@ -1,4 +1,4 @@
-import {difference, isSubset} from 'es-toolkit/array';
+import {difference, intersection, isSubset} from 'es-toolkit/array';
 import * as z from 'zod';
 
 import type {DeviceId} from '../../core/ids.ts';
@@ -7,7 +7,7 @@ import {defineFault, type FaultRequest, Mistake, notRealisable} from './_fault.t
 import {linkLossSchema, networksSchema} from './_params.ts';
 import {firewallRules, inFixedOrder, parting} from './_sides.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
-import {serversOf} from '../../model/network/queries/lookup.ts';
+import {memberIds, serverIds} from '../../model/network/queries/lookup.ts';
 
 export const partition = defineFault({
 	kind: 'partition',
@@ -66,8 +66,8 @@ function groupsOf({
 	targets,
 	hasVaryingTarget,
 }: FaultRequest<unknown>): readonly (readonly DeviceId[])[] {
-	const servers = new Set(serversOf(network).map(device => device.id));
-	const groups = targets.map(({devices}) => devices.filter(device => servers.has(device)));
+	const servers = serverIds(network);
+	const groups = targets.map(({devices}) => intersection(devices, servers));
 	const named = groups.flat();
 	const twice = named.find((device, index) => named.indexOf(device) !== index);
 	const hasAllNodes = groups.some(group => isSubset(group, nodesOf(network)));
@@ -79,7 +79,7 @@ function groupsOf({
 			: new Mistake(message, ONE_SIDE);
 	}
 	if (groups.length === 1) {
-		const members = network.cluster?.members.map(member => member.device) ?? [...servers];
+		const members = network.cluster === null ? servers : memberIds(network);
 		groups.push(difference(members, named));
 	}
 	if (groups.some(group => group.length === 0)) {

@@ -1,9 +1,9 @@
-import {uniq} from 'es-toolkit/array';
 import * as z from 'zod';
 
 import {wholeNumber} from '../../core/fields.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesOfTargets} from './_effects.ts';
 
 export const portBlock = defineFault({
 	kind: 'port-block',
@@ -28,7 +28,7 @@ export const portBlock = defineFault({
 		`${protocol === 'both' ? 'port' : `${protocol.toUpperCase()} port`} ${port}`,
 	],
 	start: ({targets, params: {port, protocol, mode}}) =>
-		uniq(targets.flatMap(({devices}) => devices)).flatMap(device =>
+		devicesOfTargets(targets).flatMap(device =>
 			(protocol === 'both' ? (['tcp', 'udp'] as const) : [protocol]).map(blocked => ({
 				kind: 'block-port',
 				device,

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {silentCuts} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
@@ -11,6 +9,5 @@ export const providerDown = defineFault({
 		"A provider's network stops forwarding. The servers' links stay up: the outage is beyond the first hop.",
 	accepts: ['provider'],
 	unseen: OF_SILENT_OUTAGE,
-	params: z.strictObject({}),
-	start: ({targets}) => silentCuts(targets.flatMap(({cables}) => cables)),
+	start: ({targets}) => silentCuts(targets),
 });

@@ -1,7 +1,5 @@
-import * as z from 'zod';
-
 import {dualSuppliedBy} from '../../model/network/queries/power.ts';
-import {powerCuts} from './_effects.ts';
+import {cuts, powerCuts} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
 
@@ -13,7 +11,6 @@ export const sharedRisk = defineFault({
 		'cables lose carrier. A feed under `power` takes the devices that have no other feed left.',
 	accepts: ['shared-risk'],
 	unseen: OF_OUTAGE,
-	params: z.strictObject({}),
 	start: ({network, targets}) => [
 		...powerCuts(network, targets),
 		...targets.flatMap(({selector, name}) =>
@@ -23,7 +20,6 @@ export const sharedRisk = defineFault({
 		),
 		...network.failureDomains
 			.filter(({id}) => targets.some(({selector}) => selector === id))
-			.flatMap(({cables}) => cables)
-			.map(cable => ({kind: 'cut', cable, direction: 'both', mode: 'no-carrier'}) as const),
+			.flatMap(({cables}) => cuts(cables, 'no-carrier')),
 	],
 });

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {powerCuts} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
@@ -10,6 +8,5 @@ export const siteDown = defineFault({
 	description: 'Every server, switch and router at a site loses power at once.',
 	accepts: ['site'],
 	unseen: OF_OUTAGE,
-	params: z.strictObject({}),
 	start: ({network, targets}) => powerCuts(network, targets),
 });

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
@@ -10,6 +8,5 @@ export const switchDown = defineFault({
 	description: 'A switch loses power; every cable at it loses its carrier.',
 	accepts: ['switch'],
 	unseen: OF_OUTAGE,
-	params: z.strictObject({}),
 	start: ({targets}) => onEachDevice(targets, 'kill'),
 });

@@ -1,5 +1,3 @@
-import * as z from 'zod';
-
 import {defineFault} from './_fault.ts';
 import {silentCuts} from './_effects.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
@@ -11,6 +9,5 @@ export const switchHang = defineFault({
 		'A switch forwards nothing any more while the links at its ports stay up: bonds that only look at links keep using it.',
 	accepts: ['switch'],
 	unseen: OF_SILENT_OUTAGE,
-	params: z.strictObject({}),
-	start: ({targets}) => silentCuts(targets.flatMap(({cables}) => cables)),
+	start: ({targets}) => silentCuts(targets),
 });

@@ -4,6 +4,7 @@ import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema} from './_params.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {cableOf} from '../../model/network/queries/lookup.ts';
 
 export const uplinkDown = defineFault({
 	kind: 'uplink-down',
@@ -13,11 +14,8 @@ export const uplinkDown = defineFault({
 	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({mode: linkLossSchema.default('no-carrier')}),
 	start({network, targets, params: {mode}}) {
-		const uplinks = new Set(
-			network.cables.filter(cable => cable.kind === 'uplink').map(cable => cable.id),
-		);
 		return targets.flatMap(({cables, selector}) => {
-			const targetUplinks = cables.filter(cable => uplinks.has(cable));
+			const targetUplinks = cables.filter(id => cableOf(network, id).kind === 'uplink');
 			if (targetUplinks.length === 0) {
 				throw notRealisable(
 					`"${selector}" has no uplink to a provider.`,

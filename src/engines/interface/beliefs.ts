@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Happening, HistoryEvent} from './history.types.ts';
 import type {QuorumState} from './probe.types.ts';
+import {onNewEvents} from './events.ts';
 
 /** The state and view of one node's corosync. `members` is empty while it is down or has no membership yet. */
 export type Belief = {
@@ -27,7 +28,7 @@ export function followBeliefs(nodes: readonly DeviceId[]): {
 	readonly read: (history: readonly HistoryEvent[]) => ReadonlyMap<DeviceId, Belief>;
 } {
 	const beliefs = new Map(nodes.map(node => [node, DOWN]));
-	let next = 0;
+
 	const see = (event: Happening): ReadonlyMap<DeviceId, Belief> => {
 		const about = beliefSubjectOf(event);
 		if (about === null) {
@@ -41,11 +42,11 @@ export function followBeliefs(nodes: readonly DeviceId[]): {
 		}
 		return beliefs;
 	};
+	const catchUp = onNewEvents(see);
 	return {
 		see,
 		read: history => {
-			history.slice(next).forEach(see);
-			next = history.length;
+			catchUp(history);
 			return beliefs;
 		},
 	};

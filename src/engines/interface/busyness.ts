@@ -15,6 +15,7 @@ import {
 	roundTripsOf,
 } from './round-trip-bounds.ts';
 import type {ScenarioRun} from './run.types.ts';
+import {notesOnTopic} from './events.ts';
 
 export type BusySign = {
 	/**
@@ -60,13 +61,13 @@ export function busySigns(
 		return [];
 	}
 	const probes = roundTripsOf(events);
-	const signs = hostSigns(network, events);
+	const ofHost = hostSigns(network, events);
 	// A measurement in slow motion has its own bounds, which hold however busy the host was.
 	const hasBounds = probes.length > 0 && probes.every(isSlowMotion);
-	const mayQueue = signs.length === 0 ? roundTripsOf(besideUsersContainers(events)).flat() : [];
+	const mayQueue = ofHost.length === 0 ? roundTripsOf(besideUsersContainers(events)).flat() : [];
 	return [
 		...doubtSigns(probes.flat(), new Set(mayQueue)),
-		...signs.filter(({spoils}) => spoils === 'behaviour' || !hasBounds),
+		...ofHost.filter(({spoils}) => spoils === 'behaviour' || !hasBounds),
 	];
 }
 
@@ -74,20 +75,26 @@ export function busySigns(
 export const hostSigns = (
 	network: Network,
 	events: readonly HistoryEvent[],
-): readonly BusySign[] => [
-	...slowSigns(events),
-	...panelSigns(network, events),
-	...probeSigns(events),
-	...switchSigns(events),
-	...loadSigns(events),
-	...stallSigns(events),
-	...starvationSigns(events),
-];
+): readonly BusySign[] => {
+	const [lateFrames, stalledPanel] = describePanel(network, events);
+	return [
+		...signs('times', [describeSlowHost(events), lateFrames]),
+		...signs('behaviour', [stalledPanel]),
+		...signs('times', [describeLateProbes(events), describeSwitch(events), describeLoad(events)]),
+		...signs('behaviour', [describeStall(events), describeStarvation(events)]),
+	];
+};
+
+/** The clause of a sign, or `false` if the host does not show that. */
+type Clause = string | false;
+
+const signs = (spoils: BusySign['spoils'], clauses: readonly Clause[]): readonly BusySign[] =>
+	clauses.filter(text => text !== false).map(text => ({spoils, text}));
 
 /** The events since the first of a user's containers was attached. Their traffic cannot have delayed an earlier probe. */
 export function besideUsersContainers(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
-	const first = events.findIndex(event => event.kind === 'note' && event.topic === 'container');
-	return first === -1 ? [] : events.slice(first);
+	const [first] = notesOnTopic(events, 'container');
+	return first === undefined ? [] : events.slice(events.indexOf(first));
 }
 
 export const hasUsersContainers = (events: readonly HistoryEvent[]): boolean =>
@@ -118,14 +125,17 @@ function doubtSigns(
 	const cause = doubtful.some(isUnexplained)
 		? 'a queue or a relay on the path, or waiting for a processor,'
 		: 'waiting for a processor';
-	return [sign('times', `${cause} may have added ${doubt} to the slowest round trips`)];
+	return signs('times', [`${cause} may have added ${doubt} to the slowest round trips`]);
 }
 
 /** Describes a stall of the host that may have caused the harm in this run. Returns `null` if there was none. */
 export const stallOf = (...run: Parameters<typeof busySigns>): string | null =>
 	busySigns(...run).find(({spoils}) => spoils === 'behaviour')?.text ?? null;
 
-function panelSigns({cluster}: Network, events: readonly HistoryEvent[]): readonly BusySign[] {
+function describePanel(
+	{cluster}: Network,
+	events: readonly HistoryEvent[],
+): readonly [Clause, Clause] {
 	// Round trips that were measured in slow motion are divided by the slowdown, and so is the panel's part in them.
 	const p99UsMax = PANEL_P99_US_MAX * slowdownOf(events);
 	const p99Us = worst(events, 'panel-lateness', 'p99Us');
@@ -134,105 +144,72 @@ function panelSigns({cluster}: Network, events: readonly HistoryEvent[]): readon
 	// cluster does.
 	const behaviourMs = (cluster?.totem.effectiveTokenMs ?? Infinity) / 2;
 	return [
-		...(p99Us > p99UsMax
-			? [
-					sign(
-						'times',
-						`one frame in a hundred left the patch panel more than ${formatDurationMs(p99Us / 1000)} late (limit ${formatDurationMs(p99UsMax / 1000)})`,
-					),
-				]
-			: []),
-		...(maxMs > behaviourMs
-			? [
-					sign(
-						'behaviour',
-						`a frame left the patch panel ${formatDurationMs(maxMs)} late, more than half a token`,
-					),
-				]
-			: []),
+		p99Us > p99UsMax &&
+			`one frame in a hundred left the patch panel more than ${formatDurationMs(p99Us / 1000)} late (limit ${formatDurationMs(p99UsMax / 1000)})`,
+		maxMs > behaviourMs &&
+			`a frame left the patch panel ${formatDurationMs(maxMs)} late, more than half a token`,
 	];
 }
 
-function loadSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
+function describeLoad(events: readonly HistoryEvent[]): Clause {
 	// The lab's own bulk traffic, or its Open vSwitch, keeps processes waiting. The panel and the probes run in real time, and have their own signs.
 	if (worst(events, 'load-scale', 'factor') > 0 || slowdownOf(events) > 1) {
-		return [];
+		return false;
 	}
 	const ratio = worst(events, 'machine-load', 'waitingRatio');
 	if (ratio > WAITING_RATIO_MAX) {
-		return [
-			sign(
-				'times',
-				`for ${percent(ratio)} of the time some process waited for a processor (limit ${percent(WAITING_RATIO_MAX)})`,
-			),
-		];
+		return `for ${percent(ratio)} of the time some process waited for a processor (limit ${percent(WAITING_RATIO_MAX)})`;
 	}
 	// A kernel without pressure stall information reports only the load average.
 	const load = worst(events, 'machine-load', 'load');
 	const processors = worst(events, 'machine-load', 'processors');
-	return ratio === 0 && processors > 0 && load > processors
-		? [sign('times', `${load.toFixed(1)} processes wanted the ${String(processors)} processors`)]
-		: [];
+	return (
+		ratio === 0 &&
+		processors > 0 &&
+		load > processors &&
+		`${load.toFixed(1)} processes wanted the ${processors} processors`
+	);
 }
 
 /** Reports that Open vSwitch lost its real-time priority. The timing of the panel and the probes would not show that. */
-function switchSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
-	return events.some(event => event.kind === 'note' && event.topic === 'real-time-lost')
-		? [sign('times', 'Open vSwitch had to drop its real-time scheduling')]
-		: [];
-}
+const describeSwitch = (events: readonly HistoryEvent[]): Clause =>
+	notesOnTopic(events, 'real-time-lost').length > 0 &&
+	'Open vSwitch had to drop its real-time scheduling';
 
 /** Reports a host that was slow for most packets. The lab records that only then. */
-function slowSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
+function describeSlowHost(events: readonly HistoryEvent[]): Clause {
 	const us = Math.max(
 		worst(events, 'slow-host', 'handOverUs'),
 		worst(events, 'slow-host', 'lateUs'),
 	);
-	return us > 0
-		? [
-				sign(
-					'times',
-					`a process of the lab typically needed ${formatDurationMs(us / 1000)} to react`,
-				),
-			]
-		: [];
+	return us > 0 && `a process of the lab typically needed ${formatDurationMs(us / 1000)} to react`;
 }
 
-function probeSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
+function describeLateProbes(events: readonly HistoryEvent[]): Clause {
 	const ratio = worst(events, 'probe-lateness', 'lateRatio');
-	return ratio > LATE_PROBES_RATIO_MAX
-		? [
-				sign(
-					'times',
-					`${percent(ratio, 1)} of the probes left 1 ms or more after their time (limit ${percent(LATE_PROBES_RATIO_MAX, 1)})`,
-				),
-			]
-		: [];
+	return (
+		ratio > LATE_PROBES_RATIO_MAX &&
+		`${percent(ratio, 1)} of the probes left 1 ms or more after their time (limit ${percent(LATE_PROBES_RATIO_MAX, 1)})`
+	);
 }
 
 /**
  * Reports the longest stall that corosync logged. It logs only pauses of 80 % of its token timeout (exec/main.c), so
  * each one matters.
  */
-function stallSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
-	const stalls = events.flatMap(event =>
-		event.kind === 'note' && event.topic === 'scheduler-stall' ? [event] : [],
+function describeStall(events: readonly HistoryEvent[]): Clause {
+	const stallMs = worst(events, 'scheduler-stall', 'stallMs');
+	const longest = notesOnTopic(events, 'scheduler-stall').find(
+		({values}) => Number(values['stallMs']) === stallMs,
 	);
-	const longest = stalls.toSorted(
-		(a, b) => Number(b.values['stallMs']) - Number(a.values['stallMs']),
-	)[0];
-	return longest === undefined
-		? []
-		: [
-				sign(
-					'behaviour',
-					`corosync on ${String(longest.values['node'])} did not run for ${formatDurationMs(Number(longest.values['stallMs']))}`,
-				),
-			];
+	return (
+		longest !== undefined &&
+		`corosync on ${String(longest.values['node'])} did not run for ${formatDurationMs(stallMs)}`
+	);
 }
 
 /** Reports a load that can starve storage daemons and Pacemaker. Unlike corosync and the panel, they have no real-time priority. */
-function starvationSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
+function describeStarvation(events: readonly HistoryEvent[]): Clause {
 	const figure = (name: string): number => worst(events, 'machine-load', name);
 	const text = starvationOf({
 		stallMs: figure('stallMs'),
@@ -240,7 +217,7 @@ function starvationSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
 		load: Math.max(figure('load'), figure('loadMax')),
 		processors: figure('processors'),
 	});
-	return text === null ? [] : [sign('behaviour', text)];
+	return text ?? false;
 }
 
 export type Starvation = {
@@ -268,14 +245,11 @@ export function starvationOf({stallMs, pausedMs, load, processors}: Starvation):
 const slowdownOf = (events: readonly HistoryEvent[]): number =>
 	Math.max(1, worst(events, 'load-scale', 'slowdown'));
 
-const sign = (spoils: BusySign['spoils'], text: string): BusySign => ({spoils, text});
-
 const percent = (ratio: number, digits = 0): string => `${(100 * ratio).toFixed(digits)} %`;
 
 /** Returns the largest value of this name in the lab's notes on a topic, or 0 if there is none. */
-function worst(events: readonly HistoryEvent[], topic: string, name: string): number {
-	const figures = events.flatMap(event =>
-		event.kind === 'note' && event.topic === topic ? [Number(event.values[name] ?? 0)] : [],
+const worst = (events: readonly HistoryEvent[], topic: string, name: string): number =>
+	maxOf(
+		notesOnTopic(events, topic).map(({values}) => Number(values[name] ?? 0)),
+		0,
 	);
-	return maxOf(figures, 0);
-}

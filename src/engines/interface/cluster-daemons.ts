@@ -3,13 +3,14 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {hasActiveManager} from '../../model/network/queries/moved-guests.ts';
 import type {DaemonName} from './effect.types.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
 
 /** Returns corosync's daemons on a device in start order. They stop in the reverse order. */
 export function clusterDaemons(
 	{cluster}: Pick<Network, 'cluster'>,
 	device: DeviceId,
 ): readonly DaemonName[] {
-	const isMember = cluster?.members.some(member => member.device === device) ?? false;
+	const isMember = memberIds({cluster}).includes(device);
 	return [
 		...(cluster?.qdevice?.device === device ? (['corosync-qnetd'] as const) : []),
 		...(isMember ? (['corosync'] as const) : []),
@@ -22,6 +23,5 @@ export function isHaManaged(
 	network: Pick<Network, 'cluster' | 'workload'>,
 	device: DeviceId,
 ): boolean {
-	const isMember = network.cluster?.members.some(member => member.device === device) ?? false;
-	return isMember && hasActiveManager(network);
+	return memberIds(network).includes(device) && hasActiveManager(network);
 }

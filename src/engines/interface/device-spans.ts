@@ -4,6 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {ScenarioRun} from './run.types.ts';
 import {inTimeOrder, type Span} from './timeline.ts';
+import {ofKind} from '../../core/of-kind.ts';
 
 type DeviceSpan = Span & {readonly device: DeviceId; readonly state: 'off' | 'frozen'};
 
@@ -12,7 +13,7 @@ export const listDeviceSpans = ({events}: Pick<ScenarioRun, 'events'>): readonly
 	cached(events);
 
 const cached = memoize((events: ScenarioRun['events']) => {
-	const changes = inTimeOrder(events.filter(event => event.kind === 'device'));
+	const changes = inTimeOrder(ofKind(events, 'device'));
 	return [...groupBy(changes, ({device}) => device)].flatMap(([device, own]) => {
 		const states = own
 			.map(({atMs, state}) => ({atMs, state: STATES[state]}))

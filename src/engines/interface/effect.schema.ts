@@ -5,7 +5,17 @@ import {DISK_SERVERS, type DiskServer} from '../../model/network/queries/disk-se
 import {type Flow, TRAFFIC_KINDS} from '../../model/network/traffic.types.ts';
 import type {StorageName} from '../../model/network/workload.types.ts';
 import {NAMED_KINDS} from '../../model/workload/storage/kind.ts';
-import {cableIdSchema, countSchema, deviceSchema, ratioSchema} from './parts.schema.ts';
+import {
+	amountSchema,
+	cableIdSchema,
+	countSchema,
+	deviceSchema,
+	flagSchema,
+	nullableMs,
+	ratioSchema,
+	textsSchema,
+	variantSchema,
+} from './parts.schema.ts';
 
 /**
  * The name of a daemon on a server. Daemons that exist once for each overlay, virtual IP or store are named
@@ -52,8 +62,8 @@ const directionSchema = z.enum(['both', 'aToB', 'bToA']);
 
 const settingsSchema = z
 	.object({
-		oneWayDelayMs: z.number().nonnegative(),
-		jitterMs: z.number().nonnegative(),
+		oneWayDelayMs: amountSchema,
+		jitterMs: amountSchema,
 		lossRatio: ratioSchema,
 		burstLoss: z
 			.object({goodToBadRatio: ratioSchema, badToGoodRatio: ratioSchema, badLossRatio: ratioSchema})
@@ -62,7 +72,7 @@ const settingsSchema = z
 		reorderRatio: ratioSchema,
 		corruptRatio: ratioSchema,
 		rateBps: z.number().positive().nullable(),
-		queueBytes: z.number().nonnegative(),
+		queueBytes: amountSchema,
 		mtuBytes: z.number().positive(),
 		blocksMulticast: z.boolean(),
 	})
@@ -85,19 +95,17 @@ const flowSchema = z.object({
 
 export const effectSchema = z.discriminatedUnion('kind', [
 	/** The cable drops all frames. With `silent` the link stays up, and with `no-carrier` both ends see it go down. */
-	z.object({
-		kind: z.literal('cut'),
+	variantSchema('cut', {
 		cable: cableIdSchema,
 		direction: directionSchema,
 		mode: z.enum(['silent', 'no-carrier']),
 		/** Frames that belong to no VLAN still pass: those of LACP and of the spanning tree. So neither notices the cut. */
-		passesLinkLocal: z.literal(true).optional(),
+		passesLinkLocal: flagSchema,
 		/** The cable is cut because this interface was taken down, which also removes its routes. */
-		takenDown: z.object({device: deviceSchema, port: z.string()}).optional(),
+		takenDown: portSchema.optional(),
 	}),
 	/** The named settings are in force instead of the design's; others keep their value. */
-	z.object({
-		kind: z.literal('impair'),
+	variantSchema('impair', {
 		cable: cableIdSchema,
 		direction: directionSchema,
 		settings: settingsSchema,
@@ -105,50 +113,46 @@ export const effectSchema = z.discriminatedUnion('kind', [
 		 * Traffic keeps the cable's queue full, or a queue of `queueBytes`. Its wait and its loss add to whatever else is in
 		 * force. The delay in `settings` is then only what that comes to without other faults.
 		 */
-		fills: z.object({queueBytes: z.number().nonnegative().nullable()}).optional(),
+		fills: z.object({queueBytes: nullableMs}).optional(),
 		/** This comes on top of the one-way delay that is otherwise in force. Of the values of one ramp, only the youngest counts. */
-		extraDelay: z.object({ms: z.number().nonnegative(), ramp: z.string().optional()}).optional(),
+		extraDelay: z.object({ms: amountSchema, ramp: z.string().optional()}).optional(),
 	}),
 	/** A server's interface has this MTU instead of the design's larger one. */
 	portSchema.extend({kind: z.literal('mtu'), mtuBytes: countSchema}),
 	/** These flows send as fast as they may, on the routes that the network has at each moment. */
-	z.object({
-		kind: z.literal('load'),
+	variantSchema('load', {
 		flows: z.array(flowSchema),
 		/** The guests' own traffic was asked for too, and is missing, because their network is unknown. */
-		lacksGuests: z.literal(true).optional(),
+		lacksGuests: flagSchema,
 	}),
 	/** Two cables are swapped at one machine, so that each of the two NICs is on the other's network. */
-	z.object({kind: z.literal('swap'), cables: z.tuple([cableIdSchema, cableIdSchema])}),
+	variantSchema('swap', {cables: z.tuple([cableIdSchema, cableIdSchema])}),
 	/** No multicast passes the cables and the taps of a device. With `overlay`, that is so only for its tap of this overlay. */
-	z.object({
-		kind: z.literal('block-multicast'),
+	variantSchema('block-multicast', {
 		device: deviceSchema,
 		overlay: z.string().optional(),
 	}),
 	/** One of a device's two power supplies loses its feed. With both, the device is killed. */
-	z.object({kind: z.literal('supply'), device: deviceSchema, feed: z.string()}),
+	variantSchema('supply', {device: deviceSchema, feed: z.string()}),
 	/** The HA manager moves its guests off this node, and starts none there until the effect ends. */
-	z.object({kind: z.literal('maintenance'), device: deviceSchema}),
+	variantSchema('maintenance', {device: deviceSchema}),
 	/** Proxmox VE's HA manager releases all watchdogs and leaves the guests alone. */
-	z.object({kind: z.literal('ha-disarmed')}),
+	variantSchema('ha-disarmed', {}),
 	/** Ceph does not mark this host's OSDs out. */
-	z.object({kind: z.literal('noout'), device: deviceSchema}),
+	variantSchema('noout', {device: deviceSchema}),
 	/** These guests are shut down on purpose. They start again when the effect ends. */
-	z.object({kind: z.literal('guests-off'), guests: z.array(z.string())}),
+	variantSchema('guests-off', {guests: textsSchema}),
 	/** These guests, which are not HA-managed, are migrated by hand. They migrate back when the effect ends. */
-	z.object({kind: z.literal('guests-moved'), guests: z.array(z.string()), to: deviceSchema}),
+	variantSchema('guests-moved', {guests: textsSchema, to: deviceSchema}),
 	/** Two servers cannot reach each other but still reach all others, as when a provider loses a route. */
-	z.object({kind: z.literal('part'), servers: z.tuple([deviceSchema, deviceSchema])}),
+	variantSchema('part', {servers: z.tuple([deviceSchema, deviceSchema])}),
 	/** A firewall rule on each of two servers drops what they exchange over these addresses of theirs. What they forward for others passes. */
-	z.object({
-		kind: z.literal('drop'),
+	variantSchema('drop', {
 		servers: z.tuple([deviceSchema, deviceSchema]),
-		addresses: z.array(z.string()),
+		addresses: textsSchema,
 	}),
 	/** A server drops or rejects what other machines send to this port. */
-	z.object({
-		kind: z.literal('block-port'),
+	variantSchema('block-port', {
 		device: deviceSchema,
 		protocol: z.enum(['tcp', 'udp']),
 		portNumber: countSchema,
@@ -159,23 +163,20 @@ export const effectSchema = z.discriminatedUnion('kind', [
 	 * manager knows to be a reboot. `freeze` pauses every process. When the effect ends, the device thaws, or boots and
 	 * starts every daemon that ran before.
 	 */
-	z.object({
-		kind: z.literal('device'),
+	variantSchema('device', {
 		device: deviceSchema,
 		action: z.enum(['kill', 'stop', 'reboot', 'freeze']),
 		/** The BMC through which the server is fenced loses power too. */
-		takesBmc: z.literal(true).optional(),
+		takesBmc: flagSchema,
 	}),
 	/** One of the user's containers is killed or paused. When the effect ends, it is started again or goes on. */
-	z.object({
-		kind: z.literal('container'),
+	variantSchema('container', {
 		device: deviceSchema,
 		name: z.string(),
 		action: z.enum(['kill', 'freeze']),
 	}),
 	/** One daemon gets SIGKILL, SIGTERM or SIGSTOP. When the effect ends, it is started again or gets SIGCONT. */
-	z.object({
-		kind: z.literal('daemon'),
+	variantSchema('daemon', {
 		device: deviceSchema,
 		daemon: daemonSchema,
 		action: actionSchema,

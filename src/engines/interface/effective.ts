@@ -21,7 +21,7 @@ import type {
 	PortRef,
 	OverlayMember,
 } from '../../model/network/network.types.ts';
-import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
+import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {
 	mlagState,
 	suspendedBy,
@@ -32,6 +32,9 @@ import type {Flow} from '../../model/network/traffic.types.ts';
 import {queueMs} from '../../model/workload/traffic/share.ts';
 import type {ContainerOnNode} from './containers.ts';
 import type {DaemonName, EffectDirection, Effect} from './effect.types.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {devicesJoinedBy, endDevices} from '../../model/network/queries/cable-ends.ts';
+import {listCutCables} from './effect-lists.ts';
 
 /** What one direction of a cable does to frames now. `cut` frames vanish without a trace, except those of LACP and the spanning tree with `passesLinkLocal`. */
 export type WireState = Impairment & {readonly cut: boolean; readonly passesLinkLocal: boolean};
@@ -53,7 +56,7 @@ export function effectiveCable(
 	active: readonly Effect[],
 ): CableState {
 	const cableEffects = active.filter(effect => 'cable' in effect && effect.cable === cable.id);
-	const ends = [cable.a.device, cable.b.device];
+	const ends = endDevices(cable);
 	const blocksMulticast =
 		ends.some(device => neverCarriesMulticast(deviceOf(network, device))) ||
 		active.some(
@@ -73,7 +76,7 @@ export function effectiveCable(
 
 /** Returns the state of MLAG pairs and stacks under the active effects. */
 export function effectiveMlag(network: Network, active: readonly Effect[]): MlagState {
-	const cut = new Set(active.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])));
+	const cut = new Set(listCutCables(active));
 	return mlagState(network, {
 		isDown: device => ['killed', 'stopped'].includes(effectiveDevice(device, active)),
 		isCut: cable => cut.has(cable),
@@ -90,12 +93,9 @@ function isSuspended(network: Network, {id}: Cable, active: readonly Effect[]): 
 
 /** The cables that a group with a keepalive may shut or open because of these effects. */
 function suspendable(network: Network, effects: readonly Effect[]): readonly CableId[] {
-	const cut = effects.flatMap(effect =>
-		effect.kind === 'cut' ? cableOf(network, effect.cable) : [],
-	);
 	const hit = new Set([
 		...devicesWithPowerEffects(effects),
-		...cut.flatMap(({a, b}) => [a.device, b.device]),
+		...listCutCables(effects).flatMap(id => devicesJoinedBy(network, id)),
 	]);
 	return switchGroups(network)
 		.filter(({keepalive, members}) => keepalive && members.some(member => hit.has(member)))
@@ -120,7 +120,7 @@ export function touchedCables(network: Network, effects: readonly Effect[]): rea
 
 /** The ends of tunnels at which these effects drop multicast. */
 export function mutedTaps({overlays}: Network, effects: readonly Effect[]): readonly PortRef[] {
-	const blocks = effects.filter(effect => effect.kind === 'block-multicast');
+	const blocks = ofKind(effects, 'block-multicast');
 	return overlays.flatMap(({id, members, carriesMulticast}) =>
 		members
 			.filter(({device}) =>
@@ -173,13 +173,13 @@ export const deviceAddressesOf = (network: Network, device: DeviceId): readonly 
 
 /** The ports that a server's firewall blocks, oldest first. */
 export const blockedPorts = (device: DeviceId, active: readonly Effect[]) =>
-	active.filter(effect => effect.kind === 'block-port').filter(effect => effect.device === device);
+	ofKind(active, 'block-port').filter(effect => effect.device === device);
 
 /** The MTU of a server's interface: the youngest effect's, or the design's. */
 export function effectiveMtuBytes(device: DeviceId, port: Port, active: readonly Effect[]): number {
-	const youngest = active
-		.filter(effect => effect.kind === 'mtu')
-		.findLast(effect => effect.device === device && effect.port === port.name);
+	const youngest = ofKind(active, 'mtu').findLast(
+		effect => effect.device === device && effect.port === port.name,
+	);
 	return youngest?.mtuBytes ?? port.mtuBytes;
 }
 
@@ -206,8 +206,7 @@ export function effectiveDaemon(
 	active: readonly Effect[],
 ): RunState {
 	return worst(
-		active
-			.filter(effect => effect.kind === 'daemon')
+		ofKind(active, 'daemon')
 			.filter(effect => effect.device === device && effect.daemon === daemon)
 			.map(effect => effect.action),
 	);
@@ -219,8 +218,7 @@ export function effectiveContainer(
 	active: readonly Effect[],
 ): RunState {
 	return worst(
-		active
-			.filter(effect => effect.kind === 'container')
+		ofKind(active, 'container')
 			.filter(effect => effect.device === node && effect.name === name)
 			.map(effect => effect.action),
 	);
@@ -240,8 +238,8 @@ function wire(
 		effect =>
 			'direction' in effect && (effect.direction === 'both' || effect.direction === direction),
 	);
-	const impairments = here.filter(effect => effect.kind === 'impair');
-	const cuts = here.filter(effect => effect.kind === 'cut');
+	const impairments = ofKind(here, 'impair');
+	const cuts = ofKind(here, 'cut');
 	const settings: Impairment = Object.assign(
 		{},
 		design,

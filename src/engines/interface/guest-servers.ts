@@ -14,6 +14,7 @@ import type {GuestMachine} from '../../model/workload/guest-machines.ts';
 import type {Effect} from './effect.types.ts';
 import {CONTAINER_RESTART_MS, stoppedGuests} from './guests-by-hand.ts';
 import type {Happening} from './history.types.ts';
+import {cablesOfDevices} from '../../model/network/queries/cable-ends.ts';
 
 /** The topic of the note that says for how long a server that is a guest still boots. */
 export const GUEST_BOOT = 'guest-boot';
@@ -102,12 +103,15 @@ function startMs(network: Network, {kind}: GuestMachine, from: GuestPlace | null
 }
 
 function effectsOn(
-	{cables}: Network,
+	network: Network,
 	device: DeviceId,
 ): Readonly<Record<'off' | 'shutDown' | 'frozen', readonly Effect[]>> {
-	const cuts = cables
-		.filter(({a, b}) => a.device === device || b.device === device)
-		.map(({id}): Effect => ({kind: 'cut', cable: id, direction: 'both', mode: 'silent'}));
+	const cuts = cablesOfDevices(network, [device]).map((cable): Effect => ({
+		kind: 'cut',
+		cable,
+		direction: 'both',
+		mode: 'silent',
+	}));
 	return {
 		off: [{kind: 'device', device, action: 'kill'}],
 		shutDown: [{kind: 'device', device, action: 'stop'}],

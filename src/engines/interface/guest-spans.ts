@@ -6,6 +6,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {ScenarioRun} from './run.types.ts';
 import {inTimeOrder, type Span} from './timeline.ts';
 import {followWorkload, holderKey, type WorkloadState} from './workload-state.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
 
 type History = Pick<ScenarioRun, 'events'>;
 
@@ -42,14 +43,8 @@ type Draft = {nodes: readonly DeviceId[]; sinceMs: number; readonly spans: Held[
 const spansByResource = memoize((history: ScenarioRun['events']) => {
 	const events = inTimeOrder(history);
 	const drafts = new Map<string, Draft>();
-	const draftOf = (of: string): Draft => {
-		let draft = drafts.get(of);
-		if (draft === undefined) {
-			draft = {nodes: [], sinceMs: events[0]?.atMs ?? 0, spans: []};
-			drafts.set(of, draft);
-		}
-		return draft;
-	};
+	const draftOf = (of: string): Draft =>
+		getOrCreate(drafts, of, () => ({nodes: [], sinceMs: events[0]?.atMs ?? 0, spans: []}));
 	const workload = followWorkload();
 	const {holders} = workload.read([]);
 	const downDevices = new Set<DeviceId>();

@@ -3,6 +3,7 @@ import {memoize} from '../../core/memoize.ts';
 import {removal} from '../../model/network/queries/removal.ts';
 import type {Effect} from './effect.types.ts';
 import type {WorkloadState} from './workload-state.ts';
+import {listCutCables} from './effect-lists.ts';
 
 const PREFIX = 'migration:';
 
@@ -29,7 +30,7 @@ export function migratingGuests({holders}: WorkloadState): readonly string[] {
 /** The cables and devices that a migration has to get around. A node that is to shut down still sends its guests away. */
 export const removalForMigration = memoize((effects: readonly Effect[]) =>
 	removal({
-		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
+		cables: listCutCables(effects),
 		devices: effects.flatMap(effect =>
 			effect.kind === 'device' && effect.action === 'kill' ? effect.device : [],
 		),

@@ -3,12 +3,15 @@ import {bug} from '../../core/errors.ts';
 import {compileSegments} from '../../model/network/compile/segments.ts';
 import type {Cable, Network, PortRef} from '../../model/network/network.types.ts';
 import type {Effect} from './effect.types.ts';
+import type {CableId} from '../../core/ids.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {endDevices} from '../../model/network/queries/cable-ends.ts';
 
 type Swap = Effect & {readonly kind: 'swap'};
 
 /** Returns the network with the active swaps, or the same object if there are none. */
 export function pluggedNetwork(network: Network, active: readonly Effect[]): Network {
-	const swaps = active.filter(effect => effect.kind === 'swap');
+	const swaps = ofKind(active, 'swap');
 	if (swaps.length === 0) {
 		return network;
 	}
@@ -22,9 +25,9 @@ export function pluggedNetwork(network: Network, active: readonly Effect[]): Net
 }
 
 function swapped(cables: readonly Cable[], {cables: [firstId, secondId]}: Swap): readonly Cable[] {
-	const first = cables.find(({id}) => id === firstId) ?? bug(`The network has no cable ${firstId}`);
-	const second =
-		cables.find(({id}) => id === secondId) ?? bug(`The network has no cable ${secondId}`);
+	const cableNamed = (wanted: CableId): Cable =>
+		cables.find(({id}) => id === wanted) ?? bug(`The network has no cable ${wanted}`);
+	const [first, second] = [cableNamed(firstId), cableNamed(secondId)];
 	const ends = farEnds(first, second);
 	return cables.map(cable =>
 		cable === first
@@ -37,8 +40,7 @@ function swapped(cables: readonly Cable[], {cables: [firstId, secondId]}: Swap):
 
 /** The ends that are not at the machine that both cables share. */
 function farEnds(first: Cable, second: Cable): {readonly first: PortRef; readonly second: PortRef} {
-	const devices = [second.a.device, second.b.device];
-	const isShared = devices.includes(first.a.device);
+	const isShared = endDevices(second).includes(first.a.device);
 	const shared = isShared ? first.a.device : first.b.device;
 	return {
 		first: isShared ? first.b : first.a,

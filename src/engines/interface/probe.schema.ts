@@ -1,6 +1,14 @@
 /** The schemas of the results of probes. */
 import * as z from 'zod';
-import {countSchema, deviceSchema, membersSchema, nullableMs} from './parts.schema.ts';
+import {
+	amountSchema,
+	countSchema,
+	deviceSchema,
+	flagSchema,
+	membersSchema,
+	nullableMs,
+	variantSchema,
+} from './parts.schema.ts';
 
 /**
  * Where a probe's packets travel: `ring:0` on corosync's own path, `underlay` beneath the overlays, `servers` between the
@@ -36,9 +44,9 @@ const slowMotionSchema = z.object({
 	 * The time that the lab's software added to a round trip. The figures include it divided by `factor`, and the lower
 	 * bounds exclude it.
 	 */
-	labMs: z.number().nonnegative(),
+	labMs: amountSchema,
 	/** The delay that the design states for the tunnels on the path. Every figure includes it. */
-	tunnelMs: z.number().nonnegative(),
+	tunnelMs: amountSchema,
 	/** Waiting for a processor only adds time, so the pair's figures are upper bounds. These are the lower bounds. */
 	atLeast: z.object({p50Ms: nullableMs, p95Ms: nullableMs, p99Ms: nullableMs, maxMs: nullableMs}),
 	/** The round trips at real speed, as `ping` would show them, with the lab's own work. */
@@ -46,8 +54,8 @@ const slowMotionSchema = z.object({
 	/** What real speed showed beyond the cables and the lab's own work, such as a queue or a relay. The figures include it. */
 	beyondCables: z
 		.object({
-			p50Ms: z.number().nonnegative(),
-			p99Ms: z.number().nonnegative(),
+			p50Ms: amountSchema,
+			p99Ms: amountSchema,
 			/** Whether the host cannot explain it. */
 			isCertain: z.boolean(),
 		})
@@ -55,22 +63,20 @@ const slowMotionSchema = z.object({
 });
 
 export const probeResultSchema = z.discriminatedUnion('kind', [
-	z.object({
-		kind: z.literal('rtt'),
+	variantSchema('rtt', {
 		path: pathSchema,
 		pairs: z.array(
 			pairSchema.extend({
 				...roundTripsSchema.shape,
 				slowMotion: slowMotionSchema.optional(),
 				/** Without slow motion: the most that a live lab itself may have added to the fastest round trip, on its host. */
-				labMsMax: z.number().nonnegative().optional(),
+				labMsMax: amountSchema.optional(),
 				/** Bulk traffic would fill a tunnel's queue on this path. The live lab cannot, so the figures are too low. */
-				missesTunnelQueue: z.literal(true).optional(),
+				missesTunnelQueue: flagSchema,
 			}),
 		),
 	}),
-	z.object({
-		kind: z.literal('multicast'),
+	variantSchema('multicast', {
 		path: pathSchema,
 		/**
 		 * For each ordered pair, how much `to` received of what `from` sent to the group. `sent` counts from the first to
@@ -84,27 +90,21 @@ export const probeResultSchema = z.discriminatedUnion('kind', [
 			}),
 		),
 	}),
-	z.object({
-		kind: z.literal('mtu'),
+	variantSchema('mtu', {
 		path: pathSchema,
 		/** The largest IP packet with the don't-fragment bit that came back, or `null` if none did. */
 		pairs: z.array(pairSchema.extend({mtuBytes: countSchema.nullable()})),
 	}),
 	/** The rates of bulk flows. `rateBps` is TCP's payload at the design's cable rates, or `null` if the engine cannot tell. */
-	z.object({
-		kind: z.literal('flows'),
-		flows: z.array(
-			pairSchema.extend({id: z.string(), rateBps: z.number().nonnegative().nullable()}),
-		),
+	variantSchema('flows', {
+		flows: z.array(pairSchema.extend({id: z.string(), rateBps: nullableMs})),
 	}),
-	z.object({
-		kind: z.literal('names'),
+	variantSchema('names', {
 		answers: z.array(
 			z.object({at: deviceSchema, name: deviceSchema, address: z.string().nullable()}),
 		),
 	}),
-	z.object({
-		kind: z.literal('quorum'),
+	variantSchema('quorum', {
 		nodes: z.array(
 			z.object({
 				node: deviceSchema,

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {expectationSchema} from './expectation.schema.ts';
 import type {ScenarioRun} from './run.types.ts';
 import {testRunSchema} from './test-run.schema.ts';
+import {amountSchema, flagSchema, textsSchema} from './parts.schema.ts';
 
 /** A report links to these paths, so they must stay inside the run's folder. */
 const logPathSchema = z.string().regex(/^logs\/[\w-]+\/[\w-]+\.log$/);
@@ -10,8 +11,8 @@ const logPathSchema = z.string().regex(/^logs\/[\w-]+\/[\w-]+\.log$/);
 const keptLogsSchema = z.object({
 	files: z.array(logPathSchema),
 	excerpt: z.array(z.object({file: logPathSchema, line: z.int().positive(), text: z.string()})),
-	lastLines: z.array(z.object({container: z.string(), lines: z.array(z.string())})).optional(),
-	failedChecks: z.array(z.string()),
+	lastLines: z.array(z.object({container: z.string(), lines: textsSchema})).optional(),
+	failedChecks: textsSchema,
 });
 
 /** A run without its events, which are kept in a file of their own. */
@@ -19,17 +20,17 @@ export const runHeadSchema = z.object({
 	id: z.string().max(300),
 	scenario: z.string().max(200),
 	title: z.string(),
-	tags: z.array(z.string()),
+	tags: textsSchema,
 	seeds: z.object({tried: z.array(z.number()), failed: z.array(z.number())}).optional(),
-	standsFor: z.array(z.string()).default([]),
+	standsFor: textsSchema.default([]),
 	/** `measured` is a run of the real daemons in the lab, which emulates the design's delays. */
 	evidence: z.enum(['static', 'simulated', 'measured']),
 	status: z.enum(['completed', 'failed', 'not-applicable']),
 	reason: z.string().nullable(),
-	durationMs: z.number().nonnegative(),
+	durationMs: amountSchema,
 	expectations: z.array(expectationSchema).max(20_000).default([]),
 	test: testRunSchema.optional(),
-	skippedAsNotUp: z.literal(true).optional(),
-	endedEarly: z.literal(true).optional(),
+	skippedAsNotUp: flagSchema,
+	endedEarly: flagSchema,
 	logs: keptLogsSchema.optional(),
 }) satisfies z.ZodType<Omit<ScenarioRun, 'events'>>;

@@ -52,3 +52,22 @@ export function complement(spans: readonly Span[], within: Span): readonly Span[
 		within,
 	);
 }
+
+/** Returns the first of the longest spans. */
+export const longestOf = <Timed extends Span>(spans: readonly Timed[]): Timed | undefined =>
+	spans.toSorted((a, b) => lengthOf(b) - lengthOf(a))[0];
+
+export const overlapsSpan = (spans: readonly Span[], within: Span): boolean =>
+	clip(spans, within).length > 0;
+
+/** Returns a test of whether a span has begun by this time, and has not ended. */
+export const underWayAt =
+	(atMs: number) =>
+	({fromMs, toMs}: Span): boolean =>
+		fromMs <= atMs && atMs < toMs;
+
+/** The same, but a span that ends at this very time still counts. */
+export const touching =
+	(atMs: number) =>
+	({fromMs, toMs}: Span): boolean =>
+		fromMs <= atMs && atMs <= toMs;

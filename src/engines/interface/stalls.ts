@@ -2,7 +2,7 @@
 import {isQuorate} from './beliefs.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {ScenarioRun} from './run.types.ts';
-import {complement, lengthOf, mergeSpans} from './spans.ts';
+import {complement, longestOf, mergeSpans} from './spans.ts';
 import {inTimeOrder, runTimeline, type Span} from './timeline.ts';
 
 export const longestStall = (
@@ -10,10 +10,7 @@ export const longestStall = (
 	run: Pick<ScenarioRun, 'events'>,
 	within: Span,
 ): Span =>
-	listStalls(network, run, within).reduce(
-		(longest, span) => (lengthOf(span) > lengthOf(longest) ? span : longest),
-		{fromMs: within.fromMs, toMs: within.fromMs},
-	);
+	longestOf(listStalls(network, run, within)) ?? {fromMs: within.fromMs, toMs: within.fromMs};
 
 /**
  * Members of a broken ring report quorum until the next membership, which is a token timeout and a consensus timeout

@@ -6,6 +6,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import {followBeliefs, beliefSubjectOf} from './beliefs.ts';
 import type {Happening, HistoryEvent} from './history.types.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
 
 /** A round is a token and a consensus timeout. One failure takes less than one round after the lost token, and a second failure meanwhile less than two. */
 const ROUNDS_MAX = 2;
@@ -22,7 +23,7 @@ export function watchStuckNodes(
 ): (event: Happening) => void {
 	if (cluster === null) return () => undefined;
 	const {members, totem} = cluster;
-	const {see} = followBeliefs(members.map(({device}) => device));
+	const {see} = followBeliefs(devicesOfEnds(members));
 	/** The loss of the token since which each node has formed no membership. */
 	const losses = new Map<DeviceId, Happening>();
 	const rings = new Map<DeviceId, string>();

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import {placeSchema} from './parts.schema.ts';
+import {flagSchema, placeSchema, textsSchema} from './parts.schema.ts';
 
 /** One run of a scenario that passes or fails. */
 export const testRunSchema = z.object({
@@ -9,11 +9,11 @@ export const testRunSchema = z.object({
 	title: z.string(),
 	failsOnHarm: z.boolean(),
 	/** Set if the test states `failOnHarm: false`. A split brain is then only named as harm. */
-	allowsSplitBrain: z.literal(true).optional(),
+	allowsSplitBrain: flagSchema,
 	/** Set if the test leaves `failOnHarm` out. Harm that the design's requirements forbid then fails it. */
-	failsOnForbiddenHarm: z.literal(true).optional(),
+	failsOnForbiddenHarm: flagSchema,
 	/** Set for a shipped scenario without expectations, which the design's requirements judge. */
-	isByRequirements: z.literal(true).optional(),
+	isByRequirements: flagSchema,
 	/** The place of `failOnHarm` in the scenario's file. */
 	harmPlace: placeSchema.optional(),
 	/** Whether the test was skipped because the design lacks the parts that it needs. */
@@ -26,9 +26,9 @@ export const testRunSchema = z.object({
 	/** The seeds of which this run is the worst, if nobody chose one. */
 	seeds: z.object({tried: z.array(z.number()), passed: z.array(z.number())}).optional(),
 	/** The written claims that the simulator judges in place of the lab, as `MOMENT KEY`. The runs of both engines have the list. */
-	fromSimulator: z.array(z.string()).optional(),
+	fromSimulator: textsSchema.optional(),
 	/** Set if the simulator was not asked to answer for the lab. It then only corrects it. */
-	isOnlyCorrected: z.literal(true).optional(),
+	isOnlyCorrected: flagSchema,
 	/** What the simulator's run did and the lab's did not act out, each with the claims after it as `MOMENT KEY`. */
 	departures: z
 		.array(
@@ -36,12 +36,12 @@ export const testRunSchema = z.object({
 				text: z.string(),
 				touches: z.string(),
 				misleads: z.boolean().optional(),
-				claims: z.array(z.string()),
+				claims: textsSchema,
 			}),
 		)
 		.optional(),
 	/** A sentence for each claim that holds in one engine and fails in the other. */
-	disagreements: z.array(z.string()).optional(),
+	disagreements: textsSchema.optional(),
 	/** The command that repeats the scenario with this seed. */
 	command: z.string().optional(),
 });

@@ -7,9 +7,10 @@ import type {Network} from '../../model/network/network.types.ts';
 import {type Belief, DOWN, applyToBelief, sameBelief, beliefSubjectOf} from './beliefs.ts';
 import type {Effect} from './effect.types.ts';
 import type {HistoryEvent, RunPhase} from './history.types.ts';
-import {WAITED} from './stored-words.ts';
 import type {ScenarioRun} from './run.types.ts';
 import {memoize} from '../../core/memoize.ts';
+import {isSettling} from './events.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
 
 export type Span = {readonly fromMs: number; readonly toMs: number};
 
@@ -57,10 +58,7 @@ function foldRun(network: Network, events: Events): RunTimeline {
 	const fromMs = events.at(0)?.atMs ?? 0;
 	const toMs = events.at(-1)?.atMs ?? fromMs;
 	const members = network.cluster?.members ?? [];
-	const eventsByNode = eventsBySubject(
-		events,
-		members.map(({device}) => device),
-	);
+	const eventsByNode = eventsBySubject(events, devicesOfEnds(members));
 	const phases = phaseSpans(events, toMs);
 	const steps = phases.find(({phase}) => phase === 'faults') ?? null;
 	return {
@@ -204,11 +202,4 @@ export function lastFaultEvent(events: Events): (HistoryEvent & {kind: 'fault'})
 
 /** Whether the scenario itself waited for the cluster to settle in this span. It then waits for whatever real servers need, and not for a time. */
 export const hasWaitedToSettle = (events: readonly HistoryEvent[], {fromMs, toMs}: Span): boolean =>
-	events.some(
-		event =>
-			event.kind === 'waited' &&
-			event.condition === WAITED.settled &&
-			event.outcome === 'met' &&
-			fromMs <= event.atMs &&
-			event.atMs <= toMs,
-	);
+	events.some(event => isSettling(event) && fromMs <= event.atMs && event.atMs <= toMs);

@@ -16,6 +16,9 @@ import {memoize} from '../../core/memoize.ts';
 import {haGuests} from '../../model/workload/ha-rules.ts';
 import {lacksPathToDisk, storageGaps, usersAsBuilt} from '../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
+import {onNewEvents} from './events.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
 
 /** What one node last reported about one store. */
 export type StoreView = {
@@ -57,17 +60,14 @@ export function followWorkload(): {
 		reached: new Map(),
 		withoutMonitor: new Set(),
 	};
-	let readCount = 0;
+	const catchUp = onNewEvents(event => applyEvent(state, event));
 	return {
 		see: event => {
 			applyEvent(state, event);
 			return state;
 		},
 		read: history => {
-			for (const event of history.slice(readCount)) {
-				applyEvent(state, event);
-			}
-			readCount = history.length;
+			catchUp(history);
 			return state;
 		},
 	};
@@ -105,12 +105,6 @@ function applyEvent(state: MutableState, event: Happening): void {
 		holders.forEach(nodes => nodes.delete(event.device));
 		withoutMonitor.delete(event.device);
 	}
-}
-
-function getOrCreate<Value>(map: Map<string, Value>, key: string, make: () => Value): Value {
-	const value = map.get(key) ?? make();
-	map.set(key, value);
-	return value;
 }
 
 function isDown(state: string): boolean {
@@ -221,7 +215,7 @@ function isStoreUp(
 	const canUse = (node: DeviceId): boolean => ableNodes?.has(node) ?? true;
 	const seesEnough = (node: DeviceId, view: StoreView, count: number): boolean => {
 		const unreachable = gaps
-			.flatMap(({pairs}) => pairs.map(pair => pair.map(({device}) => device)))
+			.flatMap(({pairs}) => pairs.map(pair => devicesOfEnds(pair)))
 			.flatMap(pair => (pair.includes(node) ? pair.filter(device => device !== node) : []));
 		return view.members.length >= count - new Set(unreachable).size;
 	};

@@ -13,6 +13,7 @@ import {type BrokenParts, type TcpReach, sshPaths} from './tcp-paths.ts';
 import {memoizePair} from '../../core/memoize.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import {inTimeOrder} from '../interface/timeline.ts';
+import {ofKind} from '../../core/of-kind.ts';
 
 export type GuestsByHand = {
 	readonly stopped: ReadonlySet<string>;
@@ -28,8 +29,7 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 	const downDevices = new Set<DeviceId>();
 	let state: GuestsByHand = {stopped: new Set(), hosts: new Map()};
 	const movesOf = (effects: readonly Effect[], isStart: boolean): readonly GuestMove[] =>
-		effects
-			.filter(effect => effect.kind === 'guests-moved')
+		ofKind(effects, 'guests-moved')
 			.flatMap(({guests, to}) =>
 				guests
 					.flatMap(name => guestNamed(network, name) ?? [])

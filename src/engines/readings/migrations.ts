@@ -9,6 +9,7 @@ import type {ScenarioRun} from '../interface/run.types.ts';
 import {inTimeOrder, runTimeline, type Span} from '../interface/timeline.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {listChangesByHand} from './guests-by-hand.ts';
+import {ofKind} from '../../core/of-kind.ts';
 
 export type MigrationInRun = GuestMove &
 	Span & {
@@ -30,7 +31,7 @@ export const effectsDuring = (network: Network, run: ScenarioRun, span: Span): r
 		.flatMap(({effects}) => effects);
 
 function byManager(network: Network, {events}: ScenarioRun): readonly MigrationInRun[] {
-	const changes = inTimeOrder(events.filter(event => event.kind === 'holder')).filter(
+	const changes = inTimeOrder(ofKind(events, 'holder')).filter(
 		({of}) => migratingGuest(of) !== null,
 	);
 	return changes.flatMap(({of, held, node: from, movesTo: to, atMs: fromMs}, index) => {

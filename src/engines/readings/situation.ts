@@ -11,6 +11,8 @@ import {memberIds, portKey} from '../../model/network/queries/lookup.ts';
 import type {BrokenParts} from './tcp-paths.ts';
 import {type CephViews, withCephViews} from './ceph/views.ts';
 import {followFailedWrites} from './harm/guest-places.ts';
+import {onNewEvents} from '../interface/events.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
 
 type IdlePorts = {
 	/** The NICs of bonds and the ports of bridges that are known not to forward, as `device.port`. */
@@ -53,7 +55,7 @@ export function followSituation(network: Network): {
 	let byHand: GuestsByHand = {stopped: new Set(), hosts: new Map()};
 	const writes = followFailedWrites(network);
 	let ports: IdlePorts = {idle: [], isComplete: false};
-	let next = 0;
+
 	let seen: CephViews | null = null;
 	const now = (): RunSituation => {
 		seen ??= withCephViews(network, workload.read([]), {idle, broken, byHand});
@@ -89,14 +91,14 @@ export function followSituation(network: Network): {
 		writes.see(event, {workload: workload.see(event), byHand, awaitingQuorum});
 		seen = mayChangeStores(event) ? null : seen;
 	};
+	const catchUp = onNewEvents(note);
 	return {
 		see: event => {
 			note(event);
 			return now();
 		},
 		read: history => {
-			history.slice(next).forEach(note);
-			next = history.length;
+			catchUp(history);
 			return now();
 		},
 	};
@@ -107,9 +109,7 @@ function brokenOf(network: Network, parts: BrokenParts): BrokenParts {
 	const {effects, devices, shutDown = []} = parts;
 	const known = statesOf(network)(effects);
 	const key = `${devices.join(' ')}/${shutDown.join(' ')}`;
-	const broken = known.get(key) ?? parts;
-	known.set(key, broken);
-	return broken;
+	return getOrCreate(known, key, () => parts);
 }
 
 const statesOf = memoize<Network, (effects: BrokenParts['effects']) => Map<string, BrokenParts>>(

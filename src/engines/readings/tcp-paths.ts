@@ -10,7 +10,9 @@ import {questionFrom} from '../../model/network/queries/routes.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import type {EndPair, StackEnd} from '../../model/network/workload.types.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import {cripplingBy, NEEDED_BYTES} from './doubts/crippled.ts';
+import {cripplingBy, listDeadCables, NEEDED_BYTES} from './doubts/crippled.ts';
+import {listUnpluggedCables} from '../interface/effect-lists.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
 
 /** The active effects, and the devices that are off or frozen. */
 export type BrokenParts = {
@@ -52,12 +54,10 @@ export const cephPaths = pathsToPorts(isCephPort);
 export const sshPaths = pathsToPorts(isSshPort);
 
 function pathsUnder(network: Network, {effects, devices}: BrokenParts, isPort: IsPort): TcpPaths {
-	const dead = new Set(effects.flatMap(deadCables));
+	const dead = new Set(listDeadCables(effects));
 	const crippled = new Set(crippledCables(network, effects));
-	const unplugged = effects.flatMap(effect =>
-		effect.kind === 'cut' && effect.mode === 'no-carrier' ? effect.cable : [],
-	);
-	const noticed = removal({devices, cables: unplugged});
+
+	const noticed = removal({devices, cables: listUnpluggedCables(effects)});
 	const lost = dead.size === noticed.cables.size ? noticed : removal({devices, cables: dead});
 	const pathsOf = ([end, other]: EndPair, gone: Removal): readonly (Path | null)[] => [
 		pathTo(network, questionFrom(network, end, other.address), gone),
@@ -90,9 +90,7 @@ function pathsUnder(network: Network, {effects, devices}: BrokenParts, isPort: I
 			.map(({address}) => address)
 			.sort()
 			.join(' ');
-		const known = found.get(key) ?? lookAt(pair);
-		found.set(key, known);
-		return known;
+		return getOrCreate(found, key, () => lookAt(pair));
 	};
 	const reach: TcpPaths['reach'] = (pair, bypassed) => {
 		const {isLost, isInDoubt, cables} = between(pair);
@@ -101,14 +99,6 @@ function pathsUnder(network: Network, {effects, devices}: BrokenParts, isPort: I
 		return isLost ? 'no' : isInDoubt || cables.some(isInTheWay) ? 'unknown' : 'yes';
 	};
 	return {reach, cablesBetween: pair => between(pair).cables};
-}
-
-/** TCP needs both directions, so a cable that loses one of them is dead. */
-function deadCables(effect: Effect): readonly CableId[] {
-	const losesAll =
-		effect.kind === 'impair' &&
-		(effect.settings.lossRatio === 1 || effect.settings.corruptRatio === 1);
-	return effect.kind === 'cut' || losesAll ? [effect.cable] : [];
 }
 
 /** The cables that pass small messages, and may still stall writes. */

@@ -1,5 +1,5 @@
 /** Resolves the selectors of a step for one run, and gives each mistake the place of its step. */
-import {RingproofError, invalidInput, type Problem} from '../../core/errors.ts';
+import {ifRefused, invalidInput, type Problem, RingproofError} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {formatPath} from '../../core/places.ts';
 import type {Prng} from '../../core/prng.ts';
@@ -9,6 +9,8 @@ import type {Target} from '../faults/_target.types.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import {describeMissingTargets} from './needs.ts';
 import type {Scenario, Step} from './scenario.types.ts';
+import {devicesOfTargets} from '../faults/_effects.ts';
+import {problemAt} from './cross-step-checks.ts';
 
 export type Aim = {
 	readonly network: Network;
@@ -26,6 +28,9 @@ export type Aim = {
 	readonly words?: readonly string[] | undefined;
 };
 
+/** A step, or a key of the scenario, that has selectors. */
+export type AimedStep = Pick<Step, 'path'> & {readonly targets: readonly string[]};
+
 /** Thrown when a generic scenario does not apply to the design. The run is skipped, and no error is reported. */
 export class Refused extends Error {}
 
@@ -33,10 +38,7 @@ export class Refused extends Error {}
 export class Unanswerable extends Refused {}
 
 /** Only `all:` may find nothing beside other targets, because it names no part. */
-export function targetsOf(
-	step: Step & {readonly targets: readonly string[]},
-	aim: Aim,
-): readonly Target[] {
+export function targetsOf(step: AimedStep, aim: Aim): readonly Target[] {
 	const found = step.targets.map(text => resolveAt(text, step, aim));
 	const empty = step.targets.filter((_, index) => found[index]?.length === 0);
 	if (empty.length === found.length) {
@@ -51,36 +53,24 @@ export function targetsOf(
 	return found.flat();
 }
 
-export function resolveAt(
-	text: string,
-	step: Step,
-	{network, prng, each, scenario, containers, words}: Aim,
-): readonly Target[] {
-	if (isEachSelector(text) && each !== null) {
-		return [each];
+export function resolveAt(text: string, step: Pick<Step, 'path'>, aim: Aim): readonly Target[] {
+	if (isEachSelector(text) && aim.each !== null) {
+		return [aim.each];
 	}
-	try {
-		return resolveSelector(text, {network, prng, containers, words});
-	} catch (error) {
-		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
-		throw problem === undefined ? error : atStep(step, {scenario}, problem);
-	}
+	return withStepPlace(step, aim, () => resolveSelector(text, aim));
 }
 
 /** The devices at which the scenario's faults are aimed. A wrong target is left out, because its own step reports it. */
 export function hitDevices(aim: Aim): ReadonlySet<DeviceId> {
-	const found = (step: Step & {readonly targets: readonly string[]}): readonly Target[] => {
+	const found = (step: AimedStep): readonly Target[] => {
 		try {
 			return step.targets.flatMap(text => resolveAt(text, step, aim));
 		} catch (error) {
-			if (error instanceof RingproofError) {
-				return [];
-			}
-			throw error;
+			return ifRefused([])(error);
 		}
 	};
-	const faults = aim.scenario.steps.filter(step => step.kind === 'fault' || step.kind === 'ramp');
-	return new Set(faults.flatMap(found).flatMap(({devices}) => devices));
+	const faults = aim.scenario.steps.filter(step => 'fault' in step);
+	return new Set(devicesOfTargets(faults.flatMap(found)));
 }
 
 /** Gives a mistake that has no place in the file that of the step. */
@@ -102,8 +92,7 @@ export function atStep(
 	{scenario}: Pick<Aim, 'scenario'>,
 	problem: Problem,
 ): RingproofError {
-	const place = scenario.placeOf(step.path);
 	const message = `${scenario.name}, ${formatPath(step.path)}: ${problem.message}`;
-	const placed = {...problem, message, ...(place !== undefined && {place})};
+	const placed = problemAt(scenario.placeOf, step.path, {...problem, message});
 	return invalidInput([scenario.isStepwise === true ? problem : placed]);
 }

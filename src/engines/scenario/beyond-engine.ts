@@ -4,6 +4,8 @@ import type {Effect} from '../interface/effect.types.ts';
 import type {Engine} from '../interface/engine.types.ts';
 import type {ScenarioLab} from './lab.ts';
 import type {PlannedRun} from './plan.types.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {effectsOfAll} from '../interface/effect-lists.ts';
 
 type Where = Pick<ScenarioLab, 'engine' | 'network'>;
 
@@ -19,7 +21,7 @@ export function whyEngineCannotRun(
 		step.kind === 'fault'
 			? step.fault.effects
 			: step.kind === 'ramp'
-				? step.faults.flatMap(fault => fault.effects)
+				? effectsOfAll(step.faults)
 				: [],
 	);
 	return (
@@ -49,9 +51,9 @@ function unknownPort(
 	{engine, network: {cluster}}: Where,
 ): string | null {
 	const known = cluster?.transport === 'knet' ? cluster.rings.map(({udpPort}) => udpPort) : [];
-	const unknown = effects
-		.filter(effect => effect.kind === 'block-port')
-		.find(({portNumber}) => engine.kind === 'simulator' && !known.includes(portNumber));
+	const unknown = ofKind(effects, 'block-port').find(
+		({portNumber}) => engine.kind === 'simulator' && !known.includes(portNumber),
+	);
 	return unknown === undefined
 		? null
 		: `The simulator does not know what uses the port ${unknown.portNumber}. Use \`--engine docker\`.`;

@@ -7,6 +7,7 @@ import {isEachSelector} from '../faults/_selectors.ts';
 import type {Expected} from './expect.schema.ts';
 import {SCENARIO_LIMITS} from './limits.ts';
 import type {ProbeSpec, Step} from './scenario.types.ts';
+import {hasKind} from '../../core/of-kind.ts';
 
 /** `unreadIds` are the ids of the steps that are missing from the list, because they have a mistake of their own. */
 export function problemsOfSteps(
@@ -22,6 +23,14 @@ export function problemsOfSteps(
 		...tooLong(steps, placeOf),
 	];
 }
+
+export const conflictOfKeys = (message: string, remedy: string): Problem => ({
+	code: 'conflicting-keys',
+	message,
+	remedy,
+});
+
+const SINCE_WITHOUT_EXPECT = '`since: first-expect` needs an earlier `expect` step.';
 
 function unknownHeals(
 	steps: readonly Step[],
@@ -53,11 +62,14 @@ function sinceItself(steps: readonly Step[], placeOf: PlaceOf): readonly Problem
 	return first?.expected.since === undefined
 		? []
 		: [
-				problemAt(placeOf, first.path, {
-					code: 'conflicting-keys',
-					message: '`since: first-expect` needs an earlier `expect` step.',
-					remedy: 'Add one where the counting begins, or remove `since`.',
-				}),
+				problemAt(
+					placeOf,
+					first.path,
+					conflictOfKeys(
+						SINCE_WITHOUT_EXPECT,
+						'Add one where the counting begins, or remove `since`.',
+					),
+				),
 			];
 }
 
@@ -92,7 +104,7 @@ export function unusedKeys(
 	placeOf: PlaceOf,
 ): readonly Problem[] {
 	const conflict = (path: DocumentPath, message: string, remedy: string): Problem =>
-		problemAt(placeOf, path, {code: 'conflicting-keys', message, remedy});
+		problemAt(placeOf, path, conflictOfKeys(message, remedy));
 	const problems: Problem[] = [];
 	const isTest =
 		head.failOnHarm === true ||
@@ -102,14 +114,15 @@ export function unusedKeys(
 		const message = '`seeds` counts how often the expectations hold, and there are none.';
 		problems.push(conflict(['seeds'], message, 'Add `expect`, or `failOnHarm: true`.'));
 	}
-	if (head.expectAfterRepair?.since !== undefined && !steps.some(({kind}) => kind === 'expect')) {
-		const message = '`since: first-expect` needs an earlier `expect` step.';
-		problems.push(conflict(['expectAfterRepair', 'since'], message, 'Add one, or remove `since`.'));
+	if (head.expectAfterRepair?.since !== undefined && !hasKind(steps, 'expect')) {
+		problems.push(
+			conflict(['expectAfterRepair', 'since'], SINCE_WITHOUT_EXPECT, 'Add one, or remove `since`.'),
+		);
 	}
 	if (head.each !== 'in-turn') {
 		return problems;
 	}
-	if (!steps.some(step => 'targets' in step && step.targets.some(isEachSelector))) {
+	if (!steps.some(step => selectorsOf(step).some(isEachSelector))) {
 		const message = '`each: in-turn` needs a step whose target begins with `each:`.';
 		problems.push(conflict(['each'], message, 'Aim a fault at `each:node`, for example.'));
 	}
@@ -123,7 +136,7 @@ export function unusedKeys(
 
 /** Reports faults that reuse the id of an earlier fault. */
 function idsTwice(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
-	const faults = steps.flatMap(step => (step.kind === 'fault' || step.kind === 'ramp' ? step : []));
+	const faults = steps.filter(step => 'fault' in step);
 	return faults
 		.filter(({id}, index) => id !== null && faults.findIndex(other => other.id === id) < index)
 		.map(({id, path}) =>
@@ -138,9 +151,9 @@ function idsTwice(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] 
 /** Reports a second, different `each:` selector. A run has only one target that `each` stands for. */
 function severalEach(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
 	const found = steps.flatMap(step =>
-		'targets' in step
-			? step.targets.filter(isEachSelector).map(selector => ({selector, path: step.path}))
-			: [],
+		selectorsOf(step)
+			.filter(isEachSelector)
+			.map(selector => ({selector, path: step.path})),
 	);
 	const [first] = found;
 	return found
@@ -229,3 +242,6 @@ export function problemAt(placeOf: PlaceOf, path: DocumentPath, problem: Problem
 	const place = placeOf(path);
 	return place === undefined ? problem : {...problem, place};
 }
+
+export const selectorsOf = (step: Step): readonly string[] =>
+	'targets' in step ? step.targets : [];

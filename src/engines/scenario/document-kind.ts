@@ -1,5 +1,5 @@
 /** Designs and scenarios are both YAML with a `schemaVersion`; their keys tell them apart. */
-import {RingproofError} from '../../core/errors.ts';
+import {ifRefused} from '../../core/errors.ts';
 import {isMapping} from '../../core/ranges.ts';
 import {readYaml} from '../../core/yaml.ts';
 
@@ -10,9 +10,6 @@ export function documentKind(text: string): 'design' | 'scenario' | null {
 		const has = (key: string): boolean => isMapping(value) && Object.hasOwn(value, key);
 		return has('servers') ? 'design' : has('steps') ? 'scenario' : null;
 	} catch (error) {
-		if (error instanceof RingproofError) {
-			return null;
-		}
-		throw error;
+		return ifRefused(null)(error);
 	}
 }

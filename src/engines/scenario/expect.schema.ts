@@ -16,7 +16,7 @@ const nodes = (description: string) =>
 	z
 		.union([z.literal(['none', OTHERS]), nodeSelectors], {error: NODES_PHRASE})
 		.transform(value => [value].flat())
-		.meta({description});
+		.describe(description);
 
 const PLACE_PHRASE = (yes: string, no: string): string =>
 	`\`${yes}\`, \`${no}\`, or the servers as a selector such as \`node:NAME\``;
@@ -37,7 +37,7 @@ const places = (words: readonly [yes: string, no: string], description: string) 
 		.union([z.literal([...words]), z.record(z.string(), place)], {
 			error: `\`${words[0]}\` or \`${words[1]}\` for all of them, or a mapping of names to ${error}`,
 		})
-		.meta({description});
+		.describe(description);
 };
 
 const lostData = durationMsSchema('The time whose writes may be lost.');
@@ -56,10 +56,9 @@ export const expectSchema = z.strictObject({
 		.union([z.enum(REACH), z.record(z.string(), z.enum(REACH))], {
 			error: '`reached` or `cut-off` for all guests, or a mapping of names to one of them',
 		})
-		.meta({
-			description:
-				'Whether users get through to all guests, or to each by name or range: `reached` or `cut-off`. A guest that does not run is cut off.',
-		})
+		.describe(
+			'Whether users get through to all guests, or to each by name or range: `reached` or `cut-off`. A guest that does not run is cut off.',
+		)
 		.optional(),
 	addresses: places(
 		['held', 'free'],
@@ -76,10 +75,9 @@ export const expectSchema = z.strictObject({
 	).optional(),
 	splitBrain: z
 		.literal('none', {error: '`none`'})
-		.meta({
-			description:
-				'Since the first step, no two partitions had quorum for 100 ms unless Pacemaker fences first, no guest ran twice, and no copies of storage diverged.',
-		})
+		.describe(
+			'Since the first step, no two partitions had quorum for 100 ms unless Pacemaker fences first, no guest ran twice, and no copies of storage diverged.',
+		)
 		.optional(),
 	membershipsMax: wholeNumber(
 		'The most membership changes that any node may see since the first step.',
@@ -102,11 +100,10 @@ export const expectSchema = z.strictObject({
 			error:
 				'a duration for all guests, such as `30s` or `15min`, or a mapping of names to one, such as `{db: 1min}`',
 		})
-		.meta({
-			description:
-				'The most writes that a failover since the first step may cost any guest, or each by name or range: `15min`, or `{db: 0s}`. ' +
+		.describe(
+			'The most writes that a failover since the first step may cost any guest, or each by name or range: `15min`, or `{db: 0s}`. ' +
 				'A ZFS replica lacks its job’s interval and the time that the jobs take, and more if it fell behind. DRBD lacks what it had not sent.',
-		})
+		)
 		.optional(),
 	roundTripMax: durationMsSchema(
 		'The 99th percentile of 200 round trips, at this moment and once the cluster has settled, between any two running nodes, on each uncut corosync link. ' +
@@ -114,39 +111,34 @@ export const expectSchema = z.strictObject({
 	).optional(),
 	since: z
 		.literal('first-expect', {error: '`first-expect`'})
-		.meta({
-			description:
-				'`reset` and the limits count only what begins after the first `expect` step. So a scenario can break something first, and judge what follows by itself.',
-		})
+		.describe(
+			'`reset` and the limits count only what begins after the first `expect` step. So a scenario can break something first, and judge what follows by itself.',
+		)
 		.optional(),
 	config: z
 		.enum(['applied', 'pending'])
-		.meta({
-			description:
-				'`applied`: the last edit was written, and every listed node has the shared corosync.conf as its local file and runs it. `pending`: that is not so.',
-		})
+		.describe(
+			'`applied`: the last edit was written, and every listed node has the shared corosync.conf as its local file and runs it. `pending`: that is not so.',
+		)
 		.optional(),
 	links: z
 		.literal('connected')
-		.meta({
-			description:
-				'Every link of the shared corosync.conf is connected between all listed nodes, and its QDevice votes.',
-		})
+		.describe(
+			'Every link of the shared corosync.conf is connected between all listed nodes, and its QDevice votes.',
+		)
 		.optional(),
 	mtu: z
 		.literal('fits')
-		.meta({
-			description:
-				'Between two servers of a subnet, the cables pass the largest packet that both interfaces allow. It is computed from the MTUs in force.',
-		})
+		.describe(
+			'Between two servers of a subnet, the cables pass the largest packet that both interfaces allow. It is computed from the MTUs in force.',
+		)
 		.optional(),
 	...commandKeys,
 	run: commandKeys.run
-		.meta({
-			description:
-				'A command: a line for `sh`, or a list of words. With `within`, it is repeated until it answers as expected, and the time counts from this step. ' +
+		.describe(
+			'A command: a line for `sh`, or a list of words. With `within`, it is repeated until it answers as expected, and the time counts from this step. ' +
 				'If it is right at once after a fault, it has to be right again when that time ends.',
-		})
+		)
 		.optional(),
 	in: commandKeys.in.optional(),
 	job: textField(

@@ -31,6 +31,7 @@ import type {Quietness} from './patience.ts';
 import {untilSettled, type QuietWait} from './quiet.ts';
 import {watchBoots} from './timers/boots.ts';
 import {watchTimers} from './timers/index.ts';
+import {onNewEvents} from '../interface/events.ts';
 
 export type BackgroundJob = RunningCommand & {
 	/** When its process existed. A busy Docker daemon takes seconds for that, in which the job has not been silent. */
@@ -203,12 +204,6 @@ type Booting = {
 	readonly boots: ReturnType<typeof watchBoots>;
 };
 
-const watchesOf = (engine: Engine, agenda: Agenda, network: Network) => ({
-	awaitWrites: watchWrites(engine, agenda, network),
-	usesMulticast: network.cluster?.transport === 'udp',
-	meshes: watchMeshes(network),
-});
-
 type Followed = {
 	readonly movesGuests: boolean;
 	readonly workload: ReturnType<typeof followWorkload>;
@@ -268,12 +263,9 @@ function followStopped(
 ): (history: readonly HistoryEvent[]) => GuestsByHand['stopped'] {
 	const see = followGuestsByHand(network);
 	let stopped: GuestsByHand['stopped'] = new Set();
-	let next = 0;
+	const catchUp = onNewEvents(event => ({stopped} = see(event)));
 	return history => {
-		for (const event of history.slice(next)) {
-			({stopped} = see(event));
-		}
-		next = history.length;
+		catchUp(history);
 		return stopped;
 	};
 }
@@ -310,3 +302,9 @@ async function countsEveryVote(lab: ScenarioLab): Promise<boolean> {
 			.every(({totalVotes, expectedVotes}) => totalVotes !== null && totalVotes === expectedVotes)
 	);
 }
+
+const watchesOf = (engine: Engine, agenda: Agenda, network: Network) => ({
+	awaitWrites: watchWrites(engine, agenda, network),
+	usesMulticast: network.cluster?.transport === 'udp',
+	meshes: watchMeshes(network),
+});

@@ -7,6 +7,7 @@ import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import {describesOutage} from '../readings/expectations/claims.ts';
 import type {Temporary} from './agenda.ts';
 import type {ScenarioLab} from './lab.ts';
+import {hasKind, ofKind} from '../../core/of-kind.ts';
 
 /** The ids of the faults that end by themselves, and that this expectation is about. A restart that it waits for is none of them. */
 export function temporaryFaultsOf(lab: ScenarioLab, {claims}: Expectation): readonly string[] {
@@ -26,11 +27,7 @@ export function isAwaited(
 	{ignoresEnds, claims}: Expectation,
 ): boolean {
 	return ignoresEnds === true
-		? hitsNeededNode(
-				lab,
-				temporary,
-				claims.filter(({kind}) => kind === 'quorate'),
-			)
+		? hitsNeededNode(lab, temporary, ofKind(claims, 'quorate'))
 		: isAwaitedRestart(lab, temporary, claims);
 }
 
@@ -68,8 +65,7 @@ export function faultsToKeep(lab: ScenarioLab, expectation: Expectation): readon
 		return lab.overdue();
 	}
 	const measuresDuringFlap =
-		claims.some(({kind}) => kind === 'round-trip') &&
-		lab.activeFaults().some(({rhythm}) => rhythm !== undefined);
+		hasKind(claims, 'round-trip') && lab.activeFaults().some(({rhythm}) => rhythm !== undefined);
 	const keeps =
 		withinMs === null ||
 		measuresDuringFlap ||

@@ -11,10 +11,11 @@ import {problemsOfCommands} from './commands/command-problems.ts';
 import {type composeSchema, isCommandText} from './commands/command.schema.ts';
 import {SCENARIO_HINTS} from './key-hints.ts';
 import {readStep} from './read-step.ts';
-import type {Scenario, Step} from './scenario.types.ts';
+import type {Scenario} from './scenario.types.ts';
 import {SCENARIO_NAME_LENGTH_MAX, scenarioSchema} from './schema.ts';
 import {expectsNothing, faultsTooLong, problemsOfSteps, unusedKeys} from './cross-step-checks.ts';
 import {isCopyOfShipped, migrateScenario} from '../../stored/scenario.ts';
+import {AT_ONCE} from './driver/step-kinds.ts';
 
 /** Throws all mistakes at once, as invalid input (exit code 65). */
 export function parseScenario(text: string, file = 'scenario.yaml'): Scenario {
@@ -27,10 +28,7 @@ export function parseScenario(text: string, file = 'scenario.yaml'): Scenario {
 	);
 	const read = writtenSteps(document.value).map((step, index) => readStep(step, index, placeOf));
 	const steps = read.flatMap(({step}) => step ?? []);
-	if (head?.expect !== undefined) {
-		const action = {kind: 'expect', expected: head.expect} as const;
-		steps.push({...action, atMs: null, afterMs: 0, path: ['expect']});
-	}
+	steps.push(...expectSteps(head, 'expect'));
 	const unreadIds = writtenSteps(document.value).flatMap((step, index) =>
 		isMapping(step) && read[index]?.step === null ? [step['id']] : [],
 	);
@@ -38,7 +36,7 @@ export function parseScenario(text: string, file = 'scenario.yaml'): Scenario {
 	const problems = [
 		...ofForm,
 		...problemsOfSteps(steps, placeOf, unreadIds),
-		...problemsOfCommands([...steps, ...afterRepair(head)], placeOf),
+		...problemsOfCommands([...steps, ...expectSteps(head, 'expectAfterRepair')], placeOf),
 		...(headProblems.length > 0 ? [] : emptyExpectations(head, placeOf)),
 		// What the whole scenario seems to lack may be in a part that could not be read.
 		...(head === null || ofForm.length > 0
@@ -85,21 +83,24 @@ function composeBeside(
 const beside = (file: string, path: string): string =>
 	/^(\/|[A-Za-z]:)/.test(path) ? path : file.replace(/[^/\\]*$/, '') + path;
 
-function afterRepair(head: z.output<typeof scenarioSchema> | null): readonly Step[] {
-	const expected = head?.expectAfterRepair;
+/** An expectation at the top of the file, as a step. */
+function expectSteps(
+	head: z.output<typeof scenarioSchema> | null,
+	key: 'expect' | 'expectAfterRepair',
+) {
+	const expected = head?.[key];
 	return expected === undefined
 		? []
-		: [{kind: 'expect', expected, atMs: null, afterMs: 0, path: ['expectAfterRepair']}];
+		: [{kind: 'expect', expected, ...AT_ONCE, path: [key]} as const];
 }
 
 function emptyExpectations(
 	head: z.output<typeof scenarioSchema> | null,
 	placeOf: PlaceOf,
 ): readonly Problem[] {
-	return (['expect', 'expectAfterRepair'] as const).flatMap(key => {
-		const expected = head?.[key];
-		return expected === undefined ? [] : expectsNothing(expected, [key], placeOf);
-	});
+	return (['expect', 'expectAfterRepair'] as const)
+		.flatMap(key => expectSteps(head, key))
+		.flatMap(({expected, path}) => expectsNothing(expected, path, placeOf));
 }
 
 function nameOfFile(file: string): string {
@@ -118,14 +119,7 @@ function settingsOf(
 	const {tags, needs, startCluster, recovery, expectAfterRepair} = head;
 	return {
 		tags,
-		needs: {
-			membersMin: needs.members,
-			overlay: needs.overlay ?? null,
-			multicastTransport: needs.multicastTransport,
-			qdevice: needs.qdevice,
-			...(needs.multicastPath && {multicastPath: true}),
-			...(needs.guestMachines && {guestMachines: true}),
-		},
+		needs,
 		startCluster,
 		recovery,
 		expectAfterRepair: expectAfterRepair ?? null,

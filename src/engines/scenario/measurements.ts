@@ -4,17 +4,18 @@ import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
 import {lostLink} from '../readings/expectations/config-answers.ts';
 import {isMeasured, judgeMeasuredClaim} from '../readings/expectations/measured-answers.ts';
-import {isSettling} from '../readings/expectations/span.ts';
 import {copyToRejoinedNodes, nodesLackingVotes, survey} from './config/cluster-files.ts';
 import {clusterIn} from './config/config-file.ts';
 import type {ScenarioLab} from './lab.ts';
 import {plannedProbes} from './planned-probes.ts';
+import {isSettling} from '../interface/events.ts';
+import {hasKind} from '../../core/of-kind.ts';
 
 /** The defaults of a `probe: rtt` step. */
 const ROUND_TRIPS = {kind: 'rtt', path: 'rings', count: 200, intervalMs: 5} as const;
 
 const probesFor = ({network}: ScenarioLab, claims: readonly Claim[]): readonly Probe[] =>
-	claims.some(({kind}) => kind === 'round-trip')
+	hasKind(claims, 'round-trip')
 		? plannedProbes(ROUND_TRIPS, network).map(probe =>
 				probe.kind === 'rtt' ? {...probe, isJudged: true} : probe,
 			)
@@ -47,7 +48,7 @@ export function voteObserver(
 ): (() => Promise<void>) | null {
 	const {engine, files} = lab;
 	const hasQdevice = files !== null && clusterIn(files.shared).qdevice !== null;
-	const isWatched = claims.some(({kind}) => kind === 'links');
+	const isWatched = hasKind(claims, 'links');
 	// `lackedVoteMs` is set only in a run that has a deadline for `links`.
 	if (!hasQdevice || (!isWatched && lab.lackedVoteMs === undefined)) {
 		return null;
@@ -71,11 +72,20 @@ export async function measureClaims(
 	lab: ScenarioLab,
 	claims: readonly Claim[],
 ): Promise<readonly ProbeResult[]> {
-	const results: ProbeResult[] = [];
-	for (const probe of probesFor(lab, claims)) {
-		results.push(await lab.probe(probe));
-	}
+	const results = await runProbes(probesFor(lab, claims), lab);
 	(await surveyFor(lab, claims)).forEach(event => lab.engine.record(event));
+	return results;
+}
+
+/** Only a lab records the results, and its engine does not. */
+export async function runProbes(
+	probes: readonly Probe[],
+	prober: Pick<ScenarioLab, 'probe'>,
+): Promise<readonly ProbeResult[]> {
+	const results: ProbeResult[] = [];
+	for (const probe of probes) {
+		results.push(await prober.probe(probe));
+	}
 	return results;
 }
 
@@ -129,11 +139,11 @@ function isOutdated(lab: ScenarioLab, {moment, claims}: Expectation): boolean {
 export async function wouldMiss(lab: ScenarioLab, claims: readonly Claim[]): Promise<boolean> {
 	const {engine, network} = lab;
 	const measured = claims.filter(isMeasured);
-	const happenings: Happening[] = [];
-	for (const probe of probesFor(lab, measured)) {
-		happenings.push({kind: 'probe', result: await engine.probe(probe)});
-	}
-	happenings.push(...(await surveyFor(lab, measured)));
+	const results = await runProbes(probesFor(lab, measured), engine);
+	const happenings: readonly Happening[] = [
+		...results.map(result => ({kind: 'probe', result}) as const),
+		...(await surveyFor(lab, measured)),
+	];
 	const later = happenings.map((happening): HistoryEvent => ({
 		...happening,
 		seq: 0,

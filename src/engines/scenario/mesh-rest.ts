@@ -6,6 +6,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {Network, Overlay} from '../../model/network/network.types.ts';
+import {onNewEvents} from '../interface/events.ts';
 
 export type MeshWatch = {
 	/** Whether every relaying mesh has noticed the failures. It is true if there is no such mesh. */
@@ -28,13 +29,10 @@ export function watchMeshes({overlays}: Pick<Network, 'overlays'>): MeshWatch {
 	const meshes = overlays.filter(({relays}) => relays.length > 1);
 	const ids = new Set<string>(meshes.map(({id}) => id));
 	const state: State = {up: new Set(), gone: new Set(), faults: new Map()};
-	let next = 0;
+	const catchUp = onNewEvents(event => see(state, event));
 	return {
 		isAtRest: history => {
-			for (const event of history.slice(next)) {
-				see(state, event);
-			}
-			next = history.length;
+			catchUp(history);
 			return meshes.every(mesh => isNoticed(mesh, state));
 		},
 		isNews: event => event.kind === 'tunnel' && ids.has(event.overlay),
@@ -48,21 +46,15 @@ function see({up, gone, faults}: State, event: HistoryEvent): void {
 		put(gone, event.device, ENDED.includes(event.state));
 	} else if (event.kind === 'daemon') {
 		put(gone, `${event.node} ${event.daemon}`, ENDED.includes(event.state));
-	} else if (event.kind === 'fault' && event.action === 'start') {
-		faults.set(event.id, event.effects);
 	} else if (event.kind === 'fault') {
-		faults.delete(event.id);
+		faults.set(event.id, event.action === 'start' ? event.effects : []);
 	}
 }
 
 const ENDED: readonly string[] = ['killed', 'stopped', 'exited'];
 
 function put(set: Set<string>, key: string, isIn: boolean): void {
-	if (isIn) {
-		set.add(key);
-	} else {
-		set.delete(key);
-	}
+	set[isIn ? 'add' : 'delete'](key);
 }
 
 const connectionKey = (overlay: string, node: DeviceId, peer: DeviceId): string =>

@@ -11,14 +11,14 @@ export function unmetNeed(needs: Needs, network: Network): string | null {
 }
 
 const NEED_CHECKS: readonly ((needs: Needs, network: Network) => string | null)[] = [
-	({membersMin}, network) => {
-		const members = nodesOf(network).length;
-		return members < membersMin
-			? `The scenario needs a cluster of at least ${membersMin} nodes; the design has ${members}.`
+	({members}, network) => {
+		const {length} = nodesOf(network);
+		return length < members
+			? `The scenario needs a cluster of at least ${members} nodes; the design has ${length}.`
 			: null;
 	},
 	({overlay}, {overlays}) => {
-		if (overlay === null || overlays.some(({kind}) => overlay === 'any' || kind === overlay)) {
+		if (overlay === undefined || overlays.some(({kind}) => overlay === 'any' || kind === overlay)) {
 			return null;
 		}
 		const what = overlay === 'any' ? 'a tunnel' : `an overlay of kind ${overlay}`;
@@ -26,7 +26,7 @@ const NEED_CHECKS: readonly ((needs: Needs, network: Network) => string | null)[
 	},
 	({multicastTransport, multicastPath}, network) => {
 		const transport = network.cluster?.transport ?? 'none';
-		const needsUdp = multicastTransport || (multicastPath === true && !hasMulticastTunnel(network));
+		const needsUdp = multicastTransport || (multicastPath && !hasMulticastTunnel(network));
 		return needsUdp && transport !== 'udp'
 			? `The scenario is about a transport that sends to multicast groups; this cluster uses ${transport}.`
 			: null;
@@ -36,7 +36,7 @@ const NEED_CHECKS: readonly ((needs: Needs, network: Network) => string | null)[
 			? 'The scenario is about a QDevice; the design has none.'
 			: null,
 	({guestMachines}, {workload}) =>
-		guestMachines === true && workload.services.every(({machine}) => machine === null)
+		guestMachines && workload.services.every(({machine}) => machine === null)
 			? 'The scenario is about servers that are guests; the design has none.'
 			: null,
 ];
@@ -63,6 +63,8 @@ function describeMissingTarget(selector: string): string {
 		: `Corosync has no link ${link}.`;
 }
 
+const NO_MINORITY = 'No group of nodes holds fewer than half of the votes.';
+
 const MISSING: Readonly<Record<string, string>> = {
 	uplink: 'No server has an uplink to a provider.',
 	gateway: 'No server forwards traffic for others.',
@@ -71,9 +73,9 @@ const MISSING: Readonly<Record<string, string>> = {
 	site: 'The design names no sites.',
 	overlay: 'The design has no tunnels.',
 	'shared-risk': 'The design names no shared risk, such as a power strip or a rack.',
-	majority: 'No group of nodes holds fewer than half of the votes.',
+	majority: NO_MINORITY,
 	'all-but-one': 'The design has no cluster of two or more nodes.',
-	minority: 'No group of nodes holds fewer than half of the votes.',
+	minority: NO_MINORITY,
 	half: 'The nodes’ votes cannot be split evenly.',
 	'qdevice-side': 'The design has no QDevice that could choose a side.',
 	arbiter: 'The design has no QDevice and no arbiter brick.',

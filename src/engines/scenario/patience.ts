@@ -3,7 +3,7 @@ import {DC_DEADTIME_MS} from '../../model/cluster/pacemaker/times.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {CableId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
-import {tunnelRecoveryMs} from '../readings/doubts/recovery.ts';
+import {reformMsOf, tunnelRecoveryMs} from '../readings/doubts/recovery.ts';
 import {knetTimers} from '../../model/cluster/knet/timers.ts';
 import {carrierDelayMs, slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
@@ -15,6 +15,7 @@ import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {LACP_BACK_MS, LACP_TIMEOUT_MS} from './timers/bonds.ts';
 import {SPANNING_TREE_MS} from './timers/spanning-tree.ts';
+import {ofKind} from '../../core/of-kind.ts';
 
 export type Quietness = {
 	/** The time without events after which a cluster counts as settled, once the timers of `timers` have run out. */
@@ -74,7 +75,7 @@ export function patienceFor(
 	{movesGuests}: {readonly movesGuests: boolean} = {movesGuests: false},
 ): Patience {
 	const {cluster} = network;
-	const reformMs = cluster === null ? 0 : reformationMs(cluster);
+	const reformMs = reformMsOf(cluster);
 	const qdeviceMs = (cluster?.qdevice ?? null) === null ? 0 : QDEVICE_MS;
 	const failoverMs = Math.max(GUESTS_MS, reformMs + fencesMs(network));
 	const guestsMs = movesGuests ? failoverMs : 0;
@@ -193,11 +194,6 @@ function meshRoutesMs({overlays}: Network): number {
 	return Math.max(0, ...meshes.map(({recovery}) => recovery.peerLossNoticedMsMax));
 }
 
-/** The time from the loss of a member to the new membership: the token timeout, then the consensus timeout (totemsrp.c). */
-function reformationMs({totem}: Cluster): number {
-	return totem.effectiveTokenMs + totem.consensusMs;
-}
-
 /**
  * The longest of corosync's timers that a design can set beyond its token: knet's for giving up a link and for taking it
  * back, and the window after which `last_man_standing` lowers the expected votes.
@@ -249,12 +245,10 @@ function lowerLayersMs(
 		device,
 		...device.ports.flatMap(({over}) => over ?? []),
 	]);
-	const bondsMs = layers
-		.filter(layer => layer.kind === 'bond')
-		.map(bond => {
-			const [rate, delayMs] = [slowerLacpRate(bond), carrierDelayMs(bond)];
-			return (rate === null ? 0 : lacpMs[rate]) + (delayMs === Infinity ? 0 : delayMs);
-		});
+	const bondsMs = ofKind(layers, 'bond').map(bond => {
+		const [rate, delayMs] = [slowerLacpRate(bond), carrierDelayMs(bond)];
+		return (rate === null ? 0 : lacpMs[rate]) + (delayMs === Infinity ? 0 : delayMs);
+	});
 	const hasTree = layers.some(layer => 'spanningTree' in layer && layer.spanningTree !== 'none');
 	const routesMs = routing && routing.protocol !== 'static' ? routing.deadMs : 0;
 	return maxOf(bondsMs, 0) + (hasTree ? SPANNING_TREE_MS : 0) + routesMs;

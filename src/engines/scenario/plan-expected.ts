@@ -1,8 +1,7 @@
 /** Resolves a scenario's expectations for a network. Selectors become servers, and `running` becomes a claim about each guest. */
 import {difference, intersection, uniq} from 'es-toolkit/array';
-import {invalidInput, type Place} from '../../core/errors.ts';
+import type {Place} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {suggest} from '../../core/nearest.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {namesIn} from '../faults/_selectors.ts';
@@ -14,6 +13,8 @@ import {nodesOf} from '../../model/workload/participants.ts';
 import {type CommandAim, expectedCommand} from './commands/plan-commands.ts';
 import {missingPart} from '../readings/expectations/missing-parts.ts';
 import {type Expected, OTHERS} from './expect.schema.ts';
+import {unknownNameError} from '../faults/_unknown-name.ts';
+import {listGuestNames} from '../faults/_named-guests.ts';
 
 export type ExpectedAim = CommandAim & {
 	readonly network: Network;
@@ -108,14 +109,14 @@ const KINDS: readonly {
 		key: 'services',
 		yes: 'running',
 		no: 'stopped',
-		namesOf: ({workload}) => workload.services.map(({name}) => name),
+		namesOf: listGuestNames,
 	},
 	{
 		kind: 'users',
 		key: 'users',
 		yes: 'reached',
 		no: 'cut-off',
-		namesOf: ({workload}) => workload.services.map(({name}) => name),
+		namesOf: listGuestNames,
 	},
 	{
 		kind: 'address',
@@ -147,28 +148,19 @@ function placeClaims(
 		const claims = names.map((name): ClaimBody => ({kind, name, at}));
 		return [{key, text: `${key}: ${written}`, path: [key], claims}];
 	}
-	if (Object.keys(written).length === 0) {
-		return [{key, text: `${key}: {}`, path: [key], claims: []}];
-	}
-	return Object.entries(written).map(([range, place]) => {
-		const wanted = knownNamesIn(range, names, {key, network: aim.network});
+	return byName(written, {key, names, network: aim.network}, (place, wanted) => {
 		const places = [place].flat();
 		const at = place === yes ? 'any' : place === no ? 'none' : serversIn(places, aim, [yes, no]);
-		return {
-			key: `${key}.${range}`,
-			text: `${key}: {${range}: ${listText(places)}}`,
-			path: [key, range],
-			claims:
-				at.length === 0
-					? []
-					: wanted.map(name => ({kind, name, at, ...pendingOthers(places, aim)})),
-		};
+		return [
+			listText(places),
+			at.length === 0 ? [] : wanted.map(name => ({kind, name, at, ...pendingOthers(places, aim)})),
+		];
 	});
 }
 
 function dataClaims(written: Expected['dataLostMax'], network: Network): readonly Written[] {
 	const key = 'dataLostMax';
-	const names = network.workload.services.map(({name}) => name);
+	const names = listGuestNames(network);
 	const claimsOf = (lostWritesOf: readonly string[], durationMsMax: number): readonly Claim[] =>
 		lostWritesOf.length === 0
 			? []
@@ -177,29 +169,46 @@ function dataClaims(written: Expected['dataLostMax'], network: Network): readonl
 		const text = `${key}: ${formatDurationMs(written)}`;
 		return [{key, text, path: [key], claims: claimsOf(names, written)}];
 	}
-	if (written !== undefined && Object.keys(written).length === 0) {
-		return [{key, text: `${key}: {}`, path: [key], claims: []}];
-	}
-	return Object.entries(written ?? {}).map(([range, limitMs]) => ({
-		key: `${key}.${range}`,
-		text: `${key}: {${range}: ${formatDurationMs(limitMs)}}`,
-		path: [key, range],
-		claims: claimsOf(knownNamesIn(range, names, {key, network}), limitMs),
-	}));
+	return written === undefined
+		? []
+		: byName(written, {key, names, network}, (limitMs, wanted) => [
+				formatDurationMs(limitMs),
+				claimsOf(wanted, limitMs),
+			]);
 }
 
-function knownNamesIn(
-	range: string,
-	names: readonly string[],
-	{key, network}: {readonly key: string; readonly network: Network},
-): readonly string[] {
-	const wanted = namesIn(range);
-	const stranger = wanted.find(name => !names.includes(name));
-	if (stranger !== undefined) {
-		const message = `\`${key}\`: the design "${network.name}" has no "${stranger}".`;
-		throw wrongName(message, stranger, names);
+type Named = {readonly key: string; readonly names: readonly string[]; readonly network: Network};
+
+/** Resolves a key whose value is given for each name or range. */
+function byName<Value>(
+	written: Readonly<Record<string, Value>>,
+	{key, names, network}: Named,
+	claimsOf: (
+		value: Value,
+		names: readonly string[],
+	) => readonly [text: string, claims: readonly Claim[]],
+): readonly Written[] {
+	if (Object.keys(written).length === 0) {
+		return [{key, text: `${key}: {}`, path: [key], claims: []}];
 	}
-	return wanted;
+	return Object.entries(written).map(([range, value]) => {
+		const wanted = namesIn(range);
+		const [stranger] = difference(wanted, names);
+		if (stranger !== undefined) {
+			throw unknownNameError(
+				`\`${key}\`: the design "${network.name}" has no "${stranger}".`,
+				stranger,
+				names,
+			);
+		}
+		const [text, claims] = claimsOf(value, wanted);
+		return {
+			key: `${key}.${range}`,
+			text: `${key}: {${range}: ${text}}`,
+			path: [key, range],
+			claims,
+		};
+	});
 }
 
 function membersIn(
@@ -218,7 +227,11 @@ function membersIn(
 		stranger !== undefined &&
 		selectors.some(selector => selector.replace(/^(node|server):/, '') === stranger)
 	) {
-		throw wrongName(`\`${key}\`: "${stranger}" is not a node of the cluster.`, stranger, members);
+		throw unknownNameError(
+			`\`${key}\`: "${stranger}" is not a node of the cluster.`,
+			stranger,
+			members,
+		);
 	}
 	return intersection(members, found);
 }
@@ -246,8 +259,4 @@ function pendingOthers(selectors: readonly string[], aim: ExpectedAim): Pick<Cla
 		.filter(selector => selector !== OTHERS && selector !== 'none')
 		.flatMap(selector => aim.devicesOf(selector));
 	return {unlessHit: difference([...aim.hit], named)};
-}
-
-function wrongName(message: string, name: string, valid: readonly string[]): Error {
-	return invalidInput([{code: 'unknown-name', message, remedy: suggest(name, valid, 'Valid')}]);
 }

@@ -8,7 +8,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import {Mistake, NotModelled} from '../faults/_fault.ts';
-import {groupTarget} from '../faults/_named-targets.ts';
+import {groupTargets} from '../faults/_named-targets.ts';
 import {isNamedSelector, isVaryingSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {Effect} from '../interface/effect.types.ts';
@@ -16,6 +16,7 @@ import {devicesWithPowerEffects, effectiveDevice} from '../interface/effective.t
 import {type Aim, atStep, Refused, resolveAt, targetsOf, Unanswerable} from './aim.ts';
 import type {PlannedAction, PlannedFault} from './plan.types.ts';
 import type {Step} from './scenario.types.ts';
+import {devicesOfTargets} from '../faults/_effects.ts';
 
 export function planFaultStep(
 	step: Extract<Step, {kind: 'fault'}>,
@@ -108,14 +109,14 @@ function sidesOf(step: Extract<Step, {kind: 'fault' | 'ramp'}>, aim: Aim): reado
 	const written = step.nested ?? step.targets;
 	return written.flatMap(entry => {
 		const targets = [entry].flat().flatMap(text => resolveAt(text, step, aim));
-		const devices = uniq(targets.flatMap(target => target.devices));
+		const devices = devicesOfTargets(targets);
 		if (typeof entry !== 'string') {
 			const names = nameRanges(targets.map(({name}) => name));
-			return groupTarget(network, `[${names.join(', ')}]`, devices);
+			return groupTargets(network, `[${names.join(', ')}]`, devices);
 		}
 		const isRange = isNamedSelector(entry) && targets.every(({kind}) => kind === 'node');
 		const isAll = written.length === 1 && isSubset(devices, nodesOf(network));
-		return isRange && !isAll ? groupTarget(network, entry.replace(/^.*:/, ''), devices) : targets;
+		return isRange && !isAll ? groupTargets(network, entry.replace(/^.*:/, ''), devices) : targets;
 	});
 }
 

@@ -15,6 +15,8 @@ import {SPLIT_BRAIN_TEST, STORAGE_APART} from '../interface/stored-words.ts';
 import type {PlannedRun} from './plan.types.ts';
 import type {Scenario, Step} from './scenario.types.ts';
 import {findShippedScenario, SHARED_CABLE_RUN, SPLIT_BRAIN_PARTITIONS} from './suite.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {listCutCables} from '../interface/effect-lists.ts';
 
 type Planner = {
 	readonly network: Network;
@@ -125,9 +127,7 @@ function planWithQdevice(
 
 /** Whether the run leaves each node its path to the QDevice. A detour does not count, because a bond may stay on a silent cable. */
 function sparesQdevice(network: Network, {refusal, steps}: PlannedRun, address: string): boolean {
-	const cables = steps
-		.flatMap(step => (step.kind === 'fault' ? step.fault.effects : []))
-		.flatMap(effect => (effect.kind === 'cut' ? effect.cable : []));
+	const cables = listCutCables(ofKind(steps, 'fault').flatMap(({fault}) => fault.effects));
 	const paths = memberIds(network).flatMap(from => pathTo(network, {from, address}) ?? []);
 	return (
 		refusal === null &&

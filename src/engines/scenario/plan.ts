@@ -2,6 +2,8 @@
  * Plans the runs of scenarios on a network. Selectors become targets, faults become effects, and `each` becomes one
  * run per target.
  */
+import {intersection} from 'es-toolkit/array';
+
 import {intersects, pushAll} from '../../core/lists.ts';
 import {RingproofError, invalidInput, type Problem} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
@@ -17,13 +19,14 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {
 	type Aim,
+	type AimedStep,
 	atStep,
 	hitDevices,
-	withStepPlace,
 	Refused,
 	resolveAt,
 	targetsOf,
 	Unanswerable,
+	withStepPlace,
 } from './aim.ts';
 import {containersOf, placedNodes, planRunStep} from './commands/plan-commands.ts';
 import {findConfigFlaw, type ConfigEdit} from './config/config-file.ts';
@@ -38,6 +41,9 @@ import {plannedProbes, ringsOf} from './planned-probes.ts';
 import {pickTargets, pickedName, type Picked} from './picked-targets.ts';
 import type {PlannedAction, PlannedRun, PlannedStep} from './plan.types.ts';
 import type {ProbeSpec, Scenario, Step} from './scenario.types.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {devicesOfTargets} from '../faults/_effects.ts';
+import {conflictOfKeys, selectorsOf} from './cross-step-checks.ts';
 
 export type RunPlanOptions = {
 	readonly network: Network;
@@ -154,14 +160,16 @@ function planRun(aim: Aim): PlannedRun {
 		);
 		const changes = changesConfig(scenario) ? changesOf(steps, aim) : undefined;
 		const {expectAfterRepair: expected} = scenario;
-		const step = {kind: 'expect', atMs: null, afterMs: 0, path: ['expectAfterRepair']} as const;
+
 		return {
 			...named,
 			startNodes: startNodes.filter(node => changes?.first.nodes.includes(node) ?? true),
 			steps,
 			...(aim.compose && {compose: aim.compose}),
 			...(changes && {changes}),
-			...(expected !== null && {expectAfterRepair: expectationOf({...step, expected}, aim)}),
+			...(expected !== null && {
+				expectAfterRepair: expectationOf({path: ['expectAfterRepair'], expected}, aim),
+			}),
 		};
 	} catch (error) {
 		if (error instanceof Refused) {
@@ -239,11 +247,10 @@ function planRampStep(step: Extract<Step, {kind: 'ramp'}>, index: number, aim: A
 }
 
 function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {
-	// `configBefore` is no step. This stand-in only gives its errors a path.
-	const head = {kind: 'heal', id: '', atMs: null, afterMs: 0, path: ['configBefore']} as const;
+	const head = {path: ['configBefore']};
 	const cluster = changeableCluster(aim);
 	const before = editOf(aim.scenario.configBefore ?? {}, head, aim);
-	const edits = steps.flatMap(step => (step.kind === 'config' ? step.edit : []));
+	const edits = ofKind(steps, 'config').map(({edit}) => edit);
 	const absent = findAbsentPart(cluster, before, edits);
 	if (absent !== undefined) {
 		throw new Unanswerable(
@@ -254,11 +261,7 @@ function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {
 	const flaw = findConfigFlaw(changes.first);
 	if (flaw !== null) {
 		const message = `corosync would not start with this configuration, since ${flaw}.`;
-		throw atStep(head, aim, {
-			code: 'conflicting-keys',
-			message,
-			remedy: 'Begin with one that runs.',
-		});
+		throw atStep(head, aim, conflictOfKeys(message, 'Begin with one that runs.'));
 	}
 	return changes;
 }
@@ -273,14 +276,17 @@ function changeableCluster({network: {cluster}}: Aim): Cluster {
 	return cluster;
 }
 
-function editOf(written: WrittenEdit, step: Step, aim: Aim): ConfigEdit {
+function editOf(written: WrittenEdit, step: Pick<Step, 'path'>, aim: Aim): ConfigEdit {
 	const membersOf = (targets: readonly string[]) => membersAmong({...step, targets}, aim);
 	return withStepPlace(step, aim, () =>
 		planEdit(written, {network: aim.network, cluster: changeableCluster(aim), membersOf}),
 	);
 }
 
-function expectationOf(step: Extract<Step, {kind: 'expect'}>, aim: Aim): Expectation {
+function expectationOf(
+	step: Pick<Extract<Step, {kind: 'expect'}>, 'path' | 'expected'>,
+	aim: Aim,
+): Expectation {
 	const devicesOf = (selector: string, words?: readonly string[]): readonly DeviceId[] =>
 		targetsOf({...step, targets: [selector]}, {...aim, words}).flatMap(({devices}) => devices);
 	const hit = hitDevices(aim);
@@ -296,7 +302,7 @@ function expectationOf(step: Extract<Step, {kind: 'expect'}>, aim: Aim): Expecta
 }
 
 /** The moment of a step, as reports name it. */
-function momentOf({path}: Step): string {
+function momentOf({path}: Pick<Step, 'path'>): string {
 	const [word, index] = path;
 	return word === 'steps'
 		? `step ${Number(index) + 1}`
@@ -314,15 +320,11 @@ function startNodesOf(aim: Aim): readonly DeviceId[] {
 	if (startCluster === 'none') {
 		return [];
 	}
-	const step = {kind: 'cluster', action: 'start', targets: startCluster} as const;
-	return membersAmong({...step, atMs: null, afterMs: 0, path: ['startCluster']}, aim);
+	return membersAmong({targets: startCluster, path: ['startCluster']}, aim);
 }
 
-function membersAmong(
-	step: Step & {readonly targets: readonly string[]},
-	aim: Aim,
-): readonly DeviceId[] {
-	const wanted = new Set(targetsOf(step, aim).flatMap(({devices}) => devices));
+function membersAmong(step: AimedStep, aim: Aim): readonly DeviceId[] {
+	const wanted = devicesOfTargets(targetsOf(step, aim));
 	if (aim.network.cluster === null) {
 		throw new Refused('The scenario starts or stops corosync; the design has none.');
 	}
@@ -335,7 +337,7 @@ function membersAmong(
 	if (outsider !== undefined) {
 		throw new Unanswerable(`No corosync runs at "${outsider.selector}".`);
 	}
-	const nodes = members.filter(device => wanted.has(device));
+	const nodes = intersection(members, wanted);
 	if (nodes.length === 0) {
 		throw new Refused('No corosync runs at the step’s targets.');
 	}
@@ -366,8 +368,4 @@ function probesOf(probe: ProbeSpec, step: Step, aim: Aim): readonly Probe[] {
 		});
 	}
 	return plannedProbes({...probe, kind}, aim.network);
-}
-
-function selectorsOf(step: Step): readonly string[] {
-	return 'targets' in step ? step.targets : [];
 }

@@ -4,6 +4,7 @@ import type {Probe, ProbePath} from '../interface/probe.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {ProbeSpec} from './scenario.types.ts';
 import {sendingLinks} from '../../model/workload/traffic/round-trips.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
 
 /**
  * The most round trips on one path, over all pairs. The lab makes 2000 a second, so this takes half a minute. Eight
@@ -52,7 +53,7 @@ function pathsOf(
 			: ringsOf(network);
 	}
 	// Nodes cannot probe the underlay of a tunnel that runs between their firewalls.
-	const tunnelEnds = network.overlays.flatMap(({members}) => members.map(({device}) => device));
+	const tunnelEnds = network.overlays.flatMap(({members}) => devicesOfEnds(members));
 	const hasTunnel = network.cluster.members.some(({device}) => tunnelEnds.includes(device));
 	return path === 'underlay' && !hasTunnel ? [] : [path];
 }

@@ -9,6 +9,9 @@ import type {Agenda} from './agenda.ts';
 import type {MeshWatch} from './mesh-rest.ts';
 import type {MigrationWaits} from './migration-waits.ts';
 import {failoverMsOf, GUESTS_MS, type Quietness} from './patience.ts';
+import {isFaultStart} from '../interface/events.ts';
+import {groupBy} from '../../core/group-by.ts';
+import {hasKind, ofKind} from '../../core/of-kind.ts';
 
 type Quiet = {
 	readonly engine: Engine;
@@ -91,7 +94,7 @@ async function untilUnstuck(
 		if (stuckUntilMs(events) === null) {
 			return outcome;
 		}
-		if (events.some(({kind}) => kind === 'membership')) {
+		if (hasKind(events, 'membership')) {
 			return untilQuiet(quiet, wait, cutLimitMs(quiet, wait, limitMs));
 		}
 	}
@@ -179,13 +182,10 @@ function isFlapping({history, nowMs}: Engine, fromMs: number): boolean {
 		return false;
 	}
 	const sinceMs = nowMs() - GUESTS_MS;
-	const counts = new Map<string, number>();
-	for (const event of history().slice(history().findLastIndex(({atMs}) => atMs < sinceMs) + 1)) {
-		if (event.kind === 'membership') {
-			counts.set(event.node, (counts.get(event.node) ?? 0) + 1);
-		}
-	}
-	return [...counts.values()].some(count => count > MEMBERSHIPS_MAX);
+	const recent = history().slice(history().findLastIndex(({atMs}) => atMs < sinceMs) + 1);
+	return [...groupBy(ofKind(recent, 'membership'), ({node}) => node).values()].some(
+		({length}) => length > MEMBERSHIPS_MAX,
+	);
 }
 
 const CHANGE_KINDS: readonly HistoryEvent['kind'][] = [
@@ -227,4 +227,4 @@ function formingMs({history, nowMs}: Engine, quietMs: number): number {
 }
 
 const startsMulticastBlock = (event: HistoryEvent): boolean =>
-	event.kind === 'fault' && event.action === 'start' && event.effects.some(blocksMulticast);
+	isFaultStart(event) && event.effects.some(blocksMulticast);

@@ -3,8 +3,7 @@ import * as z from 'zod';
 
 import {pushAll} from '../../core/lists.ts';
 import type {Problem} from '../../core/errors.ts';
-import {suggest} from '../../core/nearest.ts';
-import type {PlaceOf} from '../../core/places.ts';
+import type {DocumentPath, PlaceOf} from '../../core/places.ts';
 import {checkShape} from '../../core/shape.ts';
 import {impairmentHint, SCENARIO_HINTS} from './key-hints.ts';
 import type {ProbePath} from '../interface/probe.types.ts';
@@ -25,8 +24,11 @@ import {
 	stopStepSchema,
 	waitStepSchema,
 } from './schema.ts';
-import {expectsNothing} from './cross-step-checks.ts';
+import {expectsNothing, problemAt} from './cross-step-checks.ts';
 import {suggestFaults} from './nearest-faults.ts';
+import {memoize} from '../../core/memoize.ts';
+import {isMapping} from '../../core/ranges.ts';
+import {unknownNameProblem} from '../faults/_unknown-name.ts';
 
 export type ReadStep = {
 	/** The step, or `null` if its mistakes make it unreadable. */
@@ -41,35 +43,81 @@ type Reading = {
 	readonly problems: Problem[];
 };
 
-const ACTIONS = [
-	'fault',
-	'ramp',
-	'heal',
-	'wait',
-	'probe',
-	'startCluster',
-	'stopCluster',
-	'editConfig',
-	'reloadCorosync',
-	'restartCorosync',
-	'run',
-	'expect',
-] as const;
+/** Makes the reader of an action from its schema, and from what becomes of the valid keys. */
+const reader =
+	<S extends z.ZodType>(schema: S, make: (value: z.output<S>, reading: Reading) => Action) =>
+	(reading: Reading): Step | null =>
+		validateStep(reading, schema, value => make(value, reading));
+
+const READERS = {
+	fault: readFault,
+	ramp: readRamp,
+	heal: reader(healStepSchema, ({heal}) => ({kind: 'heal', id: heal})),
+	wait: reader(waitStepSchema, ({wait, limit}) => ({
+		kind: 'wait',
+		until: typeof wait === 'number' ? {durationMs: wait} : wait,
+		limitMs: limit ?? null,
+	})),
+	probe: reader(probeStepSchema, ({probe, ...rest}) => ({
+		kind: 'probe',
+		probe: probeSpec({kind: probe, ...rest}),
+	})),
+	startCluster: reader(startStepSchema, step => ({
+		kind: 'cluster',
+		action: 'start',
+		targets: step.startCluster,
+	})),
+	stopCluster: reader(stopStepSchema, step => ({
+		kind: 'cluster',
+		action: 'stop',
+		targets: step.stopCluster,
+	})),
+	editConfig: reader(editConfigStepSchema, ({editConfig, file, target = []}) => ({
+		kind: 'config',
+		edit: editConfig,
+		file,
+		targets: target,
+	})),
+	reloadCorosync: reader(reloadStepSchema, step => ({
+		kind: 'corosync',
+		action: 'reload',
+		targets: step.reloadCorosync,
+	})),
+	restartCorosync: reader(restartStepSchema, step => ({
+		kind: 'corosync',
+		action: 'restart',
+		targets: step.restartCorosync,
+	})),
+	run: reader(runStepSchema, ({within, background, id, ...command}) => ({
+		kind: 'run',
+		command,
+		limitMs: within ?? null,
+		isBackground: background,
+		id: id ?? null,
+	})),
+	expect: reader(expectStepSchema, ({expect}, {problems, index, placeOf}) => {
+		if (problems.length === 0) {
+			problems.push(...expectsNothing(expect, ['steps', index], placeOf));
+		}
+		return {kind: 'expect', expected: expect};
+	}),
+};
+
+const ACTIONS = Object.keys(READERS) as (keyof typeof READERS)[];
 
 export function readStep(written: unknown, index: number, placeOf: PlaceOf): ReadStep {
-	if (typeof written !== 'object' || written === null || Array.isArray(written)) {
+	if (!isMapping(written)) {
 		// The schema of the whole document has already reported this.
 		return {step: null, problems: []};
 	}
 	const reading = {
-		written: resolveAliases(written as Reading['written']),
+		written: resolveAliases(written),
 		index,
 		placeOf,
 		problems: [],
 	};
 	const word = actionOf(reading);
-	const step =
-		word === null ? null : isChange(word) ? readChange(reading, word) : readAction(reading, word);
+	const step = word === null ? null : READERS[word](reading);
 	return {step, problems: reading.problems};
 }
 
@@ -93,86 +141,6 @@ function resolveAliases(written: Reading['written']): Reading['written'] {
 		...(fault !== undefined && {fault}),
 		...(node !== undefined && {target: `node:${node}`}),
 	};
-}
-
-type ActionWord = (typeof ACTIONS)[number];
-type ChangeWord = 'editConfig' | `${'reload' | 'restart'}Corosync`;
-
-const isChange = (word: ActionWord): word is ChangeWord =>
-	word === 'editConfig' || word.endsWith('Corosync');
-
-function readAction(reading: Reading, word: Exclude<ActionWord, ChangeWord>): Step | null {
-	switch (word) {
-		case 'fault':
-			return readFault(reading);
-		case 'ramp':
-			return readRamp(reading);
-		case 'heal':
-			return validateStep(reading, healStepSchema, ({heal}) => ({kind: 'heal', id: heal}));
-		case 'wait':
-			return validateStep(reading, waitStepSchema, ({wait, limit}) => ({
-				kind: 'wait',
-				until: typeof wait === 'number' ? {durationMs: wait} : wait,
-				limitMs: limit ?? null,
-			}));
-		case 'probe':
-			return validateStep(reading, probeStepSchema, ({probe, ...rest}) => ({
-				kind: 'probe',
-				probe: probeSpec({kind: probe, ...rest}),
-			}));
-		case 'startCluster':
-			return validateStep(reading, startStepSchema, ({startCluster}) => ({
-				kind: 'cluster',
-				action: 'start',
-				targets: startCluster,
-			}));
-		case 'stopCluster':
-			return validateStep(reading, stopStepSchema, ({stopCluster}) => ({
-				kind: 'cluster',
-				action: 'stop',
-				targets: stopCluster,
-			}));
-		case 'run':
-			return validateStep(reading, runStepSchema, ({within, background, id, ...command}) => ({
-				kind: 'run',
-				command,
-				limitMs: within ?? null,
-				isBackground: background,
-				id: id ?? null,
-			}));
-		case 'expect':
-			return validateStep(reading, expectStepSchema, ({expect}) => {
-				const isRead = reading.problems.length === 0;
-				reading.problems.push(
-					...(isRead ? expectsNothing(expect, ['steps', reading.index], reading.placeOf) : []),
-				);
-				return {kind: 'expect', expected: expect};
-			});
-	}
-}
-
-function readChange(reading: Reading, word: ChangeWord): Step | null {
-	switch (word) {
-		case 'editConfig':
-			return validateStep(reading, editConfigStepSchema, ({editConfig, file, target = []}) => ({
-				kind: 'config',
-				edit: editConfig,
-				file,
-				targets: target,
-			}));
-		case 'reloadCorosync':
-			return validateStep(reading, reloadStepSchema, ({reloadCorosync}) => ({
-				kind: 'corosync',
-				action: 'reload',
-				targets: reloadCorosync,
-			}));
-		case 'restartCorosync':
-			return validateStep(reading, restartStepSchema, ({restartCorosync}) => ({
-				kind: 'corosync',
-				action: 'restart',
-				targets: restartCorosync,
-			}));
-	}
 }
 
 /** Returns the step's action key. In a ramp, `probe` is a parameter and not a second action. */
@@ -224,11 +192,15 @@ function readRamp(reading: Reading): Step | null {
 		const {target, parameter, values, hold, confirm, probe, id} = written;
 		const names = Object.keys(fault.params.shape);
 		if (!names.includes(parameter)) {
-			report(reading, ['parameter'], {
-				code: 'unknown-name',
-				message: `The fault "${fault.kind}" has no parameter "${parameter}".`,
-				remedy: suggest(parameter, names, 'Valid'),
-			});
+			report(
+				reading,
+				['parameter'],
+				unknownNameProblem(
+					`The fault "${fault.kind}" has no parameter "${parameter}".`,
+					parameter,
+					names,
+				),
+			);
 			return null;
 		}
 		return {
@@ -280,16 +252,11 @@ function faultNamed(reading: Reading, word: 'fault' | 'ramp'): Fault | null {
 
 type Timed = {readonly at?: number | undefined; readonly after?: number | undefined};
 
-/** A cache of wrapper schemas. zod takes longer to compile one than to validate many steps with it. */
-const schemasUnderKey = new WeakMap<z.ZodType, Map<string, z.ZodType>>();
+/** zod takes longer to compile a schema than to validate many steps with it, so the wrappers are kept. */
+const wrappersOf = memoize<z.ZodType, Record<string, z.ZodType>>(() => ({}));
 
-function underKey(key: string, schema: z.ZodType): z.ZodType {
-	const known = schemasUnderKey.get(schema) ?? new Map<string, z.ZodType>();
-	schemasUnderKey.set(schema, known);
-	const made = known.get(key) ?? z.strictObject({[key]: schema});
-	known.set(key, made);
-	return made;
-}
+const underKey = (key: string, schema: z.ZodType): z.ZodType =>
+	(wrappersOf(schema)[key] ??= z.strictObject({[key]: schema}));
 
 /** Validates a step against its schema. Messages refer to it by number, as in `step 3`. */
 function validateStep<S extends z.ZodType>(
@@ -337,7 +304,6 @@ function probeSpec(written: {
 		: {kind, path: path as ProbePath | 'rings', count, intervalMs: interval};
 }
 
-function report(reading: Reading, path: readonly (string | number)[], problem: Problem): void {
-	const place = reading.placeOf(['steps', reading.index, ...path]);
-	reading.problems.push(place === undefined ? problem : {...problem, place});
+function report({problems, placeOf, index}: Reading, path: DocumentPath, problem: Problem): void {
+	problems.push(problemAt(placeOf, ['steps', index, ...path], problem));
 }

@@ -1,4 +1,5 @@
 /** The types of a parsed scenario, whose targets are not yet resolved for a network. */
+import type {z} from 'zod';
 import type {ComparedSide} from '../interface/containers.ts';
 import type {DocumentPath, PlaceOf} from '../../core/places.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
@@ -7,6 +8,7 @@ import type {Fault, FaultRequest, Params} from '../faults/_fault.ts';
 import type {Placement, WrittenCommand} from './commands/command.schema.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
 import type {Expected} from './expect.schema.ts';
+import type {scenarioSchema} from './schema.ts';
 
 export type Scenario = {
 	/** The scenario's name in kebab-case. The ids of its runs start with it. */
@@ -55,16 +57,7 @@ export type Scenario = {
 };
 
 /** The parts that a design must have for a scenario. Without them, the scenario is skipped. */
-export type Needs = {
-	readonly membersMin: number;
-	/** The kind of overlay that is needed, or `any`. It is `null` if none is needed. */
-	readonly overlay: string | null;
-	/** Whether corosync must use a multicast transport. */
-	readonly multicastTransport: boolean;
-	readonly qdevice: boolean;
-	readonly multicastPath?: boolean;
-	readonly guestMachines?: boolean;
-};
+export type Needs = z.output<typeof scenarioSchema>['needs'];
 
 export type Step = {
 	/** When the step happens: `atMs` counts from the start of the steps, and `afterMs` from the end of the previous step. */

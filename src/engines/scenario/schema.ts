@@ -16,12 +16,20 @@ const faultKinds = FAULTS.map(({kind}) => kind);
 const faultId = z
 	.string()
 	.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,40}$/, {error: 'a short name of letters, digits and `-`'})
-	.meta({description: 'A name for a later `heal`.'});
+	.describe('A name for a later `heal`.');
 
 const timing = {
 	at: durationMsSchema('Start at this time, counted from the first step.').optional(),
 	after: durationMsSchema('Start this long after the previous step is done.').optional(),
 };
+
+const stepSchema = <Shape extends z.ZodRawShape>(
+	title: string,
+	description: string,
+	shape: Shape,
+) => z.strictObject({...shape, ...timing}).meta({title, description});
+
+const need = (description: string) => z.boolean().prefault(false).describe(description);
 
 const probeWords = {
 	path: z
@@ -30,11 +38,10 @@ const probeWords = {
 			error: '`rings`, `active-rings`, `ring:0` to `ring:7` or `underlay`',
 		})
 		.prefault('rings')
-		.meta({
-			description:
-				'Which network it probes: all corosync links (`rings`), those in use (`active-rings`), one (`ring:0`), ' +
+		.describe(
+			'Which network it probes: all corosync links (`rings`), those in use (`active-rings`), one (`ring:0`), ' +
 				'or beneath the tunnels (`underlay`). Default: `rings`.',
-		}),
+		),
 	count: wholeNumber('`rtt`: round trips for each pair. Default: 200.', {
 		min: 1,
 		max: SCENARIO_LIMITS.roundTrips,
@@ -44,19 +51,24 @@ const probeWords = {
 	).prefault('5ms'),
 };
 
-const probeKind = z.enum(['rtt', 'multicast', 'mtu', 'quorum', 'names', 'flows']).meta({
-	description:
+const probeKind = z
+	.enum(['rtt', 'multicast', 'mtu', 'quorum', 'names', 'flows'])
+	.describe(
 		'`rtt`: round trips between all pairs. `multicast`: who receives whose. ' +
-		'`mtu`: the largest packet that passes. `quorum`: what each node reports. ' +
-		'`names`: what each server resolves the names in `hosts` to. `flows`: the rate of each flow of a `load`.',
+			'`mtu`: the largest packet that passes. `quorum`: what each node reports. ' +
+			'`names`: what each server resolves the names in `hosts` to. `flows`: the rate of each flow of a `load`.',
+	);
+
+export const probeStepSchema = stepSchema('probe', 'Probes the running network.', {
+	probe: probeKind,
+	...probeWords,
 });
 
-export const probeStepSchema = z
-	.strictObject({probe: probeKind, ...probeWords, ...timing})
-	.meta({title: 'probe', description: 'Probes the running network.'});
-
-export const rampStepSchema = z
-	.strictObject({
+export const rampStepSchema = stepSchema(
+	'ramp',
+	'Injects one fault with several values in turn, and probes at each. ' +
+		'The expectations that follow are judged at its last value, whatever their `within`, and then it ends.',
+	{
 		ramp: z
 			.enum(faultKinds)
 			.meta({title: 'kind of fault', description: 'The fault whose parameter is varied.'}),
@@ -70,7 +82,7 @@ export const rampStepSchema = z
 			)
 			.min(1)
 			.max(SCENARIO_LIMITS.rampValues)
-			.meta({description: 'One after the other, each replacing the previous one.'}),
+			.describe('One after the other, each replacing the previous one.'),
 		hold: durationMsSchema(
 			'Time at each value before the probe. Default: until the cluster has settled.',
 		).prefault('0ms'),
@@ -80,126 +92,112 @@ export const rampStepSchema = z
 		probe: z
 			.strictObject({kind: probeKind, ...probeWords})
 			.optional()
-			.meta({description: 'What to probe at each value.'}),
-		id: faultId.meta({description: 'Its name in the history.'}).optional(),
-		...timing,
-	})
-	.meta({
-		title: 'ramp',
-		description:
-			'Injects one fault with several values in turn, and probes at each. ' +
-			'The expectations that follow are judged at its last value, whatever their `within`, and then it ends.',
-	});
+			.describe('What to probe at each value.'),
+		id: faultId.describe('Its name in the history.').optional(),
+	},
+);
 
-export const healStepSchema = z
-	.strictObject({heal: text('The `id` of an earlier fault.'), ...timing})
-	.meta({title: 'heal', description: 'Ends one fault. The rest end after the last step.'});
+export const healStepSchema = stepSchema(
+	'heal',
+	'Ends one fault. The rest end after the last step.',
+	{heal: text('The `id` of an earlier fault.')},
+);
 
 const WAIT_PHRASE = '`formed`, `settled` or a duration such as `10s`';
 
-export const waitStepSchema = z
-	.strictObject({
-		wait: z
-			.union([z.literal(['formed', 'settled']), durationMsSchema('A fixed time.')], {
-				error: WAIT_PHRASE,
-			})
-			.meta({
-				description:
-					'`formed`: until all nodes have joined and have quorum. ' +
-					'`settled`: until nothing has changed for as long as the cluster’s timers need. ' +
-					'Both first wait for faults with a duration to end. Or a fixed time.',
-			}),
-		limit: durationMsSchema('The longest wait. Default: from the cluster’s timers.').optional(),
-		...timing,
-	})
-	.meta({title: 'wait', description: 'Waits.'});
+export const waitStepSchema = stepSchema('wait', 'Waits.', {
+	wait: z
+		.union([z.literal(['formed', 'settled']), durationMsSchema('A fixed time.')], {
+			error: WAIT_PHRASE,
+		})
+		.describe(
+			'`formed`: until all nodes have joined and have quorum. ' +
+				'`settled`: until nothing has changed for as long as the cluster’s timers need. ' +
+				'Both first wait for faults with a duration to end. Or a fixed time.',
+		),
+	limit: durationMsSchema('The longest wait. Default: from the cluster’s timers.').optional(),
+});
 
-export const startStepSchema = z
-	.strictObject({startCluster: nodeSelectors, ...timing})
-	.meta({title: 'startCluster', description: 'Starts the cluster’s daemons, as at boot.'});
+export const startStepSchema = stepSchema(
+	'startCluster',
+	'Starts the cluster’s daemons, as at boot.',
+	{startCluster: nodeSelectors},
+);
 
-export const stopStepSchema = z
-	.strictObject({stopCluster: nodeSelectors, ...timing})
-	.meta({title: 'stopCluster', description: 'Stops the cluster’s daemons cleanly.'});
+export const stopStepSchema = stepSchema('stopCluster', 'Stops the cluster’s daemons cleanly.', {
+	stopCluster: nodeSelectors,
+});
 
-export const editConfigStepSchema = z
-	.strictObject({
-		editConfig: configEditSchema.meta({
-			description: 'What changes. `config_version` rises by one.',
-		}),
+export const editConfigStepSchema = stepSchema(
+	'editConfig',
+	'Edits corosync.conf. It needs the transport `knet`.',
+	{
+		editConfig: configEditSchema.describe('What changes. `config_version` rises by one.'),
 		file: z
 			.enum(['shared', 'local'])
 			.prefault('shared')
-			.meta({
-				description:
-					'`shared`, the default: the file in /etc/pve, which needs quorum. ' +
+			.describe(
+				'`shared`, the default: the file in /etc/pve, which needs quorum. ' +
 					'It is copied to the nodes of that partition, and they reload. ' +
 					'Without Proxmox VE it is copied to all nodes that have power. ' +
 					'`local`: the targets’ files in /etc/corosync, without a reload.',
-			}),
+			),
 		target: nodeSelectors
-			.meta({
-				description:
-					'Where it is edited. Default: the shared file on a node with quorum, the local files on all listed nodes.',
-			})
+			.describe(
+				'Where it is edited. Default: the shared file on a node with quorum, the local files on all listed nodes.',
+			)
 			.optional(),
-		...timing,
-	})
-	.meta({title: 'editConfig', description: 'Edits corosync.conf. It needs the transport `knet`.'});
+	},
+);
 
-export const reloadStepSchema = z.strictObject({reloadCorosync: nodeSelectors, ...timing}).meta({
-	title: 'reloadCorosync',
-	description:
-		'`corosync-cfgtool -R` on the targets: every node of their partitions reads its own local file.',
-});
+export const reloadStepSchema = stepSchema(
+	'reloadCorosync',
+	'`corosync-cfgtool -R` on the targets: every node of their partitions reads its own local file.',
+	{reloadCorosync: nodeSelectors},
+);
 
-export const restartStepSchema = z.strictObject({restartCorosync: nodeSelectors, ...timing}).meta({
-	title: 'restartCorosync',
-	description: 'Restarts corosync on all targets at once, each with its local file.',
-});
+export const restartStepSchema = stepSchema(
+	'restartCorosync',
+	'Restarts corosync on all targets at once, each with its local file.',
+	{restartCorosync: nodeSelectors},
+);
 
-export const runStepSchema = z
-	.strictObject({
+export const runStepSchema = stepSchema(
+	'run',
+	'Runs a command once, in a container of `compose`. The test fails unless it answers as expected.',
+	{
 		...commandKeys,
 		within: durationMsSchema('The longest time that it may take. Default: 1min.').optional(),
-		background: z.boolean().prefault(false).meta({
-			description:
+		background: z
+			.boolean()
+			.prefault(false)
+			.describe(
 				'Goes on to the next step at once. The test fails if the command fails by itself before the run ends.',
-		}),
-		id: faultId.meta({description: 'A name for a later `expect: {job: NAME}`.'}).optional(),
-		...timing,
-	})
-	.meta({
-		title: 'run',
-		description:
-			'Runs a command once, in a container of `compose`. The test fails unless it answers as expected.',
-	});
+			),
+		id: faultId.describe('A name for a later `expect: {job: NAME}`.').optional(),
+	},
+);
 
-export const expectStepSchema = z
-	.strictObject({
-		expect: expectSchema.meta({description: 'The same keys as in the scenario’s own `expect`.'}),
-		...timing,
-	})
-	.meta({
-		title: 'expect',
-		description: 'Checks these expectations under the faults that are active at this step.',
-	});
+export const expectStepSchema = stepSchema(
+	'expect',
+	'Checks these expectations under the faults that are active at this step.',
+	{
+		expect: expectSchema.describe('The same keys as in the scenario’s own `expect`.'),
+	},
+);
 
 /** Builds the schema of a fault's step from its parameters and the keys that all faults share. */
 export function faultStepSchema(fault: Fault) {
 	const {kind, title, description, params} = fault;
-	return z
-		.strictObject({
-			fault: z.literal(kind),
-			target: targetSchemaOf(fault),
-			...params.shape,
-			id: faultId.optional(),
-			for: durationMsSchema(
-				'Ends after this time. Default: by a `heal` step or after the last step, once the cluster has reacted.',
-			).optional(),
-			...timing,
-		})
-		.meta({title: kind, description: `${title} … ${description}`});
+	return stepSchema(kind, `${title} … ${description}`, {
+		fault: z.literal(kind),
+		target: targetSchemaOf(fault),
+		...params.shape,
+		id: faultId.optional(),
+		for: durationMsSchema(
+			'Ends after this time. Default: by a `heal` step or after the last step, once the cluster has reacted.',
+		).optional(),
+	});
 }
 
 /** The step schema of each fault. They are made once, because zod compiles each of them. */
@@ -216,21 +214,21 @@ const labels = {
 		.max(SCENARIO_NAME_LENGTH_MAX, {
 			error: `a name of at most ${SCENARIO_NAME_LENGTH_MAX} characters`,
 		})
-		.meta({description: 'Its name. Runs are named `NAME:TARGET`. Default: from the file’s name.'}),
+		.describe('Its name. Runs are named `NAME:TARGET`. Default: from the file’s name.'),
 	title: text('The scenario in a few words. Default: its name.'),
 	purpose: text('What it tests.'),
 };
 
 const scenarioWords = {
-	schemaVersion: z.literal([1, 2], {error: '2, or 1 for an older scenario'}).meta({
-		description: 'The version of this format. Write 2.',
-	}),
+	schemaVersion: z
+		.literal([1, 2], {error: '2, or 1 for an older scenario'})
+		.describe('The version of this format. Write 2.'),
 	...z.object(labels).partial().shape,
 	tags: z
 		.array(z.string().regex(/^[a-z0-9-]+$/, {error: 'a word of small letters'}))
 		.max(SCENARIO_LIMITS.tags)
 		.prefault([])
-		.meta({description: 'Keywords.'}),
+		.describe('Keywords.'),
 	needs: z
 		.strictObject({
 			members: wholeNumber('The cluster has at least this many nodes.', {
@@ -238,63 +236,51 @@ const scenarioWords = {
 				max: 100,
 			}).prefault(1),
 			overlay: text('A kind of overlay, such as `openvpn`, or `any`.').optional(),
-			multicastTransport: z
-				.boolean()
-				.prefault(false)
-				.meta({description: 'The cluster’s transport sends to multicast groups.'}),
-			multicastPath: z.boolean().prefault(false).meta({
-				description:
-					'The same, or corosync runs over a tunnel that carries multicast and the design has no virtual IP.',
-			}),
-			qdevice: z.boolean().prefault(false).meta({description: 'The cluster has a QDevice.'}),
-			guestMachines: z
-				.boolean()
-				.prefault(false)
-				.meta({description: 'One of the design’s servers is a guest of another.'}),
+			multicastTransport: need('The cluster’s transport sends to multicast groups.'),
+			multicastPath: need(
+				'The same, or corosync runs over a tunnel that carries multicast and the design has no virtual IP.',
+			),
+			qdevice: need('The cluster has a QDevice.'),
+			guestMachines: need('One of the design’s servers is a guest of another.'),
 		})
 		.prefault({})
-		.meta({description: 'The scenario is skipped for designs that do not meet these.'}),
+		.describe('The scenario is skipped for designs that do not meet these.'),
 	startCluster: z
 		.union([z.literal(['all', 'none']), nodeSelectors], {
 			error: `\`all\`, \`none\` or ${SELECTOR_PHRASE}`,
 		})
 		.prefault('all')
-		.meta({description: 'Which nodes run before the first step. Default: `all`.'}),
+		.describe('Which nodes run before the first step. Default: `all`.'),
 	compose: composeSchema
-		.meta({
-			description:
-				'Starts the services of a compose file on the nodes, before the first step. It needs the live lab.',
-		})
+		.describe(
+			'Starts the services of a compose file on the nodes, before the first step. It needs the live lab.',
+		)
 		.optional(),
 	configBefore: configEditSchema
-		.meta({
-			description:
-				'Where corosync.conf differs from the design before the first step. The same keys as in `editConfig`.',
-		})
+		.describe(
+			'Where corosync.conf differs from the design before the first step. The same keys as in `editConfig`.',
+		)
 		.optional(),
 	designPatch: z
 		.record(z.string(), z.unknown(), {error: 'a mapping with keys of a design'})
-		.meta({
-			description:
-				'Merged into the design, such as a node that exists only until the scenario removes it. `null` removes a key. Such a scenario runs by itself.',
-		})
+		.describe(
+			'Merged into the design, such as a node that exists only until the scenario removes it. `null` removes a key. Such a scenario runs by itself.',
+		)
 		.optional(),
 	recovery: z
 		.enum(['brief', 'full'])
 		.prefault('brief')
-		.meta({
-			description:
-				'How long to wait for recovery at the end: `brief`: as the cluster’s timers need; `full`: ' +
+		.describe(
+			'How long to wait for recovery at the end: `brief`: as the cluster’s timers need; `full`: ' +
 				'also until tunnels have restored their sessions, and reset nodes have booted. The simulator always waits in full.',
-		}),
+		),
 	each: z
 		.enum(['separately', 'in-turn'])
 		.prefault('separately')
-		.meta({
-			description:
-				'`separately`: every target of `each:` gets a run of its own. ' +
+		.describe(
+			'`separately`: every target of `each:` gets a run of its own. ' +
 				'`in-turn`: one run repeats the steps and `expect` for one target after the other, as in a rolling reboot.',
-		}),
+		),
 	seeds: wholeNumber(
 		'Runs the test with this many seeds. All have to pass. `--seeds` overrides it.',
 		{
@@ -305,18 +291,13 @@ const scenarioWords = {
 	failOnHarm: z
 		.boolean()
 		.optional()
-		.meta({
-			description:
-				'What harm that no expectation mentions does to the test. `true`: any harm fails it, such as guests down or nodes reset. ' +
+		.describe(
+			'What harm that no expectation mentions does to the test. `true`: any harm fails it, such as guests down or nodes reset. ' +
 				'`false`: a pass only names the harm. ' +
 				'Default: a split brain fails it, and so does harm that the design’s requirements forbid for that single failure. Other harm is named.',
-		}),
-	expect: expectSchema
-		.optional()
-		.meta({description: 'Expectations after the last step, before any repair.'}),
-	expectAfterRepair: expectSchema
-		.optional()
-		.meta({description: 'Expectations after everything is repaired.'}),
+		),
+	expect: expectSchema.optional().describe('Expectations after the last step, before any repair.'),
+	expectAfterRepair: expectSchema.optional().describe('Expectations after everything is repaired.'),
 };
 
 /** The loader's schema. It accepts any steps, because each is validated later against the schema of its own kind. */
@@ -346,5 +327,5 @@ export const completeScenarioSchema = z.strictObject({
 	steps: z
 		.array(z.union([...faultStepSchemas.values(), ...otherStepSchemas]))
 		.max(SCENARIO_LIMITS.steps)
-		.meta({description: 'What happens, in order.'}),
+		.describe('What happens, in order.'),
 });

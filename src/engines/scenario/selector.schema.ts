@@ -20,7 +20,7 @@ const oneOrList = (selector: z.ZodString) =>
 	z
 		.union([selector, listOf(selector)], {error: SELECTOR_PHRASE})
 		.transform(value => [value].flat())
-		.meta({description: 'The target: a selector, or a list of them.'});
+		.describe('The target: a selector, or a list of them.');
 
 const nodeSelector = selectorLike(NODE_SELECTOR_PATTERN);
 
@@ -34,7 +34,7 @@ const side = z.union([nodeSelector, listOf(nodeSelector)], {error: SELECTOR_PHRA
 const sides = z
 	.union([nodeSelector, listOf(side)], {error: SELECTOR_PHRASE})
 	.transform(value => (typeof value === 'string' ? [value] : value))
-	.meta({description: 'One side, or a list of sides. A side is a selector, or a list of them.'});
+	.describe('One side, or a list of sides. A side is a selector, or a list of them.');
 
 export function targetSchemaOf({accepts, titleOfSides}: Fault) {
 	if (titleOfSides !== undefined) {

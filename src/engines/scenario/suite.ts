@@ -5,6 +5,7 @@ import {SPLIT_BRAIN_TEST} from '../interface/stored-words.ts';
 import {parseScenario} from './load-scenario.ts';
 import type {Scenario} from './scenario.types.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
 
 /**
  * The default suite. Scenarios that need a healthy network come first, then single failures, and last the slow or
@@ -120,10 +121,8 @@ export function findShippedScenario(name: string): Scenario {
 const shipped = new Map<string, Scenario>();
 
 function shippedScenario(name: string): Scenario {
-	const scenario = shipped.get(name) ?? {
+	return getOrCreate(shipped, name, () => ({
 		...parseScenario(SHIPPED_TEXTS.get(name) ?? '', `scenarios/${name}.yaml`),
 		source: name,
-	};
-	shipped.set(name, scenario);
-	return scenario;
+	}));
 }

@@ -19,7 +19,8 @@ import {settleFrames} from './net/frames.ts';
 import {noteReports} from './net/gates.ts';
 import {holdMlagPorts} from './switching/mlag.ts';
 import {noticeLinks} from './switching/switching.ts';
-import {activeEffects, type World} from './world.ts';
+import {activeEffects, isPowered, type World} from './world.ts';
+import {hasKind} from '../../core/of-kind.ts';
 
 export function applyEffects(world: World, id: string, effects: readonly Effect[]): void {
 	change(world, () => {
@@ -54,7 +55,7 @@ function change(world: World, edit: () => void): void {
 		noticeLinks(world);
 		updateLoad(world);
 	});
-	if (touched.some(({kind}) => kind === 'swap')) {
+	if (hasKind(touched, 'swap')) {
 		setPlugs(world.fabric, after);
 	}
 	setLines(world.fabric, after, world.nowMs);
@@ -68,8 +69,7 @@ function change(world: World, edit: () => void): void {
 	noticeLinks(world);
 	for (const target of daemonTargets(touched)) {
 		// A host that a watchdog has reset is off without any effect saying so. Its boot starts its daemons.
-		const isPowered = world.hosts.get(target.device)?.device.powered === true;
-		if (isPowered && effectiveDevice(target.device, after) === 'running') {
+		if (isPowered(world, target.device) && effectiveDevice(target.device, after) === 'running') {
 			changeDaemonState(world, target, {
 				from: effectiveDaemon(target, before),
 				to: effectiveDaemon(target, after),

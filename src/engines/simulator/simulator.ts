@@ -71,18 +71,9 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 		processes: session.processes,
 		resetsDueMs: () => resetsDueMs(session),
 		lacks: () => Promise.resolve(findUnsupportedInSimulator(options.network, options.captures)),
-		up: () =>
-			asPromise(() => {
-				bringUpSimulation(session);
-			}),
-		startCluster: nodes =>
-			asPromise(() => {
-				startCluster(session, nodes);
-			}),
-		stopCluster: nodes =>
-			asPromise(() => {
-				stopCluster(session, nodes);
-			}),
+		up: () => asPromise(() => bringUpSimulation(session)),
+		startCluster: nodes => asPromise(() => startCluster(session, nodes)),
+		stopCluster: nodes => asPromise(() => stopCluster(session, nodes)),
 		corosyncFiles: simulatedCorosyncFiles(session),
 		nowMs: () => world.nowMs,
 		apply: (id, effects) =>
@@ -102,10 +93,7 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 				});
 			}),
 		waitFor: (condition, limitMs) => asPromise(() => waitFor(world, condition, limitMs)),
-		pass: durationMs =>
-			asPromise(() => {
-				passSimulatedTime(world, durationMs);
-			}),
+		pass: durationMs => asPromise(() => passSimulatedTime(world, durationMs)),
 		probe: probe => asPromise(() => runSimulatedProbe(contextOf(session), probe)),
 		limitJoins: count => {
 			world.pace.joinsMax = count;

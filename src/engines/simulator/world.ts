@@ -149,3 +149,6 @@ export function activeEffects(world: World): readonly Effect[] {
 export function simulatedHostOf({hosts}: World, device: DeviceId): Host {
 	return hosts.get(device) ?? bug(`${device} is no server`);
 }
+
+export const isPowered = ({hosts}: World, server: DeviceId): boolean =>
+	hosts.get(server)?.device.powered === true;

@@ -9,11 +9,13 @@ import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import {rowSchema} from '../../outcome/row.schema.ts';
 import {USERS_BASES} from '../impact/users-summary.ts';
 import {consequenceSchema} from '../../outcome/outcome.schema.ts';
+import {amountSchema, countSchema, textsSchema} from '../../engines/interface/parts.schema.ts';
+import {CLUSTER_OUTCOMES} from '../../outcome/forecast/model/cluster-outcome.ts';
 
 export const EXPLORATION_SCHEMA_VERSION = 2;
 
 const outcomeSchema = z
-	.enum(['whole', 'reduced', 'unsettled', 'lost', 'split'])
+	.enum(CLUSTER_OUTCOMES)
 	.describe(
 		'whole: all nodes that still run are quorate together. reduced: some are cut off, the others go on. ' +
 			'unsettled: membership never settles. lost: no quorum. split: two parts are quorate.',
@@ -25,63 +27,58 @@ const eventSchema = z
 	.enum(['no-quorum', 'split-brain', 'storage-lost', 'storage-split', 'service-down'])
 	.describe('What a set of failures brings about.');
 
-const idsSchema = z.array(z.string());
+const boundsSchema = z.object({lower: z.number(), upper: z.number()});
 
 const elementSchema = z.object({
 	id: z.string().describe('Such as `server:a`, `cable:c1/aToB`, `daemon:a/corosync`.'),
 	kind: z.string(),
 	title: z.string(),
 	mtbfMs: z.number().positive().nullable().describe('Mean time to failure; null: nobody gave one.'),
-	mttrMs: z.number().nonnegative().nullable().describe('Mean time to repair.'),
+	mttrMs: amountSchema.nullable().describe('Mean time to repair.'),
 	reliabilitySource: z.string().nullable(),
 });
 
-const simulatedSchema = z.object({
-	elements: idsSchema.describe('In the order in which they failed.'),
+export const simulatedSchema = z.object({
+	elements: textsSchema.describe('In the order in which they failed.'),
 	forecast: outcomeSchema.describe('The forecast.'),
 	outcome: outcomeSchema.describe('Once settled, with all of them down.'),
-	overlapMs: z
-		.number()
-		.nonnegative()
-		.describe('The longest time that two parts without a common node were quorate at once.'),
+	overlapMs: amountSchema.describe(
+		'The longest time that two parts without a common node were quorate at once.',
+	),
 	isOverlapLasting: z
 		.boolean()
 		.describe(
 			'Whether that is a split brain by the rule of the check `split-brain-never`. Absent without an overlap.',
 		)
 		.optional(),
-	outageMs: z
-		.number()
-		.nonnegative()
-		.describe('The longest time without a working, quorate membership.'),
-	outageAfterRepairMs: z.number().nonnegative(),
+	outageMs: amountSchema.describe('The longest time without a working, quorate membership.'),
+	outageAfterRepairMs: amountSchema,
 	isWholeAgain: z.boolean().describe('One quorate membership of all after the repair.'),
-	restoredMs: z.number().nonnegative().nullable().describe('From the repair to that membership.'),
-	storesLost: idsSchema.describe('Stores that no node could use in the end.'),
-	storesSplit: idsSchema.describe('Stores whose copies contradicted each other, repair included.'),
+	restoredMs: amountSchema.nullable().describe('From the repair to that membership.'),
+	storesLost: textsSchema.describe('Stores that no node could use in the end.'),
+	storesSplit: textsSchema.describe(
+		'Stores whose copies contradicted each other, repair included.',
+	),
 	services: z
 		.array(
 			z.object({
 				service: z.string(),
-				awayMs: z
-					.number()
-					.nonnegative()
-					.describe(
-						'The longest time that no server ran it, from the first failure to the repair.',
-					),
+				awayMs: amountSchema.describe(
+					'The longest time that no server ran it, from the first failure to the repair.',
+				),
 				isBack: z
 					.boolean()
 					.describe(
 						'It runs in the end, while all failures last; its memory and disk are forecast.',
 					),
-				twiceMs: z.number().nonnegative().describe('The longest time on several servers at once.'),
+				twiceMs: amountSchema.describe('The longest time on several servers at once.'),
 			}),
 		)
 		.default([])
 		.describe(
 			'What the simulated HA manager made of the guests that it moves; empty: not simulated, or there are none.',
 		),
-	resets: idsSchema.default([]).describe('Servers that their watchdog reset meanwhile.'),
+	resets: textsSchema.default([]).describe('Servers that their watchdog reset meanwhile.'),
 });
 
 const samplingSchema = z
@@ -100,7 +97,7 @@ const samplingSchema = z
 const cutSetSchema = z.object({
 	event: eventSchema,
 	subject: z.string().nullable().describe('The storage or guest; null: the cluster.'),
-	elements: idsSchema.describe('Failing together they bring it about; no part of them does.'),
+	elements: textsSchema.describe('Failing together they bring it about; no part of them does.'),
 	evidence: evidenceSchema,
 });
 
@@ -112,16 +109,12 @@ const weakPointSchema = z.object({
 	status: rowSchema.shape.status.optional(),
 	reason: rowSchema.shape.reason.optional(),
 	holdsEverything: z.boolean().describe('It takes down every node: no cluster survives it.'),
-	minutesPerYear: z
-		.number()
-		.nonnegative()
+	minutesPerYear: amountSchema
 		.nullable()
 		.describe(
 			'Expected minutes a year without quorum because of it alone; null: it has no failure rate, or quorum is kept.',
 		),
-	outageMinutesPerYear: z
-		.number()
-		.nonnegative()
+	outageMinutesPerYear: amountSchema
 		.nullable()
 		.describe(
 			'Expected minutes a year until it is repaired, where quorum, storage or guests are lost that long; null: it has no failure rate, or nothing is.',
@@ -129,19 +122,19 @@ const weakPointSchema = z.object({
 });
 
 const availabilitySchema = z.object({
-	minutesPerYear: z.object({lower: z.number(), upper: z.number()}),
-	availability: z.object({lower: z.number(), upper: z.number()}),
+	minutesPerYear: boundsSchema,
+	availability: boundsSchema,
 	standstillMinutesPerYear: z
 		.number()
 		.describe('Of these: while so much is broken that there is no quorum.'),
 	transitionMinutesPerYear: z
 		.number()
 		.describe('Of these: while the cluster answers to a failure or a repair that it survives.'),
-	lossesPerYear: z.number().nonnegative(),
-	meanTimeToLossYears: z.number().nonnegative().nullable(),
-	unratedElements: idsSchema.describe('They fail without a rate, and are left out.'),
+	lossesPerYear: amountSchema,
+	meanTimeToLossYears: amountSchema.nullable(),
+	unratedElements: textsSchema.describe('They fail without a rate, and are left out.'),
 	method: z.string(),
-	assumptions: z.array(z.string()),
+	assumptions: textsSchema,
 	longRun: z
 		.object({
 			years: z.number(),
@@ -154,12 +147,10 @@ const availabilitySchema = z.object({
 
 const guestDowntimeSchema = z.object({
 	guests: z.int().positive().describe('How many the design has.'),
-	worstGuests: z.array(z.string()).describe('Those with the longest expected downtime.'),
-	minutesPerYear: z
-		.object({lower: z.number(), upper: z.number()})
-		.describe(
-			'Of the worst guest: outages, failovers, stalls and a lost way to its users. The upper bound counts any two failures at once as an outage.',
-		),
+	worstGuests: textsSchema.describe('Those with the longest expected downtime.'),
+	minutesPerYear: boundsSchema.describe(
+		'Of the worst guest: outages, failovers, stalls and a lost way to its users. The upper bound counts any two failures at once as an outage.',
+	),
 	meanMinutesPerYear: z.number().describe('The lower bound, averaged over all guests.'),
 	causes: z
 		.array(z.object({failure: z.string(), minutesPerYear: z.number()}))
@@ -173,13 +164,10 @@ const guestDowntimeSchema = z.object({
 const workloadSchema = z.object({
 	event: eventSchema,
 	subject: z.string(),
-	minutesPerYear: z
-		.object({lower: z.number(), upper: z.number()})
+	minutesPerYear: boundsSchema
 		.nullable()
 		.describe('While a set of failures that brings it about lasts; null: no rates.'),
-	answeringMinutesPerYear: z
-		.number()
-		.nonnegative()
+	answeringMinutesPerYear: amountSchema
 		.nullable()
 		.default(null)
 		.describe(
@@ -191,7 +179,7 @@ const workloadSchema = z.object({
 });
 
 const scheduleEventSchema = z.object({
-	atMs: z.number().nonnegative(),
+	atMs: amountSchema,
 	forMs: z.number().positive().nullable().describe('null: until all faults end.'),
 	fault: z.string(),
 	target: z.string(),
@@ -207,10 +195,10 @@ const violationSchema = z.object({
 		'quorum-overlap-never',
 	]),
 	title: z.string(),
-	schedule: z.int().nonnegative().describe('Which of the random schedules it was shrunk from.'),
+	schedule: countSchema.describe('Which of the random schedules it was shrunk from.'),
 	eventsBefore: z.int().positive(),
 	events: z.array(scheduleEventSchema).describe('The shortest schedule that still fails.'),
-	figureMs: z.number().nonnegative().describe('How long it lasted.'),
+	figureMs: amountSchema.describe('How long it lasted.'),
 	sameOnOtherSeeds: z.object({failed: z.int(), tried: z.int()}),
 	withLongerFaults: z
 		.boolean()
@@ -229,10 +217,10 @@ const violationSchema = z.object({
 });
 
 const randomSchema = z.object({
-	schedules: z.int().nonnegative(),
+	schedules: countSchema,
 	violating: z.record(z.string(), z.int()).describe('Schedules that violated a property.'),
 	violations: z.array(violationSchema),
-	schedulesPerMinute: z.number().nonnegative().nullable().describe('null: merged or resumed.'),
+	schedulesPerMinute: amountSchema.nullable().describe('null: merged or resumed.'),
 });
 
 export const explorationSchema = z
@@ -243,13 +231,13 @@ export const explorationSchema = z
 			title: z.string(),
 			file: z.string(),
 			sha256: z.string().regex(/^[0-9a-f]{64}$/),
-			assumptions: z.array(z.string()),
+			assumptions: textsSchema,
 		}),
 		seed: z.number(),
 		depth: z.int().min(1).max(3),
 		simulate: z.enum(['none', 'timed', 'all']),
 		startedAt: z.iso.datetime(),
-		durationMs: z.number().nonnegative(),
+		durationMs: amountSchema,
 		command: z.string(),
 		versions: z.record(z.string(), z.string()),
 		elements: z.array(elementSchema),
@@ -273,12 +261,10 @@ export const explorationSchema = z
 				}),
 			)
 			.describe('How many sets of so many failures had each outcome.'),
-		matrix: z
-			.array(z.string())
-			.describe(
-				'One row an element, one letter for it and each element of the row: . ' +
-					'whole, r reduced, u unsettled, L lost, S split. On the diagonal the element alone. Empty at depth 1.',
-			),
+		matrix: textsSchema.describe(
+			'One row an element, one letter for it and each element of the row: . ' +
+				'whole, r reduced, u unsettled, L lost, S split. On the diagonal the element alone. Empty at depth 1.',
+		),
 		verdict: resultSchema.shape.verdict
 			.describe(
 				'That of `prove` in the simulator with this seed; of `check` if nothing was simulated.',
@@ -325,7 +311,7 @@ export const explorationSchema = z
 				'Each store and guest: what was looked for, and the minutes that are expected of it.',
 			),
 		random: randomSchema.nullable(),
-		notes: z.array(z.string()),
+		notes: textsSchema,
 	})
 	.meta({
 		title: 'Ringproof exploration',

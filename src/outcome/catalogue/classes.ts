@@ -1,15 +1,16 @@
 /** Sorts failures into the classes for which `requirements.survive` sets a level, such as `component`, `shared` and `site`. */
-import {isSubset} from 'es-toolkit/array';
+import {intersection, isSubset} from 'es-toolkit/array';
 import type {DeviceId} from '../../core/ids.ts';
 import {asName} from '../../core/text.ts';
 import type {FailureClass} from '../../model/design/presets/purposes.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
-import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
+import {cableOf, deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {portRole} from '../../model/workload/roles.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Failure} from './failure.types.ts';
 import type {Row} from '../row.schema.ts';
+import {cablesOfDevices, devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
 
 export function classOf(network: Network, domain: FailureDomain): FailureClass {
 	if (isArrayPart(network, domain)) {
@@ -96,7 +97,7 @@ export function hasWorkload({workload}: Network, id: DeviceId): boolean {
  * node. This counts as the node's failure, which is the very loss that a QDevice is meant to cover.
  */
 function isNodeWithQdevice({cluster}: Network, {devices: inside, cables}: FailureDomain): boolean {
-	const members = inside.filter(id => cluster?.members.some(({device}) => device === id) === true);
+	const members = intersection(inside, memberIds({cluster}));
 	const arbiter = cluster?.qdevice?.device;
 	return (
 		members.length === 1 &&
@@ -129,8 +130,8 @@ export function isSingleController(network: Network, {kind, devices}: FailureDom
 	const holdsHaGuests = network.workload.services.some(
 		({highlyAvailable, storage}) => highlyAvailable && stores.some(({name}) => name === storage),
 	);
-	const cables = network.cables.filter(({a, b}) => a.device === machine || b.device === machine);
-	const isRented = cables.length > 0 && cables.every(cable => cable.kind === 'uplink');
+	const cables = cablesOfDevices(network, [machine]);
+	const isRented = cables.length > 0 && cables.every(id => cableOf(network, id).kind === 'uplink');
 	return holdsHaGuests && !isRented;
 }
 
@@ -140,14 +141,9 @@ function isArrayPart(network: Network, domain: FailureDomain): boolean {
 	if (kind !== 'cable') {
 		return isArray(network, devices) && (kind === 'device' || domain.risk === 'chassis');
 	}
-	const lostCables = network.cables.filter(({id}) => cables.includes(id));
-	return lostCables.some(({a, b}) =>
-		[a.device, b.device].some(
-			end =>
-				isArray(network, [end]) &&
-				network.cables.filter(cable => [cable.a.device, cable.b.device].includes(end)).length === 1,
-		),
-	);
+	return cables
+		.flatMap(id => devicesJoinedBy(network, id))
+		.some(end => isArray(network, [end]) && cablesOfDevices(network, [end]).length === 1);
 }
 
 /**

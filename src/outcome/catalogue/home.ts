@@ -13,6 +13,7 @@ import {sharedStores} from '../../model/workload/storage/index.ts';
 import {disruptionsOf} from '../disruptions.ts';
 import type {Disruption} from '../outcome.types.ts';
 import {isNoticed} from '../severity.ts';
+import {endDevices} from '../../model/network/queries/cable-ends.ts';
 
 /** Whether the purpose is a home's, and the design neither requires surviving a switch nor sets a level for single components. */
 export function isLenientHome({purpose, survive, written = []}: SurvivalDemands): boolean {
@@ -80,9 +81,7 @@ const networkCables = memoize((network: Network): ReadonlySet<CableId> => {
 			return bridge === undefined ? [] : plugsBelow(network, {...to, port: bridge.name});
 		});
 	return new Set([
-		...network.cables
-			.filter(({a, b}) => forwards(a.device) || forwards(b.device))
-			.map(({id}) => id),
+		...network.cables.filter(cable => endDevices(cable).some(forwards)).map(({id}) => id),
 		...bridged.map(({cable}) => cable.id),
 	]);
 });

@@ -11,6 +11,8 @@ import type {DamageParts} from '../forecast/damage.ts';
 import type {Failure} from './failure.types.ts';
 import {createFaultStep, failureStep} from './steps.ts';
 import {coveringFailureId} from '../../model/network/failure-ids.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
 
 type FailureDraft = Pick<Failure, 'id' | 'kind' | 'title' | 'damage' | 'steps'> & Partial<Failure>;
 
@@ -156,7 +158,7 @@ function clusterDaemons(network: Network): readonly FailureDraft[] {
 }
 
 function storageDaemons({workload: {ceph, gluster}}: Network): readonly FailureDraft[] {
-	const bricks = gluster.flatMap(volume => volume.bricks.map(({device}) => device));
+	const bricks = gluster.flatMap(volume => devicesOfEnds(volume.bricks));
 	return [
 		...(ceph?.monitors ?? []).map(({device}) =>
 			daemonFailure(device, 'ceph-mon', {monitors: [device]}),
@@ -170,9 +172,11 @@ function multicastBlocks({cluster, devices}: Network, classes: Classes): readonl
 	if (cluster?.transport !== 'udp') {
 		return [];
 	}
-	const isMember = (id: DeviceId): boolean => cluster.members.some(({device}) => device === id);
+
 	return devices
-		.filter(device => (device.kind === 'server' ? isMember(device.id) : device.carriesMulticast))
+		.filter(device =>
+			device.kind === 'server' ? memberIds({cluster}).includes(device.id) : device.carriesMulticast,
+		)
 		.map(device => ({
 			id: `multicast:${device.id}`,
 			kind: 'multicast',

@@ -14,6 +14,7 @@ import {usedGuests} from './users.ts';
 import {UNTIL_REPAIR} from '../disruptions.ts';
 import type {Disruption} from '../outcome.types.ts';
 import type {Cause} from '../cause.types.ts';
+import {cablesOfDevices, devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
 
 export function forecastAddresses(network: Network, removal: Removal): readonly Disruption[] {
 	return network.workload.addresses.flatMap((address): readonly Disruption[] => {
@@ -152,11 +153,12 @@ function isUsed(
 	const switches = segment?.switches ?? [];
 	return (
 		switches.length === 0 ||
-		network.cables.some(
-			({id, a, b}) =>
+		cablesOfDevices(network, [holder.device]).some(
+			id =>
 				!removal.cables.has(id) &&
-				[a, b].some(({device}) => device === holder.device) &&
-				[a, b].some(({device}) => switches.includes(device) && !removal.devices.has(device)),
+				devicesJoinedBy(network, id).some(
+					end => switches.includes(end) && !removal.devices.has(end),
+				),
 		)
 	);
 }

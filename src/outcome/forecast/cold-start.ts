@@ -22,6 +22,7 @@ import type {BootDeadlock, ColdStartCause} from '../cause.types.ts';
 import type {RootCause} from '../causes.ts';
 import {CLUSTER, UNTIL_REPAIR} from '../disruptions.ts';
 import type {Outcome} from '../outcome.types.ts';
+import {hasKind} from '../../core/of-kind.ts';
 
 export type ColdStart = {
 	/** The server that stays off, or `null` if all servers boot. */
@@ -52,7 +53,7 @@ export function coldStarts(network: Network, runs: readonly ScenarioRun[]): read
 	if (cluster === null || config?.ok !== true) {
 		return [];
 	}
-	const seen = runs.flatMap(run => readStartWithoutMember(cluster, run) ?? []);
+	const seen = runs.flatMap(run => readStartWithoutMember(memberIds(network), run) ?? []);
 	return cluster.members.map(({device, nodeid}) => {
 		const others = cluster.members.map(member => member.nodeid).filter(other => other !== nodeid);
 		const start = coldStart(config.config, {
@@ -116,12 +117,12 @@ function findPowerCutRun(network: Network, runs: readonly ScenarioRun[]): ColdSt
 }
 
 /** Reads a run that had no fault and left exactly one node off. Returns `null` for any other run, and in a cluster of fewer than three nodes. */
-function readStartWithoutMember({members}: NonNullable<Network['cluster']>, run: ScenarioRun) {
+function readStartWithoutMember(members: readonly DeviceId[], run: ScenarioRun) {
 	const {upToEnd: events, hasEnded} = aroundPhase(run.events, 'faults');
-	if (!hasEnded || run.status !== 'completed' || events.some(({kind}) => kind === 'fault')) {
+	if (!hasEnded || run.status !== 'completed' || hasKind(events, 'fault')) {
 		return null;
 	}
-	const beliefs = [...followBeliefs(members.map(({device}) => device)).read(events)];
+	const beliefs = [...followBeliefs(members).read(events)];
 	const down = beliefs.filter(([, {state}]) => state !== 'running').map(([device]) => device);
 	const [missing] = down;
 	return missing === undefined || down.length > 1 || members.length < 3

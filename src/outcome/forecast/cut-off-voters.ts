@@ -7,6 +7,7 @@ import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {plugsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import type {Removal} from '../../model/network/queries/removal.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
 
 type Vote = {
 	readonly voters: readonly DeviceId[];
@@ -49,7 +50,7 @@ export function cutOffVoters(
 		const [largest = [], second = []] = [...groupBy(places, ({island}) => island).values()].sort(
 			(a, b) => b.length - a.length,
 		);
-		return largest.length > second.length ? largest.map(({device}) => device) : [];
+		return largest.length > second.length ? devicesOfEnds(largest) : [];
 	});
 	const apart = voters.filter(
 		voter => !removal.devices.has(voter) && !inLargestPart.includes(voter),

@@ -14,6 +14,7 @@ import {
 } from '../../model/network/queries/fencing.ts';
 import type {Removal} from '../../model/network/queries/removal.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
+import {reformMsOf} from '../../engines/readings/doubts/recovery.ts';
 
 /** The situation after a failure: what is left of the cluster, and which parts of the network have failed. */
 export type FailureAftermath = {
@@ -134,10 +135,10 @@ export function isBmcDead(
 /** Returns the time from a node's failure until its guests start elsewhere, or `null` if the cluster has no `fencing`. */
 export function fencedRecoveryMs(network: Network, id: DeviceId): number | null {
 	const {cluster} = network;
-	const {fencing = null, totem} = cluster ?? {};
-	if (fencing === null || totem === undefined) {
+	const fencing = cluster?.fencing ?? null;
+	if (fencing === null) {
 		return null;
 	}
-	const {delayMs = 0} = fenceDeviceOf(cluster ?? null, id) ?? {};
-	return totem.effectiveTokenMs + totem.consensusMs + delayMs + confirmationMs(network, fencing);
+	const {delayMs = 0} = fenceDeviceOf(cluster, id) ?? {};
+	return reformMsOf(cluster) + delayMs + confirmationMs(network, fencing);
 }

@@ -25,6 +25,7 @@ import {idsOf, onlyFor, shareAlike} from '../disruptions.ts';
 import {withFirstCauses} from '../first-causes.ts';
 import type {Disruption, Outcome} from '../outcome.types.ts';
 import {forecastNodes, forecastQuorum} from './cluster.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
 
 export type Forecast = {
 	readonly failure: Failure;
@@ -141,9 +142,7 @@ function createGuestForecaster(network: Network, healthy: SurvivingState): Forec
 			...users.values(),
 		];
 		const key = [outcome, ...sets.map(set => [...set].join())].join(' ');
-		const disruptions = known.get(key) ?? findNew(after);
-		known.set(key, disruptions);
-		return disruptions;
+		return getOrCreate(known, key, () => findNew(after));
 	};
 }
 

@@ -89,8 +89,7 @@ export function unfencedNodes(
 	after: FailureAftermath,
 	reset: ReadonlySet<DeviceId>,
 ): readonly DeviceId[] {
-	return (network.cluster?.members ?? [])
-		.map(({device}) => device)
+	return memberIds(network)
 		.filter(server => !after.surviving.powered.has(server) || reset.has(server))
 		.filter(server => !isKnownOff(network, server, after));
 }

@@ -20,6 +20,7 @@ import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal
 import {cutOffVoters} from './cut-off-voters.ts';
 import type {QuorumCause} from '../cause.types.ts';
 import {isOnStore} from '../../model/network/queries/moved-guests.ts';
+import {memberVotes} from '../../model/network/queries/votes.ts';
 
 /**
  * Whether two quorate halves can start the same HA guest or write to the same storage. With fencing first, only one half starts
@@ -98,12 +99,12 @@ export function whyNoQuorum(
 	if (votes !== null) {
 		return votes;
 	}
-	const {members = [], rings = [], qdevice = null} = network.cluster ?? {};
+	const {rings = [], qdevice = null} = network.cluster ?? {};
 	if (qdevice !== null && missesQdevice(network, gone, removal)) {
 		return {kind: 'qdevice-unreachable', qdevice: qdevice.device};
 	}
 	const vote = {
-		voters: members.map(({device}) => device),
+		voters: memberIds(network),
 		networks: rings.map(({addresses}) => addresses),
 	};
 	const nodes = cutOffVoters(network, vote, removal);
@@ -163,9 +164,7 @@ function findMissingVotes({cluster}: Network, dead: ReadonlySet<DeviceId>): Quor
 		return null;
 	}
 	const {quorumVotes, deviceVotes} = quorumFor(config.config);
-	const nodeVotes = cluster.members
-		.filter(({device}) => !dead.has(device))
-		.reduce((sum, {votes}) => sum + votes, 0);
+	const nodeVotes = memberVotes(cluster.members.filter(({device}) => !dead.has(device)));
 	const isArbiterDead = cluster.qdevice === null || dead.has(cluster.qdevice.device);
 	const left = nodeVotes + (isArbiterDead || !hasVotingDevice(cluster) ? 0 : deviceVotes);
 	return left >= quorumVotes ? null : {kind: 'too-few-votes', left, needed: quorumVotes};

@@ -6,9 +6,11 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {
 	clip,
 	complement,
+	lastsTo,
 	lengthOf,
 	longestMsOf,
 	mergeSpans,
+	overlapsSpan,
 } from '../../engines/interface/spans.ts';
 import {listStalls} from '../../engines/interface/stalls.ts';
 import {WAITED} from '../../engines/interface/stored-words.ts';
@@ -27,6 +29,7 @@ import type {Disruption} from '../outcome.types.ts';
 import {endsInResetLoop, outagesIn, type Reading, timesOf} from './reading.ts';
 import type {Cause} from '../cause.types.ts';
 import {isNoticed} from '../severity.ts';
+import {effectsOfAll} from '../../engines/interface/effect-lists.ts';
 
 export function readNodes(reading: Reading): readonly Disruption[] {
 	const {network, run} = reading;
@@ -136,7 +139,7 @@ function readSplits(reading: Reading): readonly Disruption[] {
 		...CLUSTER,
 		state: 'split-brain',
 		...timesOf(reading, span),
-		cause: {kind: clip(lasting, span).length > 0 ? splitKindOf(network) : 'overlap'},
+		cause: {kind: overlapsSpan(lasting, span) ? splitKindOf(network) : 'overlap'},
 	}));
 }
 
@@ -178,9 +181,9 @@ function whyStalled(reading: Reading, stall: Span, areAllReset: boolean): Cause 
 
 /** The devices that the faults keep off, and no reset. */
 function listDeadAtEnd({network, run, within}: Reading): ReadonlySet<DeviceId> {
-	const effects = runTimeline(network, run)
-		.faults.filter(({fromMs, toMs}) => fromMs < within.toMs && toMs >= within.toMs)
-		.flatMap(fault => fault.effects);
+	const effects = effectsOfAll(
+		runTimeline(network, run).faults.filter(fault => lastsTo(fault, within.toMs)),
+	);
 	return new Set(serverIds(network).filter(id => effectiveDevice(id, effects) !== 'running'));
 }
 

@@ -3,7 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
 import {isQuorate} from '../../engines/interface/beliefs.ts';
-import {clip, complement, mergeSpans} from '../../engines/interface/spans.ts';
+import {clip, complement, mergeSpans, overlapsSpan} from '../../engines/interface/spans.ts';
 import {runTimeline, type Span} from '../../engines/interface/timeline.ts';
 import {
 	downtimeOf,
@@ -164,7 +164,7 @@ function readRestart(
 	const server = stays.find(({toMs}) => toMs > stop.toMs)?.host ?? node;
 	const lost = lostWritesByGuest(listLostWrites(network, run))
 		.get(name)
-		?.find(({failover}) => clip([failover], stop).length > 0);
+		?.find(({failover}) => overlapsSpan([failover], stop));
 	const restart = {
 		subject: 'guest',
 		ids: [name],

@@ -3,7 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {groupBy} from '../../core/group-by.ts';
 import {minOf} from '../../core/lists.ts';
-import {clip, mergeSpans} from '../../engines/interface/spans.ts';
+import {mergeSpans, overlapsSpan, underWayAt} from '../../engines/interface/spans.ts';
 import {type GuestStay, listGuestStays} from '../../engines/readings/harm/memory.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {serverMemory} from '../../model/workload/capacity.ts';
@@ -25,7 +25,7 @@ export function readMemory(reading: Reading): readonly Disruption[] {
 		const refused = listRefused(reading, own, memory.totalBytes - memory.reservedBytes);
 		const entries = (id: string, spans: typeof refused) =>
 			outagesIn(reading, mergeSpans(spans)).map(span => {
-				const free = spans.filter(part => clip([part], span).length > 0);
+				const free = spans.filter(part => overlapsSpan([part], span));
 				const freeBytes = minOf(free.map(part => part.freeBytes));
 				const cause = {kind: 'no-memory', node, freeBytes} as const;
 				return {ids: [id], ...timesOf(reading, span), cause};
@@ -50,7 +50,7 @@ function listRefused({within}: Reading, stays: readonly Stay[], roomBytes: numbe
 	const isVisitor = ({guest, host}: Stay): number => Number(guest.server !== host);
 	const inOrder = stays.toSorted((a, b) => isVisitor(a) - isVisitor(b) || a.fromMs - b.fromMs);
 	return changesMs.flatMap((fromMs, index) => {
-		const present = inOrder.filter(stay => stay.fromMs <= fromMs && fromMs < stay.toMs);
+		const present = inOrder.filter(underWayAt(fromMs));
 		const leftBytes = roomBytes - sum(present.map(({guest}) => guest.memoryBytes));
 		const toMs = changesMs[index + 1] ?? within.toMs;
 		let freeBytes = roomBytes;

@@ -4,7 +4,7 @@ import type {Span} from '../../engines/interface/timeline.ts';
 import type {Reading} from './reading.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
-import {clip, complement} from '../../engines/interface/spans.ts';
+import {clip, complement, overlapsSpan} from '../../engines/interface/spans.ts';
 import {downSpans} from '../../engines/readings/harm/downtime.ts';
 import {timeMs} from '../../model/network/times.ts';
 import type {Cause} from '../cause.types.ts';
@@ -58,7 +58,7 @@ export function splitDowntime({network, run, within}: Reading, all: readonly Out
 		const downs = downSpans(network, run, {away: spansOf(difference(own, hangs)), hung});
 		const stalls = complement(downs, within).flatMap(running => clip(hung, running));
 		const join = (span: Span): Outage => {
-			const parts = own.filter(part => clip([part.span], span).length > 0);
+			const parts = own.filter(part => overlapsSpan([part.span], span));
 			const [first = own[0].entries[0], ...others] = parts.flatMap(({entries}) => entries);
 			const bootMs = maxOf(parts.map(part => part.bootMs));
 			return {name: own[0].name, span, bootMs, entries: [first, ...others]};

@@ -20,6 +20,8 @@ import {usedGuests, type UsersLoss, whyUsersLose} from '../forecast/users.ts';
 import type {Reading} from './reading.ts';
 import {effectiveCable} from '../../engines/interface/effective.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
+import {ofKind} from '../../core/of-kind.ts';
+import {devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
 
 export type RemovalSpan = Span & {readonly removal: Removal};
 
@@ -42,7 +44,7 @@ export function followPaths({network, run, within}: Reading): Paths {
 	const events = inTimeOrder(
 		run.events.filter(event => event.atMs < within.toMs && changesPaths(event)),
 	);
-	const probes = events.filter(event => event.kind === 'reach');
+	const probes = ofKind(events, 'reach');
 	const probed = new Set(probes.map(({service}) => service));
 	const keyOf = (guest: Guest, server: DeviceId): string =>
 		joinKey(server, probed.has(guest.name) ? guest.name : attachmentKey(guest));
@@ -109,13 +111,11 @@ const isLinkUp = (
 	{kind}: UsersLoss['cause'],
 ): boolean =>
 	(kind === 'no-link' || kind === 'no-switch') &&
-	[...noticedRemoval(network, now).cables].some(id => {
-		const cable = cableOf(network, id);
-		return (
-			(cable.a.device === server || cable.b.device === server) &&
-			effectiveCable(network, cable, now.broken.effects).carrier
-		);
-	});
+	[...noticedRemoval(network, now).cables].some(
+		id =>
+			devicesJoinedBy(network, id).includes(server) &&
+			effectiveCable(network, cableOf(network, id), now.broken.effects).carrier,
+	);
 
 function extend({cutOffs}: Place, during: Span, loss: UsersLoss | null): void {
 	const last = cutOffs.at(-1);

@@ -15,6 +15,7 @@ import {readMemory} from './memory.ts';
 import {followPaths} from './paths.ts';
 import type {Reading} from './reading.ts';
 import {readAddresses, readStores} from './services.ts';
+import {getOrCreate} from '../../core/get-or-create.ts';
 
 /**
  * Times count from the beginning of `within`, which lasts from the first fault to the end of the steps unless it is given. What is still
@@ -27,9 +28,7 @@ export function readOutcome(
 ): Outcome {
 	const known = cached(network, run);
 	const key = `${within.fromMs} ${within.toMs}`;
-	const outcome = known.get(key) ?? read({network, run, within});
-	known.set(key, outcome);
-	return outcome;
+	return getOrCreate(known, key, () => read({network, run, within}));
 }
 
 const cached = memoizePair<Network, ScenarioRun, Map<string, Outcome>>(() => new Map());

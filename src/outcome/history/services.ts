@@ -12,10 +12,11 @@ import type {RemovalSpan} from './paths.ts';
 import {outagesIn, type Reading, timesOf} from './reading.ts';
 import {latestEndMs} from './slowest-timing.ts';
 import type {Cause} from '../cause.types.ts';
+import {ofKind} from '../../core/of-kind.ts';
 
 export function readStores(reading: Reading): readonly Disruption[] {
 	const {network, run, within} = reading;
-	const reports = inTimeOrder(run.events.filter(event => event.kind === 'storage')).filter(
+	const reports = inTimeOrder(ofKind(run.events, 'storage')).filter(
 		({atMs}) => atMs >= within.fromMs,
 	);
 	return downtimeOf(network, run).stores.flatMap(({name, away}): readonly Disruption[] => {

@@ -45,14 +45,16 @@ type Extent = {
 
 const FULL_EXTENT: Extent = {itemsMax: 12, rarerMax: 12, summaries: 'details'};
 
+const BOTH = ['combinations', 'downtime'] as const;
+
 /** The levels of detail for a terminal. The first that fits the screen is used, or else the last. */
 const SCREEN_EXTENTS: readonly Extent[] = [
-	{itemsMax: 4, rarerMax: 4, summaries: ['combinations', 'downtime']},
-	{itemsMax: 4, rarerMax: 1, summaries: ['combinations', 'downtime']},
-	{itemsMax: 4, rarerMax: 0, summaries: ['combinations', 'downtime']},
-	{itemsMax: 2, rarerMax: 0, summaries: ['combinations', 'downtime']},
-	{itemsMax: 1, rarerMax: 0, summaries: ['combinations', 'downtime']},
-	{itemsMax: 0, rarerMax: 0, summaries: ['combinations', 'downtime']},
+	{itemsMax: 4, rarerMax: 4, summaries: BOTH},
+	{itemsMax: 4, rarerMax: 1, summaries: BOTH},
+	{itemsMax: 4, rarerMax: 0, summaries: BOTH},
+	{itemsMax: 2, rarerMax: 0, summaries: BOTH},
+	{itemsMax: 1, rarerMax: 0, summaries: BOTH},
+	{itemsMax: 0, rarerMax: 0, summaries: BOTH},
 	{itemsMax: 0, rarerMax: 0, summaries: ['combinations']},
 	{itemsMax: 0, rarerMax: 0, summaries: []},
 ];

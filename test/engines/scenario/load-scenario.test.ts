@@ -114,7 +114,9 @@ steps:
 		'x.yaml',
 	);
 	t.deepEqual(needs, {
-		membersMin: 3,
+		members: 3,
+		multicastPath: false,
+		guestMachines: false,
 		overlay: 'openvpn',
 		multicastTransport: false,
 		qdevice: false,

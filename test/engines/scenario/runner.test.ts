@@ -28,7 +28,13 @@ function scenario(
 		title: name,
 		purpose: 'test',
 		tags: [],
-		needs: {membersMin: 1, overlay: null, multicastTransport: false, qdevice: false},
+		needs: {
+			members: 1,
+			multicastPath: false,
+			guestMachines: false,
+			multicastTransport: false,
+			qdevice: false,
+		},
 		startCluster: 'all',
 		recovery: 'brief',
 		expectAfterRepair: null,
@@ -273,7 +279,14 @@ test('a design without the thing that a scenario is about is passed over with th
 		plans(
 			scenario('switch-down', [fault('switch-down', 'each:switch')]),
 			scenario('vpn', [], {
-				needs: {membersMin: 1, overlay: 'openvpn', multicastTransport: false, qdevice: false},
+				needs: {
+					members: 1,
+					multicastPath: false,
+					guestMachines: false,
+					overlay: 'openvpn',
+					multicastTransport: false,
+					qdevice: false,
+				},
 			}),
 			scenario('flap', [fault('partition', 'minority')]),
 		),

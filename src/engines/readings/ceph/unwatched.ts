@@ -17,6 +17,7 @@ import {findStore} from '../../../model/workload/storage/index.ts';
 import {devicesOfEnds, guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {StoreView} from '../../interface/workload-state.ts';
 import {type BrokenParts, cephPaths} from '../tcp-paths.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 type CephUsers = {
 	/** The servers that can use Ceph if every remaining path is found. */
@@ -56,9 +57,7 @@ export function cephUsers(
 ): CephUsers {
 	const known = usersByQuorum(cephPaths(network, broken));
 	const key = quorum.join(' ');
-	const users = known.get(key) ?? findUsers(network, broken, quorum);
-	known.set(key, users);
-	return users;
+	return getOrCreate(known, key, () => findUsers(network, broken, quorum));
 }
 
 const usersByQuorum = memoize<ReturnType<typeof cephPaths>, Map<string, CephUsers>>(

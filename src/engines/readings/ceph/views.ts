@@ -9,6 +9,7 @@ import type {GuestsByHand} from '../guests-by-hand.ts';
 import {type StoreView, usableStores, type WorkloadState} from '../../interface/workload-state.ts';
 import type {BrokenParts} from '../tcp-paths.ts';
 import {cephClients, cephUsers, monitorsInQuorum} from './unwatched.ts';
+import {hasKind} from '../../../core/of-kind.ts';
 
 type Views = ReadonlyMap<DeviceId, StoreView>;
 
@@ -70,7 +71,7 @@ export function withCephViews(
 function withoutFrozen(monitors: Views, {effects}: BrokenParts): Views {
 	const isFrozen = (device: DeviceId): boolean =>
 		effectiveDaemon({device, daemon: 'ceph-mon'}, effects) === 'frozen';
-	if (!effects.some(({kind}) => kind === 'daemon')) {
+	if (!hasKind(effects, 'daemon')) {
 		return monitors;
 	}
 	const others = [...monitors].flatMap(([node, view]) => (isFrozen(node) ? [] : view));

@@ -5,13 +5,14 @@ import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder} from '../../interface/timeline.ts';
 import {containerNameOf} from './container-life.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 export type HealthEvent = HistoryEvent & {readonly kind: 'health'};
 
 type Run = Pick<ScenarioRun, 'events'>;
 
 const healthEventsIn = ({events}: Run): readonly HealthEvent[] =>
-	inTimeOrder(events.filter(event => event.kind === 'health'));
+	inTimeOrder(ofKind(events, 'health'));
 
 /** Each time that a container became unhealthy, or healthy again. */
 export function healthChanges(run: Run): readonly HealthEvent[] {

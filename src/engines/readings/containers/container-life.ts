@@ -6,13 +6,14 @@ import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder} from '../../interface/timeline.ts';
 import {testTimeText} from '../faults/fault-words.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 export type ContainerLifeEvent = HistoryEvent & {readonly kind: 'container'};
 
 type Run = Pick<ScenarioRun, 'events'>;
 
 export const lifeEventsIn = ({events}: Run): readonly ContainerLifeEvent[] =>
-	inTimeOrder(events.filter(event => event.kind === 'container'));
+	inTimeOrder(ofKind(events, 'container'));
 
 export const crashesIn = (run: Run): readonly ContainerLifeEvent[] =>
 	lifeEventsIn(run).filter(({state}) => state === 'crashed');
@@ -56,8 +57,7 @@ export function exitsOfTargets(
 	effects: readonly Effect[],
 	events: Run['events'],
 ): readonly ContainerLifeEvent[] {
-	return effects
-		.filter(effect => effect.kind === 'container')
+	return ofKind(effects, 'container')
 		.flatMap(
 			({name, device}) =>
 				lifeEventsIn({events}).findLast(
@@ -69,8 +69,7 @@ export function exitsOfTargets(
 
 /** A clause for each fault that found its container dead. */
 export function missedFaults({events}: Run, firstStepMs: number): readonly string[] {
-	return events
-		.filter(event => event.kind === 'fault')
+	return ofKind(events, 'fault')
 		.filter(({action}) => action === 'start')
 		.flatMap(({title, effects, atMs}) =>
 			exitsOfTargets(

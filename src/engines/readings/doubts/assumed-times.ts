@@ -13,6 +13,8 @@ import {runTimeline, type Span} from '../../interface/timeline.ts';
 import {downtimeOf} from '../harm/downtime.ts';
 import {isReset} from '../harm/incidents.ts';
 import {PORT_SUBJECTS, portWaits} from './port-waits.ts';
+import {isFaultStart} from '../../interface/events.ts';
+import {touching} from '../../interface/spans.ts';
 
 export const SUBJECTS = {
 	'reset-time': 'a node boots',
@@ -90,7 +92,7 @@ export function hasWaitedFor(
 	{network, run}: {readonly network: Network; readonly run: ScenarioRun},
 ): boolean {
 	const moment = {fromMs: endMs - 2 * SAME_MOMENT_MS, toMs: endMs - SAME_MOMENT_MS};
-	const covers = ({fromMs, toMs}: Span): boolean => fromMs <= moment.toMs && moment.toMs <= toMs;
+	const covers = touching(moment.toMs);
 	if (!covers(span)) {
 		return false;
 	}
@@ -106,7 +108,7 @@ export function hasWaitedFor(
 export const assumedWaits = memoizePair(
 	(network: Network, {events}: ScenarioRun): readonly AssumedWait[] =>
 		events.flatMap((event): readonly AssumedWait[] => {
-			if (event.kind === 'fault' && event.action === 'start' && event.bootTime !== undefined) {
+			if (isFaultStart(event) && event.bootTime !== undefined) {
 				return [{...waitFrom(network, event.bootTime, event.atMs), isRestart: true}];
 			}
 			if (isReset(event)) {

@@ -5,13 +5,14 @@ import {memoize} from '../../../core/memoize.ts';
 import {intersects} from '../../../core/lists.ts';
 import {joined} from '../../../core/text.ts';
 import {assumesDirectPath, STATE_THE_PATH} from '../../../model/network/delays/budget.ts';
-import type {Cable, Network} from '../../../model/network/network.types.ts';
-import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {scatteredBonds} from '../../../model/network/queries/scattered-bonds.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {effectsDuring} from '../migrations.ts';
+import {devicesJoinedBy, endDevices} from '../../../model/network/queries/cable-ends.ts';
 
 export function doubtDirectPath({claim, found}: Pass, {network}: Case): Reservation {
 	return claim.kind === 'round-trip' &&
@@ -46,13 +47,11 @@ export function doubtScatteredBond(
 /** `lan` has all switches that the bond's first switch reaches. */
 type Bond = {readonly switches: readonly DeviceId[]; readonly lan: readonly DeviceId[]};
 
-const endsOf = ({a, b}: Cable): readonly DeviceId[] => [a.device, b.device];
-
 const areSwitches = (network: Network, devices: readonly DeviceId[]): boolean =>
 	devices.every(id => deviceOf(network, id).kind !== 'server');
 
 const bondsOf = memoize((network: Network) => {
-	const trunks = network.cables.map(endsOf).filter(ends => areSwitches(network, ends));
+	const trunks = network.cables.map(endDevices).filter(ends => areSwitches(network, ends));
 	const lanOf = (known: readonly DeviceId[]): readonly DeviceId[] => {
 		const more = uniq([...known, ...trunks.filter(ends => intersects(ends, known)).flat()]);
 		return more.length === known.length ? known : lanOf(more);
@@ -71,7 +70,7 @@ function dependsOnChoice(network: Network, {switches, lan}: Bond, effect: Effect
 	if (!('cable' in effect)) {
 		return false;
 	}
-	const ends = endsOf(cableOf(network, effect.cable));
+	const ends = devicesJoinedBy(network, effect.cable);
 	const isNoticed = effect.kind === 'cut' && effect.mode === 'no-carrier';
 	return isSubset(lan, ends) || (intersects(ends, switches) && !isNoticed);
 }

@@ -11,8 +11,8 @@ import {runTimeline} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {expectsHealth, isCountedClaim} from '../expectations/claims.ts';
 import {situationAfter} from '../situation.ts';
+import {notesOnTopic} from '../../interface/events.ts';
 
-/** Ceph marks a lost host out after ten minutes, and then copies its data. "Settled" does not wait for that, so a pass names the rebuilds that are due. */
 export function noteComingRebuild({claim}: Pass, context: Case): Reservation {
 	const isOpen = isExposed(context.network, claim) && isFaultOpenEnded(context);
 	const dueRebuilds = isOpen ? listDueRebuilds(claim, context) : [];
@@ -66,9 +66,7 @@ function listDueRebuilds(claim: Claim, {network, events, span}: Case): readonly 
 	);
 	const nooutOrRebuilding = new Set([
 		...broken.effects.flatMap(effect => (effect.kind === 'noout' ? effect.device : [])),
-		...seen.flatMap(event =>
-			event.kind === 'note' && event.topic === 'ceph-rebuild' ? String(event.values['node']) : [],
-		),
+		...notesOnTopic(seen, 'ceph-rebuild').map(({values}) => String(values['node'])),
 	]);
 	const layout = copyLayout(network);
 	const isUp = (host: string): boolean => lost.every(({device}) => device !== host);

@@ -9,6 +9,7 @@ import type {Impairment, Network} from '../../../model/network/network.types.ts'
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveCable} from '../../interface/effective.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 /** From this loss or this delay on, TCP counts as stalled. Both limits are guesses. */
 const LOSS_RATIO_MIN = 0.1;
@@ -38,7 +39,7 @@ export function cripplingBy(
 	effects: readonly Effect[],
 	neededBytes: number,
 ): Crippling {
-	const impairments = effects.filter(effect => effect.kind === 'impair');
+	const impairments = ofKind(effects, 'impair');
 	const costs = new Map(
 		[...groupBy(impairments, ({cable}) => cable)].map(([id, cableEffects]) => {
 			const {aToB, bToA} = effectiveCable(network, cableOf(network, id), cableEffects);
@@ -143,3 +144,11 @@ function meanLossRatio(bursts: Impairment['burstLoss']): number {
 		: (bursts.badLossRatio * bursts.goodToBadRatio) /
 				(bursts.goodToBadRatio + bursts.badToGoodRatio);
 }
+
+/** Whether an effect lets nothing through a cable, in one direction at least. */
+export const dropsAll = (effect: Effect): effect is Effect & {readonly kind: 'cut' | 'impair'} =>
+	effect.kind === 'cut' || (effect.kind === 'impair' && losesAll(effect));
+
+/** TCP needs both directions, so a cable that loses one of them is dead. */
+export const listDeadCables = (effects: readonly Effect[]): readonly CableId[] =>
+	effects.filter(dropsAll).map(({cable}) => cable);

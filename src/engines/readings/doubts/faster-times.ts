@@ -16,6 +16,7 @@ import {
 	SUBJECTS,
 } from './assumed-times.ts';
 import {askForTimes} from '../words.ts';
+import {unknownAnswer} from '../expectations/answers.ts';
 
 type Judged = Pick<Case, 'network' | 'run'>;
 
@@ -25,7 +26,7 @@ export function unlessFasterWouldHold(
 	blamed: readonly (AssumedWait | undefined)[],
 ): ClaimAnswer {
 	const question = answer.status === 'fail' ? fasterQuestion(blamed) : null;
-	return question === null ? answer : {status: 'unknown', found: answer.found + question};
+	return question === null ? answer : unknownAnswer(answer.found + question);
 }
 
 /** Returns the end of a sentence that names the assumed times and their keys, or `null` if something has no wait to blame. */

@@ -14,12 +14,15 @@ import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
-import {lengthOf} from '../../interface/spans.ts';
+import {lengthOf, underWayAt} from '../../interface/spans.ts';
 import {type FaultSpan, runTimeline} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {storesNearFaults} from '../left-out/gaps.ts';
 import {gapWords, mtuGap, openConnectionGap} from '../expectations/mtu-answer.ts';
 import {cripplingBy, NEEDED_BYTES} from './crippled.ts';
+import {effectsOfAll} from '../../interface/effect-lists.ts';
+import {expectsAbsence} from '../expectations/claims.ts';
+import {hasKind} from '../../../core/of-kind.ts';
 
 /** A write that waits no longer than this is no stall in the simulator either. */
 const UNNOTICED_MS = 500;
@@ -27,7 +30,7 @@ const UNNOTICED_MS = 500;
 const NO_WRITES = 'but the simulator sends no writes of guests';
 
 export function doubtImpairedStorage({claim, stores}: Pass, context: Case): Reservation {
-	if (stores.length === 0 || ('at' in claim && claim.at === 'none')) {
+	if (stores.length === 0 || expectsAbsence(claim)) {
 		return null;
 	}
 	const limitMs = claim.kind === 'stall' ? claim.durationMsMax : Number.MAX_VALUE;
@@ -52,8 +55,6 @@ type StoreDoubt = {readonly found: string; readonly waitMs: number};
 /** Faults that were in force together. */
 type State = readonly FaultSpan[];
 
-const effectsOf = (faults: State) => faults.flatMap(({effects}) => effects);
-
 const doubtsOf = memoizePair(({network, run, mark}: Case, {hasEnded}: typeof ACTIVE_FAULTS) => {
 	const all = runTimeline(network, run).faults;
 	const faults = all.filter(
@@ -62,7 +63,7 @@ const doubtsOf = memoizePair(({network, run, mark}: Case, {hasEnded}: typeof ACT
 	// Impairments add up or replace each other only while they overlap.
 	const timesMs = new Set(faults.flatMap(({fromMs, toMs}) => [fromMs, Math.min(toMs, mark.atMs)]));
 	const states = (hasEnded ? [...timesMs] : [])
-		.map(atMs => faults.filter(({fromMs, toMs}) => fromMs <= atMs && atMs < toMs))
+		.map(atMs => faults.filter(underWayAt(atMs)))
 		.concat([faults.filter(({toMs}) => toMs >= mark.atMs)]);
 	const isLive = run.evidence === 'measured';
 	return sharedStores(network).flatMap(store =>
@@ -94,10 +95,10 @@ function underLoweredInterface(
 	{all, faults, isLive}: {readonly all: State; readonly faults: State; readonly isLive: boolean},
 ): readonly StoreDoubt[] {
 	return faults
-		.filter(({effects}) => effects.some(({kind}) => kind === 'mtu'))
+		.filter(({effects}) => hasKind(effects, 'mtu'))
 		.flatMap(({effects: lowering, fromMs: startMs}) => {
 			const untilMs = startMs + (isLive ? LIVE_STEPS_MS : 0);
-			const inForce = effectsOf(
+			const inForce = effectsOfAll(
 				all.filter(({fromMs, toMs}) => fromMs <= untilMs && startMs < toMs),
 			);
 			const gap = openConnectionGap(network, {lowering, inForce}, endsOf(network, store).isEnd);
@@ -117,7 +118,7 @@ function onBadPath(
 		waitMs: Infinity,
 	});
 	const narrowing = states
-		.map(effectsOf)
+		.map(effectsOfAll)
 		.filter(effects =>
 			effects.some(effect => 'mtuBytes' in (effect.kind === 'impair' ? effect.settings : effect)),
 		);
@@ -128,7 +129,7 @@ function onBadPath(
 		return [stalling(gapWords(gap))];
 	}
 	const impairing = states
-		.map(state => state.filter(({effects}) => effects.some(({kind}) => kind === 'impair')))
+		.map(state => state.filter(({effects}) => hasKind(effects, 'impair')))
 		.filter(({length}) => length > 0);
 	if (impairing.length === 0) {
 		return [];
@@ -141,7 +142,7 @@ function onBadPath(
 		...ends.flatMap(({device, port}) => cablesBeneath(network, device, port)),
 	]);
 	const doubts = impairing.map((state): StoreDoubt => {
-		const crippling = cripplingBy(network, effectsOf(state), NEEDED_BYTES.disk);
+		const crippling = cripplingBy(network, effectsOfAll(state), NEEDED_BYTES.disk);
 		const alone = crippling.impaired.filter(cable => cables.has(cable)).map(cable => [cable]);
 		const ways = alone.length > 1 ? [...alone, ...paths] : alone;
 		const [obstacle] = ways.flatMap(way => crippling.along(way) ?? []);

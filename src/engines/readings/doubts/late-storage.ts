@@ -15,6 +15,10 @@ import {runTimeline} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {downtimeOf} from '../harm/downtime.ts';
 import {lastsTo, lengthOf} from '../../interface/spans.ts';
+import {listCutCables} from '../../interface/effect-lists.ts';
+import {isFaultStart} from '../../interface/events.ts';
+import {expectsAbsence, timeLimitOf} from '../expectations/claims.ts';
+import {hasKind} from '../../../core/of-kind.ts';
 
 /** In three live labs whose cable was down for 4 s of every 8, writes waited up to 29 s longer than in the worst of five seeds. */
 const FLAPPING_MS = 30_000;
@@ -38,12 +42,12 @@ const MOUNT = {reconnectsAfterMs: 180_000, pauseMsMax: 32_000};
 export function doubtLateStorage(pass: Pass, context: Case): Reservation {
 	const {claim, found, measured = 0} = pass;
 	const {run, expectation} = context;
-	const isOpen = run.evidence !== 'measured' && !('at' in claim && claim.at === 'none');
+	const isOpen = run.evidence !== 'measured' && !expectsAbsence(claim);
 	const [longest] = (isOpen ? findDelays(pass, context) : []).sort((a, b) => b.laterMs - a.laterMs);
 	if (longest === undefined) {
 		return null;
 	}
-	const limitMs = 'durationMsMax' in claim ? claim.durationMsMax : expectation.withinMs;
+	const limitMs = timeLimitOf(claim, expectation);
 	return measured + longest.laterMs > (limitMs ?? Infinity)
 		? `${found}, but ${longest.doubt}`
 		: {caveat: longest.doubt};
@@ -110,7 +114,7 @@ const tunnelledStores = memoize(
 	(network: Network): ReadonlySet<string | undefined> =>
 		new Set(
 			(network.overlays.length === 0 ? [] : storagePaths(network))
-				.filter(({path}) => path.steps.some(({kind}) => kind === 'tunnel'))
+				.filter(({path}) => hasKind(path.steps, 'tunnel'))
 				.map(({store}) => store),
 		),
 );
@@ -125,8 +129,7 @@ const flapsSinceMs = memoize(({events}: ScenarioRun): number => {
 	);
 	const cutsMs = new Map<string, number>();
 	for (const event of events) {
-		const effects = event.kind === 'fault' && event.action === 'start' ? event.effects : [];
-		for (const {cable} of effects.filter(effect => effect.kind === 'cut')) {
+		for (const cable of isFaultStart(event) ? listCutCables(event.effects) : []) {
 			const beforeMs = cutsMs.get(cable) ?? -Infinity;
 			const isSoon = (atMs: number): boolean => beforeMs <= atMs && atMs <= beforeMs + FLAP_MS;
 			if (event.atMs > beforeMs && isSoon(event.atMs) && blocks.some(({atMs}) => isSoon(atMs))) {

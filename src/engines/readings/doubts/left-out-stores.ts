@@ -4,7 +4,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {ClaimAnswer} from '../expectations/answer.types.ts';
-import {limitsData} from '../expectations/claims.ts';
+import {isAboutGuest, limitsData} from '../expectations/claims.ts';
 
 /** Returns the stores whose state the answer rests on. A guest whose node is off is down whatever its storage does. */
 export function storesBehind(
@@ -15,7 +15,7 @@ export function storesBehind(
 	if (claim.kind === 'storage') {
 		return [claim.name];
 	}
-	if (claim.kind === 'service' || claim.kind === 'users') {
+	if (isAboutGuest(claim)) {
 		return mayBeUp(claim, answer) ? [guestNamed(network, claim.name)?.storage ?? ''] : [];
 	}
 	if (limitsData(claim)) {

@@ -8,16 +8,16 @@ import {migrationRatesBps} from '../../../model/workload/traffic/migration-rates
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {migrationDataPairs, migrationPairs} from '../../../model/workload/traffic/networks.ts';
 import type {Case, ClaimAnswer, Pass, Reservation} from '../expectations/answer.types.ts';
-import {subjectOf} from '../expectations/claims.ts';
+import {isAboutGuest, subjectOf} from '../expectations/claims.ts';
 import {gapWords, mtuGap} from '../expectations/mtu-answer.ts';
 import {effectsDuring, type MigrationInRun, listRunMigrations} from '../migrations.ts';
 import {sshPaths} from '../tcp-paths.ts';
 import {cripplingBy, isSlight, NEEDED_BYTES} from './crippled.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 export function doubtMigration(pass: Pass, context: Case): Reservation {
 	const {claim} = pass;
-	const namesGuestsNode =
-		(claim.kind === 'service' || claim.kind === 'users') && typeof claim.at !== 'string';
+	const namesGuestsNode = isAboutGuest(claim) && typeof claim.at !== 'string';
 	if (!namesGuestsNode && subjectOf(claim) !== 'downtime') {
 		return null;
 	}
@@ -59,9 +59,9 @@ function whyMayStall(context: Case, migration: MigrationInRun): string | null {
 
 function whyMayBeSlower(context: Case, migration: MigrationInRun): string | null {
 	const {effects, cables} = pathOf(context, migration, migrationDataPairs);
-	const impaired = effects
-		.filter(effect => effect.kind === 'impair')
-		.find(effect => cables.includes(effect.cable) && !isSlight({effects: [effect]}));
+	const impaired = ofKind(effects, 'impair').find(
+		effect => cables.includes(effect.cable) && !isSlight({effects: [effect]}),
+	);
 	return impaired === undefined
 		? null
 		: `the cable ${impaired.cable} is impaired, but the migration was timed at its full rate`;

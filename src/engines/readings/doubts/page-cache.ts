@@ -3,6 +3,9 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {runTimeline} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {isRunStep} from '../expectations/claims.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {notesOnTopic} from '../../interface/events.ts';
+import {underWayAt} from '../../interface/spans.ts';
 
 /** Linux writes a dirty page back within this time (`vm.dirty_expire_centisecs` and `vm.dirty_writeback_centisecs`). */
 const WRITEBACK_MS = 35_000;
@@ -16,16 +19,16 @@ export function doubtPageCache(
 		return null;
 	}
 	const steps = (run.expectations ?? []).filter(isRunStep).map(({moment}) => moment);
-	const commands = events.filter(event => event.kind === 'command');
-	const containers = run.events
-		.filter(event => event.kind === 'note')
-		.filter(({topic}) => topic === 'container')
-		.map(({values: {name, node}}) => ({name, node}));
+	const commands = ofKind(events, 'command');
+	const containers = notesOnTopic(run.events, 'container').map(({values: {name, node}}) => ({
+		name,
+		node,
+	}));
 	const {faults} = runTimeline(network, run);
 	const isUnproven = faults.some(({fromMs: cutMs, toMs: backMs}) => {
 		const kills = faults
-			.filter(({fromMs, toMs}) => fromMs <= cutMs && cutMs < toMs)
-			.flatMap(({effects}) => effects.filter(effect => effect.kind === 'device'))
+			.filter(underWayAt(cutMs))
+			.flatMap(({effects}) => ofKind(effects, 'device'))
 			.filter(({action}) => action === 'kill');
 		const killed = containers.filter(({node}) => kills.some(({device}) => device === node));
 		const isClient = ({name}: (typeof containers)[number]): boolean =>

@@ -2,13 +2,13 @@
  * After a fault, an MLAG switch and an RSTP port wait before they forward. A run gives them the typical time, unless the design states one.
  * `assumed-times.ts` judges the outages that waited for them, and this file what else a slower switch would have changed.
  */
-import type {CableId, DeviceId} from '../../../core/ids.ts';
+import type {DeviceId} from '../../../core/ids.ts';
 import {memoize, memoizePair} from '../../../core/memoize.ts';
 import {intersects} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {ASSUMPTIONS} from '../../../model/network/assumptions.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {cableOf, deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
+import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {switchGroups} from '../../../model/network/queries/mlag.ts';
 import {memberReach} from '../../../model/network/queries/reach.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
@@ -18,6 +18,13 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type FaultSpan, hasWaitedToSettle, runTimeline} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {askForTimes} from '../words.ts';
+import {devicesJoinedBy, endDevices} from '../../../model/network/queries/cable-ends.ts';
+import {
+	effectsOfAll,
+	listPoweredOffDevices,
+	listUnpluggedCables,
+} from '../../interface/effect-lists.ts';
+import {touching} from '../../interface/spans.ts';
 
 export const PORT_SUBJECTS = {
 	'edge-port': 'RSTP forwards on a server’s port',
@@ -50,21 +57,11 @@ export const portWaits = memoizePair((network: Network, run: ScenarioRun): reado
 
 type Begun = Pick<PortWait, 'time' | 'standIns'>;
 
-const listPoweredOff = ({effects}: FaultSpan): readonly DeviceId[] =>
-	effects.flatMap(effect =>
-		effect.kind === 'device' && effect.action !== 'freeze' ? effect.device : [],
-	);
-
-const listUnplugged = ({effects}: FaultSpan): readonly CableId[] =>
-	effects.flatMap(effect =>
-		effect.kind === 'cut' && effect.mode === 'no-carrier' ? effect.cable : [],
-	);
-
 /** The cables from an RSTP switch to a server that speaks no spanning tree, and so cannot agree to forward at once. */
 const edgeCables = memoize((network: Network) => {
 	const speaking = speakingBridges(network).map(({device}) => device);
-	return network.cables.filter(({a, b}) => {
-		const ends = [a, b].map(({device}) => deviceOf(network, device));
+	return network.cables.filter(cable => {
+		const ends = endDevices(cable).map(id => deviceOf(network, id));
 		return (
 			ends.some(end => end.kind === 'switch' && end.spanningTree === 'rstp') &&
 			ends.some(({id, kind}) => kind === 'server' && !speaking.includes(id))
@@ -76,9 +73,9 @@ function edgeWaits(network: Network, fault: FaultSpan): readonly Begun[] {
 	const hasLostLink =
 		network.times?.['edge-port'] === undefined &&
 		edgeCables(network).some(
-			({id, a, b}) =>
-				listUnplugged(fault).includes(id) ||
-				intersects(listPoweredOff(fault), [a.device, b.device]),
+			cable =>
+				listUnpluggedCables(fault.effects).includes(cable.id) ||
+				intersects(listPoweredOffDevices(fault.effects), endDevices(cable)),
 		);
 	return hasLostLink ? [{time: 'edge-port', standIns: null}] : [];
 }
@@ -88,11 +85,13 @@ function mlagWaits(
 	fault: FaultSpan,
 	all: readonly FaultSpan[],
 ): readonly Begun[] {
-	const alsoOff = all.filter(({fromMs, toMs}) => fromMs <= fault.toMs && fault.toMs <= toMs);
+	const alsoOff = all.filter(touching(fault.toMs));
 	return switchGroups(network).flatMap(({members}) => {
-		const [booted = '', ...together] = listPoweredOff(fault).filter(id => members.includes(id));
+		const [booted = '', ...together] = listPoweredOffDevices(fault.effects).filter(id =>
+			members.includes(id),
+		);
 		const standIns = members.filter(id => id !== booted);
-		const isAlone = intersects(alsoOff.flatMap(listPoweredOff), standIns);
+		const isAlone = intersects(listPoweredOffDevices(effectsOfAll(alsoOff)), standIns);
 		const time = isAlone ? 'mlag-reload-timer' : 'mlag-init-delay';
 		// Switches that boot together do not wait.
 		return together.length === 0 && network.guesses[time].includes(booted) ? {time, standIns} : [];
@@ -120,8 +119,7 @@ export function doubtPortWait(pass: Pass, context: Case): Reservation {
 function meetsNextFault(wait: PortWait, untilMs: number, {network, run}: Case): boolean {
 	const {fault, endMs, slowEndMs, standIns} = wait;
 	const hitsStandIn = (effect: Effect): boolean => {
-		const cable = 'cable' in effect ? cableOf(network, effect.cable) : null;
-		const devices = cable === null ? [] : [cable.a.device, cable.b.device];
+		const devices = 'cable' in effect ? devicesJoinedBy(network, effect.cable) : [];
 		return (
 			standIns === null || intersects(standIns, 'device' in effect ? [effect.device] : devices)
 		);
@@ -155,8 +153,12 @@ function wouldBeNoticed(
 	if (time !== 'edge-port' || !(isUnnoticed || mayReset)) {
 		return false;
 	}
-	const devices = listPoweredOff(fault).filter(id => deviceOf(network, id).kind === 'switch');
-	const reach = [...memberReach(network, removal({devices, cables: listUnplugged(fault)}))];
+	const devices = listPoweredOffDevices(fault.effects).filter(
+		id => deviceOf(network, id).kind === 'switch',
+	);
+	const reach = [
+		...memberReach(network, removal({devices, cables: listUnpluggedCables(fault.effects)})),
+	];
 	const cutOff = reach.filter(
 		([node, reached]) => 2 * new Set([node, ...reached]).size <= memberIds(network).length,
 	);

@@ -6,13 +6,14 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 /** A ring that is stuck retransmits with every rotation of the token. A lossy cable causes only a few in this time. */
 const STUCK = {count: 20, withinMs: 10_000};
 
 /** Returns the time of the last of these retransmissions if they came so often that the ring was stuck, or else `null`. */
 export function stuckUntilMs(events: readonly HistoryEvent[]): number | null {
-	const retransmits = events.filter(({kind}) => kind === 'retransmit');
+	const retransmits = ofKind(events, 'retransmit');
 	const [first, last] = [retransmits.at(-STUCK.count), retransmits.at(-1)];
 	return first !== undefined && last !== undefined && last.atMs - first.atMs <= STUCK.withinMs
 		? last.atMs

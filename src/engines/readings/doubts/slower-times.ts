@@ -17,6 +17,9 @@ import {
 } from './assumed-times.ts';
 import {askForTimes} from '../words.ts';
 import {downtimeOf, hasStoppedIn} from '../harm/downtime.ts';
+import {listPoweredOffDevices} from '../../interface/effect-lists.ts';
+import {unknownAnswer} from '../expectations/answers.ts';
+import {touching} from '../../interface/spans.ts';
 
 type Judged = Pick<Case, 'network' | 'run'> & {readonly claim?: Claim};
 
@@ -33,7 +36,7 @@ export function unlessSlowerWouldMiss(
 	const doubt = condition
 		? `which confirms the limit ${condition.text}; ${askForTimes(condition.key)}`
 		: (findUncountedBoot(judged, outages) ?? findGuestBoot(judged, booting));
-	return doubt === null ? answer : {status: 'unknown', found: `${answer.found}, ${doubt}`};
+	return doubt === null ? answer : unknownAnswer(`${answer.found}, ${doubt}`);
 }
 
 /** Hardly any guest starts its system and its services sooner. It is a guess. */
@@ -63,10 +66,7 @@ function findUncountedBoot(
 ): string | null {
 	const timeline = runTimeline(network, run);
 	const isRejoin = (atMs: number): boolean =>
-		claim?.kind === 'quorate' &&
-		!lossesOfQuorum(timeline.nodes, timeline).some(
-			({fromMs, toMs}) => fromMs <= atMs && atMs <= toMs,
-		);
+		claim?.kind === 'quorate' && !lossesOfQuorum(timeline.nodes, timeline).some(touching(atMs));
 	// The length of a restart includes its boot.
 	const boots = timeline.faults
 		.filter(({fault, healed}) => healed && !fault.endsWith('-restart'))
@@ -95,11 +95,7 @@ export function listUnstatedBoots(
 	effects: readonly Effect[],
 ): readonly ('reset-time' | 'switch-boot')[] {
 	const times = {server: ['reset-time'], switch: ['switch-boot'], router: []} as const;
-	return effects
-		.flatMap(effect =>
-			effect.kind === 'device' && effect.action !== 'freeze'
-				? times[deviceOf(network, effect.device).kind]
-				: [],
-		)
+	return listPoweredOffDevices(effects)
+		.flatMap(id => times[deviceOf(network, id).kind])
 		.filter(time => network.times?.[time] === undefined);
 }

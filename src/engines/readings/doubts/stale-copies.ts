@@ -16,6 +16,8 @@ import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {hasWaitedToSettle, inTimeOrder} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {isFaultStart, notesOnTopic} from '../../interface/events.ts';
 
 /** A guess at the slow end of what one disk copies beside its usual work. */
 const COPY_BYTES_PER_MS = 50_000;
@@ -81,7 +83,7 @@ function listCopies({workload}: Network, events: readonly HistoryEvent[]): reado
 			return {store, holders, work: 'resync', writes: listWrites(events, store)};
 		}),
 		...(ceph === null ? [] : [ceph]).map(({osdHosts, size}): Copies => {
-			const holders = osdHosts.map(({device}) => device);
+			const holders = devicesOfEnds(osdHosts);
 			return {
 				store: 'ceph',
 				holders,
@@ -92,16 +94,13 @@ function listCopies({workload}: Network, events: readonly HistoryEvent[]): reado
 		}),
 		...sharedDisks.map((disk): Copies => {
 			const holders = arraysServing(workload, disk).map(({name}) => name);
-			const writes = listNotes(events, 'mirror')
+			const writes = notesOnTopic(events, 'mirror')
 				.map(({atMs, values}) => ({atMs, members: Object.values(values).map(String)}))
 				.filter(({members}) => intersection(holders, members).length > 0);
 			return {store: disk.store, holders, work: 'resync', writes};
 		}),
 	];
 }
-
-const listNotes = (events: readonly HistoryEvent[], topic: string) =>
-	events.filter(event => event.kind === 'note').filter(note => note.topic === topic);
 
 /** A copy that has missed writes: since when, when it was back, and when even a slow one had caught up. */
 type Stale = {readonly awayMs: number; readonly backMs: number; readonly readyMs: number};
@@ -142,8 +141,7 @@ function judgeWait(
 	before: readonly HistoryEvent[],
 	{holder, work, backMs, readyMs}: Stale & {readonly holder: string; readonly work: string},
 ): readonly Pick<Reliance, 'isTooSoon' | 'words'>[] {
-	const lostMs =
-		before.findLast(event => event.kind === 'fault' && event.action === 'start')?.atMs ?? 0;
+	const lostMs = before.findLast(isFaultStart)?.atMs ?? 0;
 	const isTooSoon = !hasWaitedToSettle(before, {fromMs: backMs, toMs: lostMs});
 	const words = isTooSoon
 		? `writes needed the copy on ${holder} ${formatDurationMs(Math.max(0, lostMs - backMs))} after its return, ` +
@@ -157,9 +155,7 @@ const CONNECTING_MS = 5000;
 
 /** Lists the reports of clients that could write, except while they were still connecting to one copy after the other. */
 function listWrites(events: readonly HistoryEvent[], store: string): readonly Write[] {
-	const reports = events
-		.filter(event => event.kind === 'storage')
-		.filter(event => event.store === store);
+	const reports = ofKind(events, 'storage').filter(event => event.store === store);
 	return reports.filter(({node, state, members, atMs}, index) => {
 		const next = reports.find((other, place) => place > index && other.node === node);
 		const isConnecting =
@@ -176,7 +172,7 @@ function followRebuilds(network: Network, events: readonly HistoryEvent[]): read
 	if (pool === null) {
 		return [];
 	}
-	const begun = listNotes(events, 'ceph-rebuild').filter(({values}) => 'bytes' in values);
+	const begun = notesOnTopic(events, 'ceph-rebuild').filter(({values}) => 'bytes' in values);
 	return begun.flatMap(({atMs: fromMs, values: {node, bytes}}) => {
 		const others = pool.ceph.osdHosts.filter(({device}) => device !== node);
 		const slowMs = Number(bytes) / (COPY_BYTES_PER_MS * sum(others.map(({osds}) => osds)));

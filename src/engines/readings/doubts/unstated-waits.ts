@@ -8,16 +8,18 @@ import {ASSUMPTIONS} from '../../../model/network/assumptions.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {arraysServing} from '../../../model/network/queries/arrays.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
-import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {StorageArray} from '../../../model/network/workload.types.ts';
 import {ownLeaseWaitMs} from '../../../model/workload/lease-wait.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
 import {runTimeline} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
-import {expectsHealth, isMomentary} from '../expectations/claims.ts';
+import {expectsHealth, isMomentary, timeLimitOf} from '../expectations/claims.ts';
 import {SAME_MOMENT_MS} from './assumed-times.ts';
 import {effectsDuring} from '../migrations.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {cablesOfDevices} from '../../../model/network/queries/cable-ends.ts';
+import {listCutCables} from '../../interface/effect-lists.ts';
 
 type UnstatedWait = {
 	/** What the claim's figure would be with the longest such wait. */
@@ -27,7 +29,7 @@ type UnstatedWait = {
 
 export function doubtUnstatedWait(pass: Pass, context: Case): Reservation {
 	const {claim, found, measured = 0} = pass;
-	const limitMs = 'durationMsMax' in claim ? claim.durationMsMax : context.expectation.withinMs;
+	const limitMs = timeLimitOf(claim, context.expectation);
 	if (limitMs === null || measured === 0) {
 		return null;
 	}
@@ -76,14 +78,11 @@ function listTakeovers(
 
 /** Whether the effects take a controller of the array, or the link of one. */
 function isHit(network: Network, {controllers}: StorageArray, effects: readonly Effect[]): boolean {
-	const stopped = effects.flatMap(effect => (effect.kind === 'device' ? effect.device : []));
-	const cut = effects.flatMap(effect =>
-		effect.kind === 'cut' ? cableOf(network, effect.cable) : [],
+	const stopped = ofKind(effects, 'device').map(({device}) => device);
+	return intersects(
+		[...listCutCables(effects), ...cablesOfDevices(network, stopped)],
+		cablesOfDevices(network, controllers),
 	);
-	return [
-		...cut,
-		...network.cables.filter(({a, b}) => intersects(stopped, [a.device, b.device])),
-	].some(({a, b}) => intersects(controllers, [a.device, b.device]));
 }
 
 /** Both engines give sanlock's hosts fixed names, so no run has the wait of a crashed host that takes a guest of the claim again. */
@@ -139,7 +138,7 @@ function listOldKeys(
 		({kind: program, members, recovery: {oldKeyKeptMs: missedMs = 0}}) => {
 			const isHit = returns
 				.filter(fault => lengthOf(fault) < missedMs)
-				.flatMap(({effects}) => effects.filter(effect => effect.kind === 'device'))
+				.flatMap(({effects}) => ofKind(effects, 'device'))
 				.some(
 					({action, device}) => action === 'kill' && members.some(end => end.device === device),
 				);

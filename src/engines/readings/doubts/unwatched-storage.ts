@@ -5,11 +5,13 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import {type BlindSpot, blindSpots} from '../ceph/blind-spots.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
-import {guestHosts} from '../expectations/claims.ts';
+import {expectsAbsence, guestHosts} from '../expectations/claims.ts';
 import {situationAfter} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {formatNameList} from '../words.ts';
 import {storesBehind} from './left-out-stores.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {unknownAnswer} from '../expectations/answers.ts';
 
 /** An answer's own `mark` says up to when it was watched, which may be later than its expectation's. */
 type Answer = ClaimAnswer & Partial<Pick<Case, 'mark'>>;
@@ -42,7 +44,7 @@ function limitAnswer(
 		spot.kind === 'path' ? spot.stallMsMax > HARM_MS.diskTimeout : spot.stallMsMax === Infinity;
 	const [longest] = kind === 'stall' ? spots : spots.filter(isDowntime);
 	return longest !== undefined && longest.stallMsMax > durationMsMax
-		? {status: 'unknown', found: blindSpotWords(longest)}
+		? unknownAnswer(blindSpotWords(longest))
 		: withPause(answer, longest);
 }
 
@@ -54,17 +56,17 @@ function stateAnswer(
 ): ClaimAnswer {
 	const unproven = unprovenNodes(claim, context);
 	if (unproven.length > 0) {
-		return {status: 'unknown', found: noPathWords(unproven)};
+		return unknownAnswer(noPathWords(unproven));
 	}
 	const {withinMs} = context.expectation;
-	const pauses = spots.filter(({kind}) => kind === 'osds');
+	const pauses = ofKind(spots, 'osds');
 	const endOf = ({fromMs, stallMsMax}: BlindSpot): number => fromMs + stallMsMax;
 	const deadlineMs = withinMs === null ? Infinity : context.mark.sinceMs + withinMs;
 	const isStillStalled = (spot: BlindSpot): boolean =>
 		spot.stallMsMax === Infinity && spot.toMs >= context.mark.atMs;
 	const late = pauses.find(spot => endOf(spot) > deadlineMs || isStillStalled(spot));
 	if (late !== undefined) {
-		return {status: 'unknown', found: blindSpotWords(late)};
+		return unknownAnswer(blindSpotWords(late));
 	}
 	return withPause(
 		answer,
@@ -104,7 +106,7 @@ export function unlessServerQuorumIsLost(
 	context: Case,
 ): ClaimAnswer {
 	const {network, run, events} = context;
-	const foundUp = (answer.status === 'pass') === !('at' in claim && claim.at === 'none');
+	const foundUp = (answer.status === 'pass') === !expectsAbsence(claim);
 	const volumes = network.workload.gluster.filter(({serverQuorum}) => serverQuorum);
 	if (
 		run.evidence === 'measured' ||
@@ -131,8 +133,7 @@ export function unlessServerQuorumIsLost(
 	});
 	return volume === undefined
 		? answer
-		: {
-				status: 'unknown',
-				found: `the volume ${volume.name} was left without a majority of its servers, and the simulator does not stop bricks for that; use \`--engine docker\``,
-			};
+		: unknownAnswer(
+				`the volume ${volume.name} was left without a majority of its servers, and the simulator does not stop bricks for that; use \`--engine docker\``,
+			);
 }

@@ -24,8 +24,9 @@ import {loweredBeneath} from '../expectations/mtu-answer.ts';
 import {measuredReach, type RunningGuest, visitOf} from '../harm/reach.ts';
 import {showsFailovers} from '../harm/remaining-network.ts';
 import type {RunSituation} from '../situation.ts';
-import {cripplingBy, losesAll, NEEDED_BYTES} from './crippled.ts';
+import {cripplingBy, dropsAll, listDeadCables, losesAll, NEEDED_BYTES} from './crippled.ts';
 import {intersects, maxOf} from '../../../core/lists.ts';
+import {devicesJoinedBy} from '../../../model/network/queries/cable-ends.ts';
 
 export type Doubt = Pick<ClaimAnswer, 'found' | 'needsSimulator'>;
 
@@ -127,13 +128,11 @@ function doubtAboutHash(
 		const bond = masters.get(nic)?.over;
 		return bond?.kind === 'bond' && !['active-backup', 'broadcast'].includes(bond.mode);
 	};
-	const inUse = obstaclesIn(network, situation.broken)
-		.unnoticed.flatMap(effect => ('cable' in effect && dropsAll(effect) ? effect.cable : []))
-		.filter(id => {
-			const {a, b} = cableOf(network, id);
-			const nics = [a, b].map(portKey);
-			return nics.some(spreads) && !intersects(nics, situation.ports.idle);
-		});
+	const inUse = listDeadCables(obstaclesIn(network, situation.broken).unnoticed).filter(id => {
+		const {a, b} = cableOf(network, id);
+		const nics = [a, b].map(portKey);
+		return nics.some(spreads) && !intersects(nics, situation.ports.idle);
+	});
 	const way = inUse.length === 0 ? null : wayOf(network, running, situation);
 	const cable = inUse.find(id => way?.isNear(id) === true || way?.isFar(id) === true);
 	return cable === undefined
@@ -167,10 +166,7 @@ function wayOf(network: Network, running: RunningGuest, situation: RunSituation)
 		isTunnelled,
 		ends: [running.server, ...outside],
 		isNear: (id: CableId): boolean => plugs.some(({cable}) => cable.id === id),
-		isFar: (id: CableId): boolean => {
-			const {a, b} = cableOf(network, id);
-			return passesOn(a.device) && passesOn(b.device);
-		},
+		isFar: (id: CableId): boolean => devicesJoinedBy(network, id).every(passesOn),
 	};
 }
 
@@ -183,9 +179,6 @@ const obstaclesIn = memoizePair((network: Network, {effects}: RunSituation['brok
 	...cripplingBy(network, effects, NEEDED_BYTES.user),
 	unnoticed: effects.filter(keepsLinksUp),
 }));
-
-const dropsAll = (effect: Effect): boolean =>
-	effect.kind === 'cut' || (effect.kind === 'impair' && losesAll(effect));
 
 /** Whether an effect drops traffic while links stay up, so that a bond or bridge may not fail over. */
 function keepsLinksUp(effect: Effect): boolean {

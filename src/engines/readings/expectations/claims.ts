@@ -1,5 +1,5 @@
 /** Describes claims about a single moment, and checks them against the cluster's state. */
-import {isSubset, uniq} from 'es-toolkit/array';
+import {difference, isSubset, uniq} from 'es-toolkit/array';
 import {isQuorate} from '../../interface/beliefs.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -10,7 +10,7 @@ import {sharedStoresOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {oneOrMany} from '../../../core/text.ts';
+import {counted, oneOrMany} from '../../../core/text.ts';
 import {commandWords} from './command-answer.ts';
 import {startedOn} from '../harm/guest-places.ts';
 import {type RunningGuest, whyCutOff} from '../harm/reach.ts';
@@ -123,10 +123,10 @@ function quorumInstead(
 }
 
 function differenceOf(quorate: readonly DeviceId[], wanted: readonly DeviceId[]): string {
-	const missing = wanted.filter(node => !quorate.includes(node));
+	const missing = difference(wanted, quorate);
 	return missing.length > 0
 		? `${formatNameList(missing)} ${oneOrMany(missing, 'is', 'are')} not`
-		: `${formatNameList(quorate.filter(node => !wanted.includes(node)))} should not be`;
+		: `${formatNameList(difference(quorate, wanted))} should not be`;
 }
 
 const idsOf = memoize((members: readonly number[]): string =>
@@ -223,7 +223,7 @@ function storageInstead(
 		return usable.length === 0 ? null : `${formatNameList(usable)} can use ${name}`;
 	}
 	const asked = at === 'any' ? users.filter(node => !idle.has(node)) : at;
-	const without = asked.filter(node => !usable.includes(node));
+	const without = difference(asked, usable);
 	if (asked.length === 0) {
 		return `no server that uses ${name} is up`;
 	}
@@ -246,17 +246,20 @@ export function claimWords(claim: Claim): string {
 	if ('at' in claim) {
 		return placeWords(claim, PLACE_WORDS[claim.kind]);
 	}
+	if (claim.kind === 'config') {
+		return `the new corosync.conf is ${claim.isApplied ? 'applied' : 'pending'}`;
+	}
 	return claim.kind === 'command' ? commandWords(claim) : clusterWords(claim);
 }
 
-function clusterWords(claim: Exclude<Claim, PlacedClaim | {kind: 'command'}>): string {
+function clusterWords(claim: Exclude<Claim, PlacedClaim | {kind: 'command' | 'config'}>): string {
 	switch (claim.kind) {
 		case 'quorate':
 			return `quorate: ${formatNameList(claim.nodes)}`;
 		case 'reset':
 			return `reset by a watchdog: ${formatNameList(claim.nodes)}`;
 		case 'memberships':
-			return membershipWords(claim.countMax);
+			return `at most ${counted(claim.countMax, 'new membership')}`;
 		case 'without-quorum':
 			return `at most ${formatDurationMs(claim.durationMsMax)} without quorum`;
 		case 'downtime':
@@ -265,8 +268,6 @@ function clusterWords(claim: Exclude<Claim, PlacedClaim | {kind: 'command'}>): s
 			return `no guest waits more than ${formatDurationMs(claim.durationMsMax)} for its disk`;
 		case 'split-brain':
 			return 'no split brain';
-		case 'config':
-			return configWords(claim.isApplied);
 		case 'links':
 			return 'all corosync links are connected';
 		case 'mtu':
@@ -274,14 +275,6 @@ function clusterWords(claim: Exclude<Claim, PlacedClaim | {kind: 'command'}>): s
 		case 'round-trip':
 			return `round trips of at most ${formatDurationMs(claim.rttMsMax)}`;
 	}
-}
-
-function membershipWords(countMax: number): string {
-	return `at most ${countMax} new ${oneOrMany(countMax, 'membership', 'memberships')}`;
-}
-
-function configWords(isApplied: boolean): string {
-	return `the new corosync.conf is ${isApplied ? 'applied' : 'pending'}`;
 }
 
 function placeWords(
@@ -293,3 +286,16 @@ function placeWords(
 	}
 	return `${name} ${on} ${formatNameList(at, kind === 'storage' ? 'and' : 'or')}`;
 }
+
+/** Whether a claim is about one guest, or about its users. */
+export const isAboutGuest = (
+	claim: Claim,
+): claim is PlacedClaim & {readonly kind: 'service' | 'users'} =>
+	claim.kind === 'service' || claim.kind === 'users';
+
+/** Whether a claim says that a guest, an address or a store is nowhere to be had. */
+export const expectsAbsence = (claim: Claim): boolean => 'at' in claim && claim.at === 'none';
+
+/** The longest that the figure of a claim about time may be. */
+export const timeLimitOf = (claim: Claim, {withinMs}: Expectation): number | null =>
+	'durationMsMax' in claim ? claim.durationMsMax : withinMs;

@@ -6,6 +6,8 @@ import {OUTPUT_LIMITS} from '../../interface/output-limits.ts';
 import {lastFaultEvent} from '../../interface/timeline.ts';
 import type {Case, ClaimAnswer, Pass, Reservation} from './answer.types.ts';
 import {containerNameOf} from '../containers/container-life.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {unknownAnswer} from './answers.ts';
 
 type Answered = HistoryEvent & {readonly kind: 'command'};
 
@@ -13,15 +15,13 @@ export const commandWords = (claim: CommandClaim): string =>
 	`${claim.job === null ? 'the command' : `the job ${claim.job}`} in ${containerNameOf(claim)} answers as expected`;
 
 function answersTo(claim: CommandClaim, {events, expectation}: Case): readonly Answered[] {
-	return events
-		.filter(event => event.kind === 'command')
-		.filter(
-			({moment, node, container, job}) =>
-				moment === expectation.moment &&
-				node === claim.node &&
-				container === claim.container &&
-				job === claim.job,
-		);
+	return ofKind(events, 'command').filter(
+		({moment, node, container, job}) =>
+			moment === expectation.moment &&
+			node === claim.node &&
+			container === claim.container &&
+			job === claim.job,
+	);
 }
 
 /** The line in which dash, bash or BusyBox says that a command does not exist. */
@@ -43,7 +43,7 @@ export function judgeCommandClaim(claim: CommandClaim, context: Case): ClaimAnsw
 	const answers = answersTo(claim, context);
 	const [first, answered] = [answers[0], answers.at(-1)];
 	if (first === undefined || answered === undefined) {
-		return {status: 'unknown', found: 'the command was not run'};
+		return unknownAnswer('the command was not run');
 	}
 	const {isMet, waitedMs, atMs, remark} = answered;
 	const change =

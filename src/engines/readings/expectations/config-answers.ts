@@ -5,11 +5,13 @@ import type {ConfigChange, ConfigSurvey} from '../../interface/corosync-files.ts
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ClaimAnswer, MeasuredCase} from './answer.types.ts';
 import {formatNameList} from '../words.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {failedAnswer, unknownAnswer} from './answers.ts';
 
-const NOT_ASKED: ClaimAnswer = {status: 'unknown', found: 'the nodes were not asked'};
+const NOT_ASKED: ClaimAnswer = unknownAnswer('the nodes were not asked');
 
 export function judgeConfigClaim(isApplied: boolean, {events, later}: MeasuredCase): ClaimAnswer {
-	const survey = later.find(event => event.kind === 'configs');
+	const [survey] = ofKind(later, 'configs');
 	if (survey === undefined) {
 		return NOT_ASKED;
 	}
@@ -44,14 +46,14 @@ function difference({sharedVersion, nodes}: ConfigSurvey): string | null {
 }
 
 export function judgeLinksClaim({later}: MeasuredCase): ClaimAnswer {
-	const survey = later.find(event => event.kind === 'configs');
+	const [survey] = ofKind(later, 'configs');
 	if (survey === undefined) {
 		return NOT_ASKED;
 	}
 	const found = lostLink(survey);
 	return found === null
 		? {status: 'pass', found: 'every link connected every pair of nodes'}
-		: {status: 'fail', found};
+		: failedAnswer(found);
 }
 
 /** Says how an event contradicts `links: connected`. Only a survey shows the QDevice's vote. */
@@ -83,7 +85,7 @@ export type ConfigTrouble = Pick<ConfigChange, 'state' | 'text'> & {
 
 /** Lists what has gone wrong since a file was last written, the earliest first. */
 export function configTroubles(events: readonly HistoryEvent[]): readonly ConfigTrouble[] {
-	const changes = events.filter(event => event.kind === 'config');
+	const changes = ofKind(events, 'config');
 	const since = changes.slice(changes.findLastIndex(({state}) => state === 'edited') + 1);
 	const troubles = new Map<string, ConfigTrouble>();
 	for (const {state, text, node, atMs} of since) {

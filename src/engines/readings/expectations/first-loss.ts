@@ -3,7 +3,7 @@
  * holding. A position is an index into the events, and a stretch is a range of positions in which the state is true, false or unknown.
  */
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import {lengthOf} from '../../interface/spans.ts';
+import {lengthOf, longestOf} from '../../interface/spans.ts';
 import {isSlight} from '../doubts/crippled.ts';
 import {stepIdOf} from '../faults/fault-words.ts';
 import {HARM_MS} from '../thresholds.ts';
@@ -52,9 +52,9 @@ export function findFirstLoss(
 			gap => gap.from <= lastOfAny && lengthOf(gap) >= HARM_MS.noticed && gap.from > requiredUntil,
 		),
 	].sort((a, b) => a.from - b.from);
-	const [longest] = falseStretches
-		.filter(({from}) => loss !== undefined && covers(loss, from) && from <= end)
-		.sort((a, b) => lengthOf(b) - lengthOf(a));
+	const longest = longestOf(
+		falseStretches.filter(({from}) => loss !== undefined && covers(loss, from) && from <= end),
+	);
 	return loss && longest && {fromMs: loss.fromMs, why: longest.why};
 }
 

@@ -26,8 +26,9 @@ import {noteUnpartedStores} from '../faults/partition-sides.ts';
 import {doubtStuckRing} from '../doubts/retransmits.ts';
 import {unlessCephIsUnwatched, unlessServerQuorumIsLost} from '../doubts/unwatched-storage.ts';
 import {storesBehind} from '../doubts/left-out-stores.ts';
+import {unknownAnswer} from './answers.ts';
 
-const NOT_REACHED: ClaimAnswer = {status: 'unknown', found: 'the scenario did not get that far'};
+const NOT_REACHED: ClaimAnswer = unknownAnswer('the scenario did not get that far');
 
 /** These take back a failure too, if the engine did not run what it rests on. */
 const OF_ANY_ANSWER = [unlessLeftOut, unlessCephIsUnwatched, unlessServerQuorumIsLost];
@@ -63,7 +64,7 @@ export function withReservations(given: ClaimAnswer, claim: Claim, context: Case
 	for (const reserve of OF_PASSES) {
 		const found = reserve(pass, context);
 		if (typeof found === 'string') {
-			return {status: 'unknown', found};
+			return unknownAnswer(found);
 		}
 		if (found !== null) {
 			answer = {

@@ -6,7 +6,9 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import {describesOutage} from './claims.ts';
-import {isEarlyEnd, isSettling} from './span.ts';
+import {isEarlyEnd} from './span.ts';
+import {isSettling} from '../../interface/events.ts';
+import {unknownAnswer} from './answers.ts';
 
 /** When and why a state stopped being true. */
 export type StateLoss = {readonly fromMs: number; readonly why: string};
@@ -27,7 +29,7 @@ export function judgeStateInWatch(
 	const {cutShortMs} = measured === 0 ? cutShort(context, claim) : {};
 	if (cutShortMs !== undefined && context.span.needsSettling) {
 		const found = `${cutShortWords(cutShortMs)}; give the next change a later time, or none`;
-		return {status: 'unknown', found};
+		return unknownAnswer(found);
 	}
 	const end = describesOutage(context.network, claim)
 		? undefined

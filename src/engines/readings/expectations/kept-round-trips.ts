@@ -16,6 +16,7 @@ import {
 	probedPairs,
 	judgeRoundTripClaim,
 } from './round-trip-answer.ts';
+import {unknownAnswer} from './answers.ts';
 
 type RoundTrip = Extract<Claim, {kind: 'round-trip'}>;
 
@@ -41,7 +42,7 @@ export function judgeRoundTripsInWatch(
 		return open;
 	}
 	const found = unmeasuredReturn(context, {watch, repeats});
-	return found === null ? {...answer, ...cutShort(context, claim)} : {status: 'unknown', found};
+	return found === null ? {...answer, ...cutShort(context, claim)} : unknownAnswer(found);
 }
 
 /** A measurement has one probe for each link, so it begins wherever the first link is probed. */

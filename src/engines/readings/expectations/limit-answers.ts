@@ -5,7 +5,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {quorateSpans} from '../../interface/quorum-time.ts';
-import {clip, complement, lengthOf, middleOf} from '../../interface/spans.ts';
+import {clip, complement, lengthOf, middleOf, underWayAt} from '../../interface/spans.ts';
 import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import {type CountedClaim, limitsData, subjectOf} from './claims.ts';
@@ -31,6 +31,9 @@ import {figuresByGuest} from './by-guest.ts';
 import {unlessSlowerWouldMiss} from '../doubts/slower-times.ts';
 import {listReadOnlySpans} from '../harm/read-only.ts';
 import {counted} from '../../../core/text.ts';
+import {isFaultStart} from '../../interface/events.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 /** An expectation, with the part of the history that one of its limits covers. */
 type Covered = Case & {
@@ -119,14 +122,11 @@ function resetAnswer(wanted: readonly DeviceId[], covered: Covered): ClaimAnswer
 
 function membershipAnswer(countMax: number, covered: Covered): ClaimAnswer {
 	const counts = new Map<string, Map<string, number>>();
-	for (const event of covered.covering) {
-		if (event.kind === 'membership') {
-			const rings = counts.get(event.node) ?? new Map<string, number>();
-			counts.set(
-				event.node,
-				rings.set(`${event.ringId.representative}.${event.ringId.seq}`, event.atMs),
-			);
-		}
+	for (const {node, ringId, atMs} of ofKind(covered.covering, 'membership')) {
+		getOrCreate(counts, node, () => new Map<string, number>()).set(
+			`${ringId.representative}.${ringId.seq}`,
+			atMs,
+		);
 	}
 	const [most] = [...counts].sort(([, a], [, b]) => b.size - a.size);
 	const measured = most?.[1].size ?? 0;
@@ -304,7 +304,7 @@ function unlessWritesFailed(answer: ClaimAnswer, {network, run, end}: Covered): 
 		return answer;
 	}
 	const names = [...listReadOnlySpans(network, run)].flatMap(([name, spans]) =>
-		spans.some(({fromMs, toMs}) => fromMs <= end.atMs && end.atMs < toMs) ? name : [],
+		spans.some(underWayAt(end.atMs)) ? name : [],
 	);
 	const found = `the writes of ${guestsText(network, names)} failed, and no restart followed`;
 	return names.length === 0 ? answer : {status: 'fail', found, failedAtMs: end.atMs};
@@ -317,7 +317,6 @@ function hadBegun({fromMs}: Span, {run, end, covering}: Covered): boolean {
 	}
 	const isChange = (event: HistoryEvent): boolean =>
 		event.atMs === fromMs &&
-		((event.kind === 'daemon' && event.state !== 'started') ||
-			(event.kind === 'fault' && event.action === 'start'));
+		((event.kind === 'daemon' && event.state !== 'started') || isFaultStart(event));
 	return covering.some(isChange) || !run.events.some(isChange);
 }

@@ -9,6 +9,8 @@ import {guestsText} from '../words.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import type {DataClaim} from './claims.ts';
 import {figuresByGuest} from './by-guest.ts';
+import {unknownAnswer} from './answers.ts';
+import {touching} from '../../interface/spans.ts';
 
 type Covered = {readonly watched: Span; readonly isCounted: (outage: Span) => boolean};
 
@@ -42,7 +44,7 @@ export function judgeLostData(
 	}
 	const open = losses.filter(({mostMs}) => mostMs > durationMsMax);
 	const doubt = doubtAboutAmount(network, open) ?? doubtAboutData(asked, context, covered);
-	return doubt === null ? {status: 'pass', found, ...figure} : {status: 'unknown', found: doubt};
+	return doubt === null ? {status: 'pass', found, ...figure} : unknownAnswer(doubt);
 }
 
 /** Says why it is not known whether these losses exceed the limit. */
@@ -65,7 +67,7 @@ function doubtAboutData(
 	{watched, isCounted}: Covered,
 ): string | null {
 	const guests = downtimeOf(network, run).guests.filter(({name}) => asked.has(name));
-	const isOpen = ({fromMs, toMs}: Span): boolean => fromMs <= watched.toMs && watched.toMs <= toMs;
+	const isOpen = touching(watched.toMs);
 	const stranded = guests
 		.filter(({guest, failovers}) => guest.storage === 'local' && !failovers.some(isOpen))
 		.filter(({away}) => away.some(span => isCounted(span) && isOpen(span)))

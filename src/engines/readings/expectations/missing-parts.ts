@@ -57,11 +57,9 @@ const NEEDED_DANGERS: Readonly<Record<string, WhyMissing>> = {
 };
 
 /** Says what the design lacks for a key of an expectation to be judged, or returns `null`. */
-export function missingPart(network: Network, key: string): string | null {
-	return Object.hasOwn(NEEDED_PARTS, key) ? (NEEDED_PARTS[key]?.(network) ?? null) : null;
-}
+export const missingPart = (network: Network, key: string): string | null =>
+	NEEDED_PARTS[key]?.(network) ?? null;
 
 /** Says why the harm that a key of an expectation rules out cannot happen in this design, or returns `null`. */
-export function missingDanger(network: Network, key: string): string | null {
-	return Object.hasOwn(NEEDED_DANGERS, key) ? (NEEDED_DANGERS[key]?.(network) ?? null) : null;
-}
+export const missingDanger = (network: Network, key: string): string | null =>
+	NEEDED_DANGERS[key]?.(network) ?? null;

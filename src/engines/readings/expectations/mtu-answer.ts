@@ -11,6 +11,7 @@ import {subnetOf} from '../../../model/network/subnet.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {ClaimAnswer, MeasuredCase} from './answer.types.ts';
 import {situationAfter} from '../situation.ts';
+import {failedAnswer} from './answers.ts';
 
 type End = PortRef & {readonly address: string; readonly subnet: string; readonly mtuBytes: number};
 
@@ -23,7 +24,7 @@ export function judgeMtuClaim({network, events}: MeasuredCase): ClaimAnswer {
 	const found =
 		`${portKey(from)} sent ${sentBytes} bytes to ${to.device}, but ${part} passed only ${bytes}: ` +
 		'pings get through, and bulk transfers such as storage writes stall';
-	return {status: 'fail', found};
+	return failedAnswer(found);
 }
 
 /**

@@ -1,9 +1,8 @@
 /** Judges `roundTripMax` by the probes that follow its expectation. */
-import {intersection} from 'es-toolkit/array';
+import {intersection, uniqBy} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
-import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -14,8 +13,11 @@ import type {ProbePath, RttPair} from '../../interface/probe.types.ts';
 import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
 import type {MeasuredCase, ClaimAnswer} from './answer.types.ts';
 import {realSpeedText} from '../story/real-speed-text.ts';
-import {isSlight, losesAll} from '../doubts/crippled.ts';
+import {isSlight, listDeadCables} from '../doubts/crippled.ts';
 import {type RunSituation, situationAfter} from '../situation.ts';
+import {intersects} from '../../../core/lists.ts';
+import {devicesJoinedBy} from '../../../model/network/queries/cable-ends.ts';
+import {failedAnswer, unknownAnswer} from './answers.ts';
 
 export function judgeRoundTripClaim(
 	rttMsMax: number,
@@ -27,23 +29,23 @@ export function judgeRoundTripClaim(
 	const connected = new Set(answered.map(between));
 	const silent = pairs.find(pair => !connected.has(between(pair)));
 	if (silent !== undefined) {
-		return {status: 'fail', found: `${between(silent)} got no answer from each other`};
+		return failedAnswer(`${between(silent)} got no answer from each other`);
 	}
 	const unanswered = pairs.filter(({p99Ms}) => p99Ms === null);
 	const impairedOn = impairedCables(network, broken, isHeavy);
 	const impaired = unanswered.find(pair => impairedOn(pair).length > 0);
 	if (impaired !== undefined) {
 		const found = `the impairment made every round trip between ${between(impaired)}${linkText(impaired)} too slow for an answer, or lost it`;
-		return {status: 'fail', found};
+		return failedAnswer(found);
 	}
 	const [slowest] = answered.sort((a, b) => b.p99Ms - a.p99Ms);
 	if (slowest === undefined) {
-		return {status: 'unknown', found: 'no two nodes were running'};
+		return unknownAnswer('no two nodes were running');
 	}
 	const loss = slowest.p99Ms <= rttMsMax ? worstLoss(answered) : undefined;
 	if (loss !== undefined) {
 		const found = `${loss.lost} of ${loss.sent} round trips between ${between(loss)}${linkText(loss)} got no answer`;
-		return {status: 'fail', found};
+		return failedAnswer(found);
 	}
 	if (slowest.p99Ms <= rttMsMax && answered.some(({missesTunnelQueue}) => missesTunnelQueue)) {
 		return {
@@ -67,9 +69,9 @@ export function probedPairs(later: MeasuredCase['later']) {
 	const probes = later.flatMap(event =>
 		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
 	);
-	return probes
-		.filter((probe, index) => probes.findIndex(({path}) => path === probe.path) === index)
-		.flatMap(({path, pairs}) => pairs.map(pair => ({...pair, path})));
+	return uniqBy(probes, ({path}) => path).flatMap(({path, pairs}) =>
+		pairs.map(pair => ({...pair, path})),
+	);
 }
 
 export const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
@@ -82,13 +84,9 @@ export function impairedCables(
 	{effects, devices}: RunSituation['broken'],
 	counts: (impairment: Effect) => boolean,
 ) {
-	const cut = effects.flatMap(effect =>
-		effect.kind === 'cut' || (effect.kind === 'impair' && losesAll(effect)) ? effect.cable : [],
-	);
-	const isUp = (id: CableId): boolean => {
-		const {a, b} = cableOf(network, id);
-		return !cut.includes(id) && !devices.includes(a.device) && !devices.includes(b.device);
-	};
+	const cut = listDeadCables(effects);
+	const isUp = (id: CableId): boolean =>
+		!cut.includes(id) && !intersects(devices, devicesJoinedBy(network, id));
 	const impaired = effects.flatMap(effect =>
 		effect.kind === 'impair' && counts(effect) && isUp(effect.cable) ? effect.cable : [],
 	);

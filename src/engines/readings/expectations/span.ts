@@ -14,6 +14,7 @@ import {aroundPhase} from '../../interface/timeline.ts';
 import {isSlight} from '../doubts/crippled.ts';
 import type {CoveredSpan, Mark} from './answer.types.ts';
 import {expectsHealth, isCountedClaim, subjectOf} from './claims.ts';
+import {isFaultStart, isSettling} from '../../interface/events.ts';
 
 type Events = readonly HistoryEvent[];
 
@@ -45,9 +46,7 @@ function watchInHistory(marked: Marked): Watch {
 	const [watch, rest] = [marked.after.slice(0, length), marked.after.slice(length)];
 	const lastEnd = watch.findLastIndex(({kind}) => kind === 'fault');
 	const upToEnd = [...marked.events, ...watch.slice(0, lastEnd + 1)];
-	const lastStart = upToEnd.findLastIndex(
-		event => event.kind === 'fault' && event.action === 'start',
-	);
+	const lastStart = upToEnd.findLastIndex(isFaultStart);
 	const hadSettled =
 		lastEnd !== -1 &&
 		faultsInForce(upToEnd).length === 0 &&
@@ -88,9 +87,6 @@ function givenWatch(given: NonNullable<Expectation['watch']>, after: Events): Wa
 /** Returns the index of the event that ends the watch of a moment, or -1 if there is none. */
 export const watchEndIndex = (events: Events, moment: string): number =>
 	events.findLastIndex(event => event.kind === 'waited' && event.covers?.includes(moment) === true);
-
-export const isSettling = (event: HistoryEvent): boolean =>
-	event.kind === 'waited' && event.condition === WAITED.settled && event.outcome === 'met';
 
 export const isEarlyEnd = (event: HistoryEvent | undefined): boolean =>
 	event?.kind === 'waited' && event.condition === WAITED.earlyChange;

@@ -7,7 +7,7 @@ import {timeMs} from '../../../model/network/times.ts';
 import {clip, lengthOf} from '../../interface/spans.ts';
 import {WAITED} from '../../interface/stored-words.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
-import {expectsHealth, type MomentaryClaim} from './claims.ts';
+import {expectsHealth, isAboutGuest, type MomentaryClaim} from './claims.ts';
 import {unlessLate} from './deadline.ts';
 import {downtimeOf, stopsOf} from '../harm/downtime.ts';
 import {
@@ -154,7 +154,7 @@ function tookMs(state: State, toMs: number): number {
 
 /** The time of the migration by hand that the last change made, if the claim is about that guest's place. */
 function migrationByHandMs({network, run, claim, mark}: State): number {
-	if ((claim.kind !== 'service' && claim.kind !== 'users') || typeof claim.at === 'string') {
+	if (!isAboutGuest(claim) || typeof claim.at === 'string') {
 		return 0;
 	}
 	const migration = listRunMigrations(network, run).find(
@@ -170,7 +170,7 @@ function migrationByHandMs({network, run, claim, mark}: State): number {
 /** Returns the end of the span, or of the stated boot of a guest that stopped in it. */
 function readyMs({network, run, claim}: State, within: Span): number {
 	const bootMs = timeMs(network, 'guest-boot');
-	if (bootMs === 0 || (claim.kind !== 'service' && claim.kind !== 'users') || claim.at === 'none') {
+	if (bootMs === 0 || !isAboutGuest(claim) || claim.at === 'none') {
 		return within.toMs;
 	}
 	const guest = downtimeOf(network, run).guests.find(({name}) => name === claim.name);
@@ -197,7 +197,7 @@ function withAnyAssumedTime(state: State, answer: ClaimAnswer): ClaimAnswer {
 	const outage = {
 		span: {fromMs: mark.sinceMs, toMs: mark.sinceMs + measured},
 		spareMs: withinMs - measured,
-		...((claim.kind === 'service' || claim.kind === 'users') && {guest: claim.name}),
+		...(isAboutGuest(claim) && {guest: claim.name}),
 	};
 	const gaps = gapsUpTo(state, events.length + ranOn.length);
 	if (answer.status === 'fail') {

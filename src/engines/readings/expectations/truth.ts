@@ -12,6 +12,7 @@ import type {ClaimAnswer} from './answer.types.ts';
 import {
 	describeContradiction,
 	expectsHealth,
+	isAboutGuest,
 	type MomentaryClaim,
 	type PlacedClaim,
 	runningGuest,
@@ -52,7 +53,7 @@ export function stretchesOf(
 	{history, countsMemory = true}: Replay,
 ): ReadonlyMap<MomentaryClaim, readonly TruthStretch[]> {
 	const situation = followSituation(network);
-	const needsMemory = countsMemory && claims.some(isOfGuest);
+	const needsMemory = countsMemory && claims.some(isAboutGuest);
 	const all = new Map(claims.map(claim => [claim, [UNSEEN]]));
 	const shortagesIn = (now: RunSituation) => (needsMemory ? memoryShortages(network, now) : []);
 	let shortages: readonly MemoryShortage[] = [];
@@ -96,7 +97,7 @@ function truthOf(
 	claim: MomentaryClaim,
 	{now, shortages}: {readonly now: RunSituation; readonly shortages: readonly MemoryShortage[]},
 ): Truth {
-	const facts = isOfGuest(claim) ? guestFacts(network, claim, now) : {};
+	const facts = isAboutGuest(claim) ? guestFacts(network, claim, now) : {};
 	if (facts.doubt) {
 		const {found: why, ...doubt} = facts.doubt;
 		return {status: 'unknown', why, ...doubt};
@@ -111,15 +112,12 @@ function truthOf(
 		};
 	}
 	const shortage = shortages.find(
-		({guests}) => isOfGuest(claim) && expectsHealth(claim) && guests.includes(claim.name),
+		({guests}) => isAboutGuest(claim) && expectsHealth(claim) && guests.includes(claim.name),
 	);
 	return shortage === undefined
 		? {status: 'true', why: '', moveMs: facts.moveMs ?? 0}
 		: {status: 'false', why: shortage.text, lacksMemory: true};
 }
-
-const isOfGuest = (claim: MomentaryClaim): claim is PlacedClaim & {kind: 'service' | 'users'} =>
-	claim.kind === 'service' || claim.kind === 'users';
 
 /** `doubt` says why it is unknown whether users reach the guest. */
 function guestFacts(

@@ -7,6 +7,7 @@ import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {spedUp} from '../../interface/sped-up.ts';
 import {formatNameList} from '../words.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 
 type Words = {
 	readonly [Kind in Effect['kind']]: (
@@ -73,7 +74,7 @@ function directionWords(network: Network, effects: readonly Effect[]): string {
 		return '';
 	}
 	const ends = onCables.map(({cable}) => cableOf(network, cable)[direction === 'aToB' ? 'b' : 'a']);
-	return ` towards ${formatNameList(uniq(ends.map(({device}) => device)))}`;
+	return ` towards ${formatNameList(uniq(devicesOfEnds(ends)))}`;
 }
 
 const linkWords = ({mode}: Extract<Effect, {kind: 'cut'}>, count: number): string =>

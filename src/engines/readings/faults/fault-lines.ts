@@ -20,6 +20,8 @@ import {alreadyDown, keepsMtu, unusedByCorosync} from './missed-targets.ts';
 import {isPartition, sideSentences} from './partition-sides.ts';
 import {findRefusedOrder} from './refused-orders.ts';
 import {formatNameList} from '../words.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {effectsOfAll} from '../../interface/effect-lists.ts';
 
 type FaultLine = {readonly title: string; readonly text: string; readonly touchedNothing: boolean};
 
@@ -58,7 +60,7 @@ export function briefFaultsOf(network: Network, run: ScenarioRun) {
 
 function listInjected(network: Network, run: ScenarioRun): readonly Injected[] {
 	const timeline = runTimeline(network, run);
-	const events = run.events.filter(event => event.kind === 'fault');
+	const events = ofKind(run.events, 'fault');
 	const bySteps = groupBy(events, event => event.ramp ?? stepIdOf(event));
 	return [...bySteps.values()].map(stepEvents => {
 		const [first] = stepEvents;
@@ -74,7 +76,7 @@ function listInjected(network: Network, run: ScenarioRun): readonly Injected[] {
 			run,
 			event,
 			count: event.ramp === undefined ? starts.length : new Set(starts.map(stepIdOf)).size,
-			allEffects: starts.flatMap(({effects}) => effects),
+			allEffects: effectsOfAll(starts),
 			span: {fromMs: first.atMs, toMs},
 			earlier,
 		};
@@ -125,7 +127,7 @@ const plugHint = ({fault, effects: [effect]}: FaultEvent): string =>
 
 /** Whether all that it hit was down from before its start to its end. */
 function wasAlreadyDown({network, event, span, earlier}: Injected): boolean {
-	const lasting = earlier.filter(({toMs}) => toMs >= span.toMs).flatMap(({effects}) => effects);
+	const lasting = effectsOfAll(earlier.filter(({toMs}) => toMs >= span.toMs));
 	return event.effects.every(effect => alreadyDown(network, effect, lasting) !== undefined);
 }
 
@@ -147,7 +149,7 @@ const isUnused = ({network, run: {events}, event, span}: Injected): boolean =>
 	);
 
 function downSentence({network, event, earlier}: Injected): string | null {
-	const inForce = earlier.flatMap(({effects}) => effects);
+	const inForce = effectsOfAll(earlier);
 	const down = uniq(event.effects.flatMap(effect => alreadyDown(network, effect, inForce) ?? []));
 	return down.length === 0
 		? null

@@ -9,6 +9,8 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Mark} from '../expectations/answer.types.ts';
 import {formatNameList} from '../words.ts';
 import type {FaultEvent} from '../../interface/history.types.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {effectsOfAll, listPoweredOffDevices} from '../../interface/effect-lists.ts';
 
 /** Returns the time of the first step. Reports count a test's times from there. */
 export function firstStepMs(network: Network, run: ScenarioRun): number {
@@ -24,9 +26,7 @@ export const testTimeText = (sinceMs: number): string =>
 export function brokenWords(faults: readonly FaultSpan[], adverb = ''): string {
 	const isPower = ({effects}: FaultSpan): boolean =>
 		effects.every(effect => effect.kind === 'device' && effect.action !== 'freeze');
-	const devices = faults
-		.filter(isPower)
-		.flatMap(({effects}) => effects.flatMap(effect => ('device' in effect ? effect.device : [])));
+	const devices = listPoweredOffDevices(effectsOfAll(faults.filter(isPower)));
 	const others = faults.filter(fault => !isPower(fault)).map(({title}) => `“${title}”`);
 	const clause = (names: readonly string[], state: string): readonly string[] =>
 		names.length === 0
@@ -61,7 +61,7 @@ export const stepIdOf = ({id}: Pick<FaultEvent, 'id'>): string => id.replace(/#\
 
 /** Returns the titles of the faults that an expectation is about, and that had ended or paused by its moment. */
 function endedBefore({events}: ScenarioRun, {about = [], seq}: Mark): readonly string[] {
-	const faults = events.filter(event => event.kind === 'fault').filter(event => event.seq < seq);
+	const faults = ofKind(events, 'fault').filter(event => event.seq < seq);
 	return about.flatMap(id => {
 		const last = faults.findLast(event => stepIdOf(event) === id);
 		return last?.action === 'heal' ? last.title : [];
@@ -86,9 +86,7 @@ function isAfterRamp({events}: ScenarioRun, mark: Mark): boolean {
 		({kind, seq}) => seq < mark.seq && ['fault', 'phase'].includes(kind),
 	);
 	const last = before.at(-1);
-	const begun = before
-		.filter(event => event.kind === 'fault')
-		.findLast(fault => fault.action === 'start');
+	const begun = ofKind(before, 'fault').findLast(fault => fault.action === 'start');
 	return (
 		last?.kind === 'fault' && last !== begun && last.id === begun?.id && last.ramp !== undefined
 	);

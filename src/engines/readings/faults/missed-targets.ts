@@ -1,7 +1,7 @@
 /** Finds the faults that hit what was already down, or what nothing uses. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {cableOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
+import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {
 	effectiveDaemon,
@@ -9,6 +9,8 @@ import {
 	mutedTaps,
 	type RunState,
 } from '../../interface/effective.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {devicesJoinedBy} from '../../../model/network/queries/cable-ends.ts';
 
 const isOff = (state: RunState): boolean => state === 'killed' || state === 'stopped';
 
@@ -21,18 +23,16 @@ export function alreadyDown(
 	const offAmong = (devices: readonly DeviceId[]) =>
 		devices.find(device => isOff(effectiveDevice(device, earlier)));
 	if ('cable' in effect) {
-		const {id, a, b} = cableOf(network, effect.cable);
+		const id = effect.cable;
 		// The loss of its carrier is news to a cable that was only silent.
 		const takesCarrier = effect.kind === 'cut' && effect.mode === 'no-carrier';
-		const isCut = earlier
-			.filter(earlierEffect => earlierEffect.kind === 'cut')
-			.some(
-				cut =>
-					cut.cable === id &&
-					cut.direction === 'both' &&
-					(cut.mode === 'no-carrier' || !takesCarrier),
-			);
-		return isCut ? id : offAmong([a.device, b.device]);
+		const isCut = ofKind(earlier, 'cut').some(
+			cut =>
+				cut.cable === id &&
+				cut.direction === 'both' &&
+				(cut.mode === 'no-carrier' || !takesCarrier),
+		);
+		return isCut ? id : offAmong(devicesJoinedBy(network, id));
 	}
 	if (effect.kind === 'daemon' && isOff(effectiveDaemon(effect, earlier))) {
 		return `${effect.daemon} on ${effect.device}`;

@@ -17,6 +17,7 @@ import {droppedAddresses} from '../../interface/effective.ts';
 import {runTimeline} from '../../interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {formatNameList} from '../words.ts';
+import {listCutCables} from '../../interface/effect-lists.ts';
 
 type Pair = readonly [DeviceId, DeviceId];
 
@@ -35,7 +36,7 @@ export const isPartition = ({fault}: {readonly fault: string}): boolean =>
 
 const partedBy = memoizePair((network: Network, effects: readonly Effect[]): Parted => {
 	const cut = removal({
-		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
+		cables: listCutCables(effects),
 	});
 	const nodes = nodesOf(network);
 	const dropped = new Map(nodes.map(node => [node, droppedAddresses(network, node, effects)]));

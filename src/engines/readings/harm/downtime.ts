@@ -7,7 +7,7 @@ import type {HistoryEvent} from '../../interface/history.types.ts';
 import {migrationKey} from '../../interface/migrations.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type Held, heldSpans, guestTimelines, tellsHolders} from '../../interface/guest-spans.ts';
-import {clip, lengthOf, longestMsOf, mergeSpans} from '../../interface/spans.ts';
+import {clip, lengthOf, longestMsOf, mergeSpans, overlapsSpan} from '../../interface/spans.ts';
 import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import {sharedStoresOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -22,6 +22,8 @@ import {wouldServe} from './unused-stores.ts';
 import {followSituation, mayChangeStores, type RunSituation} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {listDeviceSpans} from '../../interface/device-spans.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 type Subject = {
 	readonly name: string;
@@ -71,7 +73,7 @@ type AwayAndHung = Pick<GuestInRun, 'away' | 'hung'>;
 
 /** Returns a guest's outages with the hangs next to them. A hang that ends in a reset and the downtime after it are one outage. */
 export const outagesWithHangs = ({away, hung}: AwayAndHung): readonly Span[] =>
-	mergeSpans([...away, ...hung]).filter(span => clip(away, span).length > 0);
+	mergeSpans([...away, ...hung]).filter(span => overlapsSpan(away, span));
 
 /**
  * The one meaning of "down" for a guest: it is stopped, with the hangs next to that, or it hangs until a fault ends. A hang that ends
@@ -87,7 +89,7 @@ export function downSpans(network: Network, run: ScenarioRun, guest: AwayAndHung
 }
 
 export const hasStoppedIn = ({away, frozen}: GuestInRun, span: Span): boolean =>
-	clip(difference(away, frozen), span).length > 0;
+	overlapsSpan(difference(away, frozen), span);
 
 /** The stated boot time that comes on top of an outage, unless the guest only hung. */
 export const bootAfterMs = (network: Network, guest: GuestInRun, outage: Span): number =>
@@ -115,7 +117,7 @@ export function twiceIn(spans: readonly Held[], harmlessMs: number): readonly He
 	return mergeSpans(several)
 		.filter(joinedSpan => lengthOf(joinedSpan) > harmlessMs)
 		.map(joinedSpan => {
-			const parts = several.filter(part => clip([part], joinedSpan).length > 0);
+			const parts = several.filter(part => overlapsSpan([part], joinedSpan));
 			return {...joinedSpan, nodes: uniq(parts.flatMap(({nodes}) => nodes))};
 		});
 }
@@ -146,7 +148,7 @@ const blockedKey = keyJoiner(' blocked on ');
 type SpansOf = (condition: string) => readonly Span[];
 
 const listMoves = ({events}: ScenarioRun) =>
-	events.filter(event => event.kind === 'holder').filter(({movesTo}) => movesTo !== undefined);
+	ofKind(events, 'holder').filter(({movesTo}) => movesTo !== undefined);
 
 type Unfrozen = Omit<GuestInRun, 'frozen'>;
 
@@ -283,9 +285,7 @@ function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
 		for (const condition of [...now].filter(key => !open.has(key))) {
 			const span = {fromMs: event.atMs, toMs: Infinity};
 			open.set(condition, span);
-			const known = spans.get(condition) ?? [];
-			known.push(span);
-			spans.set(condition, known);
+			getOrCreate(spans, condition, () => []).push(span);
 		}
 	}
 	return condition => spans.get(condition) ?? [];

@@ -3,6 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent, StoreState} from '../../interface/history.types.ts';
+import {isFaultStart} from '../../interface/events.ts';
 
 type Fence = Extract<HistoryEvent, {kind: 'fence'}>;
 
@@ -20,9 +21,7 @@ const LOOP_RESETS = 3;
 
 /** Whether a node was reset so often under the same faults that this will not end by itself. */
 export function hasResetLoop(events: readonly HistoryEvent[]): boolean {
-	const lastFault = events.findLastIndex(
-		event => event.kind === 'fault' && event.action === 'start',
-	);
+	const lastFault = events.findLastIndex(isFaultStart);
 	const resets = groupBy(events.slice(lastFault + 1).filter(isReset), ({node}) => node);
 	return [...resets.values()].some(({length}) => length >= LOOP_RESETS);
 }

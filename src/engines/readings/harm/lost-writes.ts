@@ -17,6 +17,7 @@ import {inTimeOrder, type Span} from '../../interface/timeline.ts';
 import {guestsText} from '../words.ts';
 import {downtimeOf} from './downtime.ts';
 import {replicaAgeInRun} from './stale-replicas.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 type Amount = {
 	readonly source: 'replica' | 'drbd';
@@ -111,13 +112,8 @@ function lostByDrbd(network: Network, run: ScenarioRun, {move, failover}: Failov
 }
 
 const drbdEvents = memoize(({events}: ScenarioRun) => ({
-	reports: groupBy(
-		inTimeOrder(events.filter(event => event.kind === 'storage')),
-		({store, node}) => `${store} ${node}`,
-	),
-	stops: events
-		.filter(event => event.kind === 'device')
-		.filter(({state}) => state === 'killed' || state === 'frozen'),
+	reports: groupBy(inTimeOrder(ofKind(events, 'storage')), ({store, node}) => `${store} ${node}`),
+	stops: ofKind(events, 'device').filter(({state}) => state === 'killed' || state === 'frozen'),
 }));
 
 /** Says which guests lost writes, and how much the worst of them lost, in one clause for each kind of storage. */

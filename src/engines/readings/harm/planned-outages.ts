@@ -5,6 +5,7 @@ import {CONTAINER_RESTART_MS} from '../../interface/guests-by-hand.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import type {Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {touching} from '../../interface/spans.ts';
 
 export type Stay = Span & {
 	/** The guest's node, or `null` while it is shut down. */
@@ -63,7 +64,7 @@ export function withoutPlannedStops(
 ): readonly Span[] {
 	const stops = stays.filter(({host}) => host === null);
 	return away.flatMap(span => {
-		const stop = stops.find(({fromMs, toMs}) => fromMs <= span.fromMs && span.fromMs <= toMs);
+		const stop = stops.find(touching(span.fromMs));
 		if (stop === undefined) {
 			return span;
 		}

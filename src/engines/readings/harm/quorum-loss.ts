@@ -1,6 +1,6 @@
 /** The one meaning of a loss of quorum, for `withoutQuorumMax`, for harm and for a run's story. */
 import {isQuorate} from '../../interface/beliefs.ts';
-import {complement, lengthOf, mergeSpans} from '../../interface/spans.ts';
+import {complement, lengthOf, longestOf, mergeSpans} from '../../interface/spans.ts';
 import type {NodeTimeline, Span} from '../../interface/timeline.ts';
 import {HARM_MS} from '../thresholds.ts';
 
@@ -12,8 +12,7 @@ export const lossesOfQuorum = (nodes: readonly NodeTimeline[], within: Span): re
 
 /** Returns the longest of them. It has no length if there was none. */
 export function longestLossOfQuorum(nodes: readonly NodeTimeline[], within: Span): Span {
-	const losses = lossesOfQuorum(nodes, within).toSorted((a, b) => lengthOf(b) - lengthOf(a));
-	return losses[0] ?? {fromMs: within.fromMs, toMs: within.fromMs};
+	return longestOf(lossesOfQuorum(nodes, within)) ?? {fromMs: within.fromMs, toMs: within.fromMs};
 }
 
 /** The spans in which a node had quorum. They include a brief count of votes between two such spans, in which it never left the primary component. */

@@ -20,6 +20,7 @@ import {remainingNetwork} from './remaining-network.ts';
 import type {RunSituation} from '../situation.ts';
 import {formatNameList} from '../words.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
+import {listUnpluggedCables} from '../../interface/effect-lists.ts';
 
 /** A guest, and the server that runs it. */
 export type RunningGuest = {readonly guest: Guest; readonly server: DeviceId};
@@ -58,9 +59,7 @@ function silentPort(
 	const {broken} = situation;
 	const unplugged = removal({
 		devices: broken.devices,
-		cables: broken.effects.flatMap(effect =>
-			effect.kind === 'cut' && effect.mode === 'no-carrier' ? effect.cable : [],
-		),
+		cables: listUnpluggedCables(broken.effects),
 	});
 	return accessOf(network, guest, server).attachments.find(
 		({port}) =>

@@ -11,6 +11,7 @@ import {speakingPorts} from '../../../model/network/queries/spanning-tree.ts';
 import {effectiveCable, touchedCables} from '../../interface/effective.ts';
 import {losesAll} from '../doubts/crippled.ts';
 import type {RunSituation} from '../situation.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 export function remainingNetwork(network: Network, {broken, ports}: RunSituation): Removal {
 	const {noticed, withIdle} = removalsOf(network, broken);
@@ -36,9 +37,7 @@ const removalsOf = memoizePair((network: Network, {effects, devices}: RunSituati
 	const known = new Map<string, Removal>();
 	const withIdle = memoize((idle: readonly string[]): Removal => {
 		const key = idle.join(' ');
-		const found = known.get(key) ?? withoutIdlePorts(network, noticed, new Set(idle));
-		known.set(key, found);
-		return found;
+		return getOrCreate(known, key, () => withoutIdlePorts(network, noticed, new Set(idle)));
 	});
 	return {noticed, withIdle};
 });

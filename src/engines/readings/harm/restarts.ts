@@ -13,6 +13,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder} from '../../interface/timeline.ts';
 import {holderKey} from '../../interface/workload-state.ts';
 import {HARM_MS} from '../thresholds.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 type History = Pick<ScenarioRun, 'events'>;
 
@@ -34,7 +35,7 @@ export function bootsOf(network: Network, {events}: History, guest: string): rea
 }
 
 const holderChanges = memoize((events: History['events']) =>
-	groupBy(inTimeOrder(events.filter(event => event.kind === 'holder')), ({of}) => of),
+	groupBy(inTimeOrder(ofKind(events, 'holder')), ({of}) => of),
 );
 
 /** Returns a guest's holders, with a span without any at each restart. */

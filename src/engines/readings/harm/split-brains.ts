@@ -5,7 +5,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {clip, lengthOf, longestMsOf} from '../../interface/spans.ts';
+import {clip, longestMsOf, longestOf} from '../../interface/spans.ts';
 import type {Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer} from '../expectations/answer.types.ts';
 import {downtimeOf} from './downtime.ts';
@@ -39,7 +39,7 @@ export function splitBrainsIn(
 function twoQuorums(network: Network, run: ScenarioRun, within: Span): SplitBrain | null {
 	const {cluster} = network;
 	const splits = failingSplits(network, run, within);
-	const [longest] = splits.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+	const longest = longestOf(splits);
 	const text = describeTwoQuorums(network, run, splits);
 	return longest === undefined || text === null
 		? null

@@ -2,12 +2,12 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import {splitBrainSpans, type Overlap} from '../../interface/quorum-time.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {lengthOf} from '../../interface/spans.ts';
+import {lengthOf, longestOf, underWayAt} from '../../interface/spans.ts';
 import {runTimeline, type Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst, longestFenceMs} from '../../../model/network/queries/fencing.ts';
-import {WAITED} from '../../interface/stored-words.ts';
 import {HARM_MS} from '../thresholds.ts';
+import {isSettling} from '../../interface/events.ts';
 
 /**
  * Returns the split brains that last for a round of the HA manager, and those in which the cluster settled, so that
@@ -18,14 +18,11 @@ export function lastingSplits(
 	run: ScenarioRun,
 	within: Span = runTimeline(network, run),
 ): readonly Overlap[] {
-	const settled = run.events.filter(
-		event =>
-			event.kind === 'waited' && event.condition === WAITED.settled && event.outcome === 'met',
-	);
+	const settled = run.events.filter(isSettling);
 	const isSettledIn = ({fromMs, toMs}: Span): boolean =>
 		!isFencedFirst(network.cluster) && settled.some(({atMs}) => fromMs < atMs && atMs <= toMs);
 	return overlapsWithin(network, run, within).filter(
-		span => span.toMs - span.fromMs > HARM_MS.noticed + fenceMs(network) || isSettledIn(span),
+		span => lengthOf(span) > HARM_MS.noticed + fenceMs(network) || isSettledIn(span),
 	);
 }
 
@@ -47,9 +44,7 @@ export const failingSplits = (
 
 /** Whether a split brain lasted until its faults had ended. It then has no length of its own, because the scenario chose that moment. */
 export function endsWithFault(network: Network, run: ScenarioRun, split: Span): boolean {
-	const causes = runTimeline(network, run).faults.filter(
-		({fromMs, toMs}) => fromMs <= split.fromMs && split.fromMs < toMs,
-	);
+	const causes = runTimeline(network, run).faults.filter(underWayAt(split.fromMs));
 	return causes.length > 0 && causes.every(({toMs}) => toMs <= split.toMs);
 }
 
@@ -64,7 +59,7 @@ export function describeTwoQuorums(
 	run: ScenarioRun,
 	splits: readonly Span[],
 ): string | null {
-	const [longest] = splits.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+	const longest = longestOf(splits);
 	return longest === undefined
 		? null
 		: `two partitions had quorum at once ${describeSplitLength(network, run, longest)}`;

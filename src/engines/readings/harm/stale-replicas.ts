@@ -22,7 +22,7 @@ import {
 import {isQuorate} from '../../interface/beliefs.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {clip, complement, lengthOf, mergeSpans} from '../../interface/spans.ts';
+import {clip, complement, lengthOf, mergeSpans, underWayAt} from '../../interface/spans.ts';
 import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import {followSituation} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
@@ -179,7 +179,7 @@ function findLastStaleSpan(troubles: Troubles, {usualMs, catchUpMs}: JobTimes): 
 			const lastTryMs = Math.max(firstCut.fromMs + usualMs, retries.at(-1)?.toMs ?? 0);
 			const pauseMs = longestRetryPauseMs(firstCut.fromMs, retries);
 			dueMs = Math.max(dueMs, Math.min(lastTryMs, outage.toMs) + pauseMs);
-			dueMs = untried.find(span => span.fromMs <= dueMs && dueMs < span.toMs)?.toMs ?? dueMs;
+			dueMs = untried.find(underWayAt(dueMs))?.toMs ?? dueMs;
 		}
 		const startMs = dueMs + SCHEDULER_TICK_MS;
 		stale = {fromMs, toMs: startMs + catchUpMs(startMs - fromMs)};

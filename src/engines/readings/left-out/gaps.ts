@@ -18,6 +18,11 @@ import {EMULATED_WATCHDOG} from '../../interface/stored-words.ts';
 import {sharedStoresOf} from '../../interface/workload-state.ts';
 import {storesBehind} from '../doubts/left-out-stores.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {effectsOfAll} from '../../interface/effect-lists.ts';
+import {notesOnTopic} from '../../interface/events.ts';
+import {unknownAnswer} from '../expectations/answers.ts';
+import {expectsAbsence, isAboutGuest} from '../expectations/claims.ts';
 
 export const EVERYTHING = 'everything';
 export const HA_GUESTS = 'ha-guests';
@@ -53,12 +58,12 @@ export function unlessLeftOut(answer: ClaimAnswer, claim: Claim, context: Case):
 	// The real daemons may have failed for a reason that the simulator lacks, so its pass does not settle that.
 	const isDoubt = answer.status === 'fail' && gap === departure && gap.misleads !== true;
 	return isDoubt && !expectsHarm(claim)
-		? {status: 'unknown', found: `${answer.found}, but ${gap.text}`}
+		? unknownAnswer(`${answer.found}, but ${gap.text}`)
 		: {status: 'unknown', found: `${gap.text}; use \`--engine simulator\``, needsSimulator: true};
 }
 
 const expectsHarm = (claim: Claim): boolean =>
-	claim.kind === 'reset' ? claim.nodes.length > 0 : 'at' in claim && claim.at === 'none';
+	claim.kind === 'reset' ? claim.nodes.length > 0 : expectsAbsence(claim);
 
 /** With fencing, a guest runs twice only if two partitions have quorum, which every engine shows. */
 const mayRunTwice = ({cluster}: Network): boolean =>
@@ -66,7 +71,7 @@ const mayRunTwice = ({cluster}: Network): boolean =>
 
 /** Whether a claim is about guests that the HA manager moves. */
 export const needsHaManager = (network: Network, claim: Claim): boolean =>
-	claim.kind === 'service' || claim.kind === 'users'
+	isAboutGuest(claim)
 		? movedGuests(network).length > 0 && guestNamed(network, claim.name)?.highlyAvailable === true
 		: claim.kind === 'downtime' || claim.kind === 'stall';
 
@@ -76,7 +81,7 @@ export const lacksHaManager = memoizePair(
 );
 
 export const emulatesWatchdog = ({events}: ScenarioRun): boolean =>
-	events.some(event => event.kind === 'note' && event.topic === EMULATED_WATCHDOG);
+	notesOnTopic(events, EMULATED_WATCHDOG).length > 0;
 
 export const reportedStores = memoize(
 	({events}: ScenarioRun): ReadonlySet<string> =>
@@ -112,7 +117,7 @@ function unseenStalls(claim: Claim, context: Case): readonly Gap[] {
 }
 
 export function storesNearFaults({network, events}: Case): readonly string[] {
-	const effects = events.flatMap(event => (event.kind === 'fault' ? event.effects : []));
+	const effects = effectsOfAll(ofKind(events, 'fault'));
 	return storagePaths(network)
 		.filter(({path}) =>
 			effects.some(effect =>

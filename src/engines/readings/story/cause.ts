@@ -12,6 +12,8 @@ import {whyCutOff} from '../harm/reach.ts';
 import {type RunSituation, situationAfter} from '../situation.ts';
 import {guestsText, nodesText} from '../words.ts';
 import {migratingGuest, migratingGuests, NO_MIGRATION_PATH} from '../../interface/migrations.ts';
+import {hasKind, ofKind} from '../../../core/of-kind.ts';
+import {notesOnTopic} from '../../interface/events.ts';
 
 /** What went wrong, and when. */
 export type Symptom = {
@@ -98,9 +100,7 @@ function notMigrated({network, before, situation}: Scene): string | null {
 
 /** The last migration of the HA manager that could not connect, unless its node has migrated a guest since. */
 function lastWithoutPath(events: readonly HistoryEvent[]) {
-	const note = events
-		.filter(event => event.kind === 'note')
-		.findLast(({topic}) => topic === NO_MIGRATION_PATH);
+	const note = notesOnTopic(events, NO_MIGRATION_PATH).at(-1);
 	if (note === undefined) {
 		return undefined;
 	}
@@ -116,7 +116,7 @@ function lastWithoutPath(events: readonly HistoryEvent[]) {
 }
 
 function containerMoves({network, before, situation, guest, atMs}: Scene): string | null {
-	const holders = before.filter(event => event.kind === 'holder');
+	const holders = ofKind(before, 'holder');
 	const step = before.findLast(({kind}) => kind === 'fault');
 	const byHand =
 		atMs - (step?.atMs ?? 0) <= CONTAINER_RESTART_MS ? (situation.byHand.moves ?? []) : [];
@@ -143,7 +143,7 @@ function disarmed({network, situation: {broken, workload, byHand}}: Scene): stri
 		.map(({name}) => name)
 		.filter(name => !byHand.stopped.has(name))
 		.filter(name => (workload.holders.get(`service:${name}`)?.size ?? 0) === 0);
-	return away.length > 0 && broken.effects.some(({kind}) => kind === 'ha-disarmed')
+	return away.length > 0 && hasKind(broken.effects, 'ha-disarmed')
 		? `HA was disarmed, so nothing moved or started ${guestsText(network, away)}`
 		: null;
 }

@@ -5,13 +5,13 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {followBeliefs, isQuorate} from '../../interface/beliefs.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {reformMsOf} from '../doubts/recovery.ts';
+import {isFaultStart} from '../../interface/events.ts';
+import {hasUsersContainers} from '../../interface/busyness.ts';
 
 /** Whether the steps ended so soon after a fault that the nodes still report the quorum that they had before it. */
 export function isUnnoticed({cluster}: Network, {events}: ScenarioRun, steps: Span): boolean {
 	const {during} = aroundPhase(events, 'faults');
-	const last = during.findLast(
-		event => event.kind === 'membership' || (event.kind === 'fault' && event.action === 'start'),
-	);
+	const last = during.findLast(event => event.kind === 'membership' || isFaultStart(event));
 
 	return last?.kind === 'fault' && steps.toMs - last.atMs < reformMsOf(cluster);
 }
@@ -45,5 +45,4 @@ export function recoveryWords(timeline: RunTimeline, steps: Span): readonly stri
 }
 
 /** A history does not show whether the user's own services were interrupted. */
-export const hasContainers = ({events}: ScenarioRun): boolean =>
-	events.some(event => event.kind === 'note' && event.topic === 'container');
+export const hasContainers = ({events}: ScenarioRun): boolean => hasUsersContainers(events);

@@ -4,12 +4,13 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {lengthOf, mergeSpans} from '../../interface/spans.ts';
+import {lengthOf, mergeSpans, touching} from '../../interface/spans.ts';
 import {type NodeTimeline, runTimeline, type Span} from '../../interface/timeline.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {nodesText} from '../words.ts';
 import type {TimelineChange, FailedClaim} from './change.types.ts';
 import {reformMsOf} from '../doubts/recovery.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 export function nodeChanges(
 	network: Network,
@@ -23,7 +24,7 @@ export function nodeChanges(
 		const memberships = membershipTimes(run, node.node);
 		const flaps = flapsAmong(network, memberships);
 		const isShown = (atMs: number): boolean =>
-			flaps.some(({fromMs, toMs}) => fromMs <= atMs && atMs <= toMs) ||
+			flaps.some(touching(atMs)) ||
 			changes.some(change => atMs <= change.atMs && change.atMs - atMs <= HARM_MS.recount);
 		const subject = {kind: 'nodes', name: node.node} as const;
 		return [
@@ -41,17 +42,23 @@ export function nodeChanges(
 		const what = event.state === 'reset' ? `reset by ${resetterOf(network)}` : 'fenced';
 		return [{atMs: event.atMs, kind: 'nodes', name: event.node, what}];
 	});
-	const configs = run.events
-		.filter(event => event.kind === 'config')
-		.map(({atMs, node, text}): TimelineChange => ({atMs, kind: 'nodes', name: node, what: text}));
+	const configs = ofKind(run.events, 'config').map(({atMs, node, text}): TimelineChange => ({
+		atMs,
+		kind: 'nodes',
+		name: node,
+		what: text,
+	}));
 	return [...quorum, ...fences, ...configs];
 }
 
 /** Lists the lost tokens. They are the only sign of a ring that forms again with the same members. */
 export const lostTokens = ({events}: ScenarioRun): readonly TimelineChange[] =>
-	events
-		.filter(event => event.kind === 'token-lost')
-		.map(({atMs, node}) => ({atMs, kind: 'nodes', name: node, what: 'lost the token'}));
+	ofKind(events, 'token-lost').map(({atMs, node}) => ({
+		atMs,
+		kind: 'nodes',
+		name: node,
+		what: 'lost the token',
+	}));
 
 type BeliefSpan = NodeTimeline['spans'][number];
 

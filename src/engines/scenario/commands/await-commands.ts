@@ -9,6 +9,7 @@ import {answerOf} from './answer.ts';
 import {type Attempts, repeatCommand} from './attempts.ts';
 import {judgeJob} from './job-answer.ts';
 import {wordsToRun} from './shell-line.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 /** The time that a command gets if its step names none. */
 const LIMIT_MS = 60_000;
@@ -48,7 +49,7 @@ export async function awaitCommands(
 	}: {readonly sinceMs: number; readonly beforeAskingAgain?: () => Promise<void>},
 ): Promise<void> {
 	const beginMs = lab.engine.nowMs();
-	const commands = claims.filter(claim => claim.kind === 'command');
+	const commands = ofKind(claims, 'command');
 	const mayPassTooEarly = commands.filter(
 		claim => withinMs !== null && mayBeEarly(lab, claim, withinMs),
 	);

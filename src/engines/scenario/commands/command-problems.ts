@@ -4,7 +4,7 @@ import {suggest} from '../../../core/nearest.ts';
 import type {PlaceOf} from '../../../core/places.ts';
 import type {Expected} from '../expect.schema.ts';
 import type {Step} from '../scenario.types.ts';
-import {problemAt} from '../cross-step-checks.ts';
+import {conflictOfKeys, problemAt} from '../cross-step-checks.ts';
 
 type Run = Extract<Step, {kind: 'run'}>;
 
@@ -23,12 +23,6 @@ export function problemsOfCommands(steps: readonly Step[], placeOf: PlaceOf): re
 	});
 }
 
-const conflict = (message: string, remedy: string): Problem => ({
-	code: 'conflicting-keys',
-	message,
-	remedy,
-});
-
 const expectsAnswer = ({exitCode, output, outputMatches}: Expected): boolean =>
 	(exitCode ?? output ?? outputMatches) !== undefined;
 
@@ -37,13 +31,13 @@ function problemOfRun(
 	jobs: readonly string[],
 ): Problem | null {
 	if (isBackground && (expectsAnswer(command) || limitMs !== null)) {
-		return conflict(
+		return conflictOfKeys(
 			'Nothing waits for a command in the background, so this step cannot expect anything of it.',
 			'Give it an `id`, and add a step such as `expect: {job: ID, exitCode: 0, within: 30s}`.',
 		);
 	}
 	if (id !== null && !isBackground) {
-		return conflict(
+		return conflictOfKeys(
 			'Only a command in the background has an `id`.',
 			'Add `background: true`, or remove `id`.',
 		);
@@ -71,7 +65,10 @@ function problemOfExpected(expected: Expected, jobs: readonly string[]): Problem
 				};
 	}
 	if (namesCommand) {
-		return conflict('`job` names a command that runs already.', 'Remove `run` and `in`, or `job`.');
+		return conflictOfKeys(
+			'`job` names a command that runs already.',
+			'Remove `run` and `in`, or `job`.',
+		);
 	}
 	return jobs.includes(job)
 		? null

@@ -15,10 +15,9 @@ export const composeSchema = z.strictObject({
 	file: text(
 		'The compose file, relative to this scenario. Default: what `docker compose` finds from this scenario’s folder, with its override file.',
 	).optional(),
-	place: placementSchema.meta({
-		description:
-			'The node of each service. With a list or a range (`node1..3`), it runs once on each. `[]` leaves it out.',
-	}),
+	place: placementSchema.describe(
+		'The node of each service. With a list or a range (`node1..3`), it runs once on each. `[]` leaves it out.',
+	),
 });
 
 export type Placement = z.output<typeof placementSchema>;
@@ -46,23 +45,21 @@ export const commandKeys = {
 		.union([z.string().min(1), z.array(scalar).min(1)], {
 			error: 'a line for `sh`, or a list of words',
 		})
-		.meta({
-			description:
-				'A command: a line for `sh`, or a list of words. Several lines stop at the first that fails.',
-		}),
+		.describe(
+			'A command: a line for `sh`, or a list of words. Several lines stop at the first that fails.',
+		),
 	in: text('The command’s container: `SERVICE@NODE`, or `SERVICE` for each of its containers.'),
 	exitCode: wholeNumber('The command’s exit code. Default: 0.', {min: 0, max: 255}).optional(),
 	output: scalar
-		.meta({description: 'The command’s whole standard output, without white space at its ends.'})
+		.describe('The command’s whole standard output, without white space at its ends.')
 		.optional(),
 	outputMatches: z
 		.string()
 		.min(1)
 		.refine(isPattern, {error: 'a regular expression'})
-		.meta({
-			description:
-				'A regular expression that is found in the command’s standard output or error. `^` and `$` match at each line.',
-		})
+		.describe(
+			'A regular expression that is found in the command’s standard output or error. `^` and `$` match at each line.',
+		)
 		.optional(),
 };
 

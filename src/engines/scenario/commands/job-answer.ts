@@ -3,6 +3,7 @@ import type {CommandClaim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {BackgroundJob} from '../lab.ts';
 import {type CommandOutcome, answerOf, matches} from './answer.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 export type Changes = {
 	/** When the last change began. */
@@ -56,7 +57,7 @@ function recentAnswer(
 /** When the last fault of a job's life began, and whether it had ended before there was any. */
 function faultsOfJob({startedAtMs, state}: BackgroundJob, history: readonly HistoryEvent[]) {
 	const endedAtMs = state().endedAtMs ?? Infinity;
-	const faults = history.filter(event => event.kind === 'fault');
+	const faults = ofKind(history, 'fault');
 	const starts = faults.filter(({action}) => action === 'start');
 	const lastOverlapping = starts.findLast(
 		({id, seq, atMs}) =>

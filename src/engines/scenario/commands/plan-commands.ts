@@ -1,8 +1,6 @@
 /** Resolves a scenario's services and commands for a network. */
-import {uniq} from 'es-toolkit/array';
-import {invalidInput} from '../../../core/errors.ts';
+import {uniq, uniqBy} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
-import {suggest} from '../../../core/nearest.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {serverIds} from '../../../model/network/queries/lookup.ts';
 import {containersNamed} from '../../faults/_containers.ts';
@@ -15,6 +13,8 @@ import type {PlannedAction, PlannedStep} from '../plan.types.ts';
 import type {Scenario, Step} from '../scenario.types.ts';
 import type {Placement, WrittenCommand} from './command.schema.ts';
 import {shellWords} from './shell-line.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+import {unknownNameError} from '../../faults/_unknown-name.ts';
 
 export type CommandAim = {
 	readonly scenario: Pick<Scenario, 'steps' | 'placeOf'>;
@@ -30,9 +30,7 @@ export function placedNodes(network: Network, placement: Placement): ComposeRequ
 		const found = servers.find(id => id === name);
 		if (found === undefined) {
 			const message = `The design "${network.name}" has no server "${name}".`;
-			throw invalidInput([
-				{code: 'unknown-name', message, remedy: suggest(name, servers, 'Valid')},
-			]);
+			throw unknownNameError(message, name, servers);
 		}
 		return found;
 	};
@@ -108,7 +106,7 @@ export function checkOfJobs(planned: readonly PlannedStep[]): Expectation | unde
 	const awaited = planned
 		.flatMap(step => (step.kind === 'expect' ? step.expectation.claims : []))
 		.flatMap(claim => (claim.kind === 'command' && claim.exitCode !== null ? claim.job : []));
-	const open = planned.filter(step => step.kind === 'job').filter(({id}) => !awaited.includes(id));
+	const open = ofKind(planned, 'job').filter(({id}) => !awaited.includes(id));
 	const anyAnswer = {way: 'no-failure', exitCode: null, output: null, outputMatches: null} as const;
 	const claims = open.flatMap(({id: job, containers, words, written: {key}}) =>
 		containers.map(({name: container, node}) => ({
@@ -121,14 +119,17 @@ export function checkOfJobs(planned: readonly PlannedStep[]): Expectation | unde
 			...anyAnswer,
 		})),
 	);
-	const written = [...new Map(open.map(step => [step.written.key, step.written])).values()];
+	const written = uniqBy(
+		open.map(step => step.written),
+		({key}) => key,
+	);
 	return open.length === 0
 		? undefined
 		: {moment: MOMENTS.inBackground, withinMs: null, claims, written, place: null};
 }
 
 const backgroundSteps = ({scenario}: CommandAim): readonly Run[] =>
-	scenario.steps.filter(step => step.kind === 'run').filter(({isBackground}) => isBackground);
+	ofKind(scenario.steps, 'run').filter(({isBackground}) => isBackground);
 
 function claimsOf(
 	command: WrittenCommand,

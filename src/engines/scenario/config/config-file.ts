@@ -10,6 +10,7 @@ import {
 	type WrittenTotem,
 } from '../../../model/network/totem-timers.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 
 export type ConfigFile = {
 	readonly version: number;
@@ -65,7 +66,7 @@ export function applyConfigEdit(
 	}
 	return {
 		version: version + 1,
-		nodes: settings.members.map(({device}) => device).filter(device => listed.has(device)),
+		nodes: devicesOfEnds(settings.members).filter(device => listed.has(device)),
 		settings: {
 			...settings,
 			rings: [...rings.values()].sort((a, b) => a.linkNumber - b.linkNumber),

@@ -10,7 +10,7 @@ const orDefault = (description: string, range: {min: number; max: number}) =>
 		.union([z.literal('default'), wholeNumber(description, range)], {
 			error: `a whole number from ${range.min} to ${range.max}, or \`default\``,
 		})
-		.meta({description: `${description} \`default\` removes the key.`})
+		.describe(`${description} \`default\` removes the key.`)
 		.optional();
 
 const linkSchema = z
@@ -25,10 +25,9 @@ const linkSchema = z
 					error: 'the name of an interface, or a mapping of nodes to interfaces or addresses',
 				},
 			)
-			.meta({
-				description:
-					'An interface of every node, or for each node an interface or one of its addresses.',
-			})
+			.describe(
+				'An interface of every node, or for each node an interface or one of its addresses.',
+			)
 			.optional(),
 		knet_link_priority: wholeNumber('With passive links, the highest is used.', {
 			min: 0,
@@ -68,48 +67,41 @@ const qdeviceSchema = z
 
 export const configEditSchema = z.strictObject({
 	addNodes: selectors
-		.meta({
-			description:
-				'Nodes of the design that enter the node list. They get the file, and `startCluster` starts them.',
-		})
+		.describe(
+			'Nodes of the design that enter the node list. They get the file, and `startCluster` starts them.',
+		)
 		.optional(),
 	removeNodes: selectors
-		.meta({
-			description:
-				'Nodes that leave the node list. An edit of the shared file stops corosync on those that run.',
-		})
+		.describe(
+			'Nodes that leave the node list. An edit of the shared file stops corosync on those that run.',
+		)
 		.optional(),
 	links: z
 		.record(
 			z.string().regex(/^[0-7]$/, {error: 'a link number from 0 to 7'}),
 			z.union([z.literal('none'), linkSchema], {error: '`none`, or a link such as `{over: eth1}`'}),
 		)
-		.meta({
-			description:
-				'By link number: `none` removes the link. `{over: eth1}` adds it or changes its addresses; ' +
+		.describe(
+			'By link number: `none` removes the link. `{over: eth1}` adds it or changes its addresses; ' +
 				'`over` also takes a mapping of nodes to interfaces or addresses. ' +
 				'The `knet_` keys are those of a design’s link.',
-		})
+		)
 		.optional(),
 	totem: totemSchema
-		.meta({
-			description:
-				'Timers and `knet_mtu`, as in a design. `default` removes `consensus` or `knet_mtu`.',
-		})
+		.describe('Timers and `knet_mtu`, as in a design. `default` removes `consensus` or `knet_mtu`.')
 		.optional(),
 	quorum: z
 		.strictObject({
 			two_node: bool('Quorum of one for two nodes.').optional(),
 			expected_votes: orDefault('Overrides the sum of the votes.', {min: 1, max: 100_000}),
 		})
-		.meta({description: '`two_node` and `expected_votes`, which a reload can change.'})
+		.describe('`two_node` and `expected_votes`, which a reload can change.')
 		.optional(),
 	qdevice: z
 		.union([z.literal('none'), qdeviceSchema], {error: '`none`, or `{}` for the design’s QDevice'})
-		.meta({
-			description:
-				'`none` removes the QDevice. `{}` sets up the design’s; `host`, `address`, `algorithm`, `votes` and the tie breakers override it.',
-		})
+		.describe(
+			'`none` removes the QDevice. `{}` sets up the design’s; `host`, `address`, `algorithm`, `votes` and the tie breakers override it.',
+		)
 		.optional(),
 });
 

@@ -1,13 +1,14 @@
 /** Resolves an edit of corosync.conf for a network. Selectors become nodes, and interfaces become addresses. */
 import {uniq} from 'es-toolkit/array';
-import {invalidInput} from '../../../core/errors.ts';
+import {invalid} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {suggest} from '../../../core/nearest.ts';
 import type {Cluster, Qdevice, Ring} from '../../../model/network/cluster.types.ts';
 import type {Device, Network} from '../../../model/network/network.types.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ConfigEdit, LinkEdit} from './config-file.ts';
 import type {WrittenEdit} from './edit.schema.ts';
+import {unknownNameError} from '../../faults/_unknown-name.ts';
+import {deviceAddressesOf} from '../../interface/effective.ts';
 
 export type EditAim = {
 	readonly network: Network;
@@ -108,8 +109,8 @@ function addressesOver(
 		);
 		if (found.length === 0) {
 			const who = devices.length === 1 ? `${devices.join('')} has no` : 'No node has an';
-			const known = devices.flatMap(candidatesOn).map(({end}) => end.port);
-			throw wrongName(`${who} address on "${name}".`, name, known);
+			const known = uniq(devices.flatMap(candidatesOn).map(({end}) => end.port));
+			throw unknownNameError(`${who} address on "${name}".`, name, known);
 		}
 		return found;
 	};
@@ -119,7 +120,7 @@ function addressesOver(
 	return Object.entries(over).flatMap(([node, name]) => {
 		const device = members.find(member => member === node);
 		if (device === undefined) {
-			throw wrongName(`"${node}" is not a node of the cluster.`, node, members);
+			throw unknownNameError(`"${node}" is not a node of the cluster.`, node, members);
 		}
 		return find([device], name);
 	});
@@ -131,17 +132,19 @@ function qdeviceOf(
 ): Qdevice {
 	if (qdevice === null) {
 		const remedy = 'Give it one, and begin the scenario without: `configBefore: {qdevice: none}`.';
-		throw invalidInput([{code: 'unknown-name', message: 'The design has no QDevice.', remedy}]);
+		throw invalid('unknown-name', 'The design has no QDevice.', remedy);
 	}
 	const {host = qdevice.device, algorithm = qdevice.algorithm, votes = qdevice.votes} = written;
 	const arbiter = arbiterNamed(network, host);
-	const arbiterAddresses = arbiter.ports.flatMap(port =>
-		port.addresses.map(({address}) => address),
-	);
+	const arbiterAddresses = deviceAddressesOf(network, arbiter.id);
 	const isDesigned = arbiter.id === qdevice.device;
 	const address = written.address ?? (isDesigned ? qdevice.address : (arbiterAddresses[0] ?? ''));
 	if (!arbiterAddresses.includes(address)) {
-		throw wrongName(`${host} does not have the address "${address}".`, address, arbiterAddresses);
+		throw unknownNameError(
+			`${host} does not have the address "${address}".`,
+			address,
+			arbiterAddresses,
+		);
 	}
 	return {
 		device: arbiter.id,
@@ -162,16 +165,11 @@ function arbiterNamed(network: Network, host: string): Device {
 	);
 	const arbiter = arbiters.find(({id}) => id === host);
 	if (arbiter === undefined) {
-		throw wrongName(
+		throw unknownNameError(
 			`"${host}" does not have \`role: arbiter\`.`,
 			host,
 			arbiters.map(({id}) => id),
 		);
 	}
 	return arbiter;
-}
-
-function wrongName(message: string, name: string, valid: readonly string[]): Error {
-	const remedy = suggest(name, uniq(valid), 'Valid');
-	return invalidInput([{code: 'unknown-name', message, remedy}]);
 }

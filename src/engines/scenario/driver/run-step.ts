@@ -3,7 +3,7 @@ import {WAITED} from '../../interface/stored-words.ts';
 import {invalid} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import type {Probe, ProbeResult} from '../../interface/probe.types.ts';
+import type {ProbeResult} from '../../interface/probe.types.ts';
 import {situationAfter} from '../../readings/situation.ts';
 import {HARM_MS} from '../../readings/thresholds.ts';
 import {awaitExpected} from '../await-expected.ts';
@@ -15,6 +15,7 @@ import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {breaksMembership} from '../../interface/beliefs.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
+import {runProbes} from '../measurements.ts';
 
 type StepContext = {
 	readonly lab: ScenarioLab;
@@ -190,17 +191,6 @@ function hasBlockedStore({network, engine}: ScenarioLab): boolean {
 	return [...workload.stores.values()].some(views =>
 		[...views].some(([node, {state}]) => state !== 'available' && !idle.has(node)),
 	);
-}
-
-async function runProbes(
-	probes: readonly Probe[],
-	lab: ScenarioLab,
-): Promise<readonly ProbeResult[]> {
-	const results: ProbeResult[] = [];
-	for (const probe of probes) {
-		results.push(await lab.probe(probe));
-	}
-	return results;
 }
 
 async function runCluster(

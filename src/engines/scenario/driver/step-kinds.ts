@@ -55,21 +55,23 @@ export const onlyLooks = (step: PlannedStep): boolean =>
 
 export const AT_ONCE = {atMs: null, afterMs: 0} as const;
 
-/** Waits for the faults that end by themselves, and then until the cluster has settled. */
-export const SETTLE: PlannedStep = {kind: 'wait', until: 'settled', limitMs: null, ...AT_ONCE};
-
-/** Waits until the cluster has settled, while those faults go on. */
-export const REACT: PlannedStep = {kind: 'wait', until: 'reacted', limitMs: null, ...AT_ONCE};
-
-/** Waits for the faults that end by themselves, and no longer. */
-export const LET_END: PlannedStep = {kind: 'wait', until: 'ended', limitMs: null, ...AT_ONCE};
-
-export const waitOf = (durationMs: number): PlannedStep => ({
+const waitUntil = (until: Extract<PlannedStep, {kind: 'wait'}>['until']): PlannedStep => ({
 	kind: 'wait',
-	until: {durationMs},
+	until,
 	limitMs: null,
 	...AT_ONCE,
 });
+
+/** Waits for the faults that end by themselves, and then until the cluster has settled. */
+export const SETTLE = waitUntil('settled');
+
+/** Waits until the cluster has settled, while those faults go on. */
+export const REACT = waitUntil('reacted');
+
+/** Waits for the faults that end by themselves, and no longer. */
+export const LET_END = waitUntil('ended');
+
+export const waitOf = (durationMs: number): PlannedStep => waitUntil({durationMs});
 
 /** The time that a user's services get to notice a fault. It is the default interval of Docker's health checks. */
 export const SERVICES_NOTICE_MS = 30_000;

@@ -1,5 +1,5 @@
 /** A scenario whose steps arrive one at a time, from a user's test or from the shell. The driver runs them as it runs a file's. */
-import {invalidInput} from '../../../core/errors.ts';
+import {invalid} from '../../../core/errors.ts';
 import {suggest} from '../../../core/nearest.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Engine} from '../../interface/engine.types.ts';
@@ -24,6 +24,7 @@ import {type FaultList, openFaultList, type ActiveFault} from './fault-list.ts';
 import {changingInTurn, type EngineInTurn} from './in-turn.ts';
 import {type PlannedNextStep, planNext, readNext, type WrittenStep} from './plan-next.ts';
 import {closedHistory, type RepairSpan} from './run-so-far.ts';
+import {ofKind} from '../../../core/of-kind.ts';
 
 export type OpenScenario = {
 	readonly lab: ScenarioLab;
@@ -271,9 +272,9 @@ function deadTarget(planned: PlannedStep, {history}: Engine): string | null {
 /** The steps that a new one is planned with: `others` depends on the faults in force, `since` on the first expectation, and the timers on all edits. */
 function earlierSteps({steps, faults, lab}: State, {kind}: Step): readonly Step[] {
 	const hasRamp = lab.activeFaults().some(({ramp}) => ramp !== undefined);
-	const ramps = hasRamp ? steps.filter(step => step.kind === 'ramp').slice(-1) : [];
-	const edits = steps.filter(step => step.kind === 'config');
-	const firstExpect = steps.filter(step => step.kind === 'expect').slice(0, 1);
+	const ramps = hasRamp ? ofKind(steps, 'ramp').slice(-1) : [];
+	const edits = ofKind(steps, 'config');
+	const firstExpect = ofKind(steps, 'expect').slice(0, 1);
 	const jobs = steps.filter(step => step.kind === 'run' && step.id !== null);
 	return kind === 'expect'
 		? [...faults.activeSteps(), ...ramps, ...jobs, ...firstExpect, ...edits]
@@ -306,7 +307,7 @@ async function healStep(state: State, step: Step & {kind: 'heal'}): Promise<void
 	const known = state.faults.ids();
 	if (!known.includes(step.id)) {
 		const message = `No earlier fault has the id "${step.id}".`;
-		throw invalidInput([{code: 'unknown-name', message, remedy: suggest(step.id, known, 'Ids')}]);
+		throw invalid('unknown-name', message, suggest(step.id, known, 'Ids'));
 	}
 	await healKeys(state, state.faults.keysOf([step.id]), fromNow(step));
 }

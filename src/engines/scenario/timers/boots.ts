@@ -5,6 +5,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {isReset} from '../../readings/harm/incidents.ts';
+import {onNewEvents} from '../../interface/events.ts';
 
 /** The boots of the nodes that were reset in the present scenario. */
 export type Boots = {
@@ -26,25 +27,20 @@ export function watchBoots(network: Network): (history: readonly HistoryEvent[])
 		const dueMs = maxOf([...bootsMs.values()], 0);
 		boots = {pending: [...bootsMs.keys()], dueMs, lastMs: Math.max(dueMs, atMs)};
 	};
-	let next = 0;
-	return history => {
-		for (const event of history.slice(next)) {
-			if (event.kind === 'scenario') {
-				bootsMs.clear();
-				boots = NO_BOOTS;
-			} else if (isReset(event)) {
-				bootsMs.set(event.node, event.atMs + timeMs(network, 'reset-time'));
-				update(event.atMs);
-			} else if (
-				event.kind === 'device' &&
-				event.state === 'running' &&
-				bootsMs.has(event.device)
-			) {
-				bootsMs.delete(event.device);
-				update(event.atMs);
-			}
+	const catchUp = onNewEvents(event => {
+		if (event.kind === 'scenario') {
+			bootsMs.clear();
+			boots = NO_BOOTS;
+		} else if (isReset(event)) {
+			bootsMs.set(event.node, event.atMs + timeMs(network, 'reset-time'));
+			update(event.atMs);
+		} else if (event.kind === 'device' && event.state === 'running' && bootsMs.has(event.device)) {
+			bootsMs.delete(event.device);
+			update(event.atMs);
 		}
-		next = history.length;
+	});
+	return history => {
+		catchUp(history);
 		return boots;
 	};
 }

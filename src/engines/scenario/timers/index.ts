@@ -27,6 +27,7 @@ import type {Circumstances, Countdown, Timer} from './timer.types.ts';
 import {followTunnelReports} from './tunnel-reports.ts';
 import {tunnelTimer} from './tunnels.ts';
 import {watchdogTimer} from './watchdogs.ts';
+import {onNewEvents} from '../../interface/events.ts';
 
 const TIMERS: readonly Timer[] = [
 	multicastGroupTimer,
@@ -88,10 +89,9 @@ export function watchTimers(
 			needsUpdate = true;
 		}
 	};
-	let next = 0;
+	const read = onNewEvents(see);
 	return history => {
-		history.slice(next).forEach(see);
-		next = history.length;
+		read(history);
 		catchUp();
 		return clock.endMs();
 	};

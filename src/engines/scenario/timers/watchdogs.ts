@@ -15,6 +15,7 @@ import {effectiveDaemon} from '../../interface/effective.ts';
 import {bmcTimes} from '../../interface/fence-device.ts';
 import {effectsOf, isOff} from './damage.ts';
 import type {Countdown, Timer} from './timer.types.ts';
+import {hasKind} from '../../../core/of-kind.ts';
 
 export const watchdogTimer: Timer = network => {
 	const {cluster} = network;
@@ -25,7 +26,7 @@ export const watchdogTimer: Timer = network => {
 	const daemon = haManagerOf(network);
 	return ({damage, withoutQuorum}) => {
 		const effects = effectsOf(damage);
-		const armed = effects.some(({kind}) => kind === 'ha-disarmed') ? [] : cluster.members;
+		const armed = hasKind(effects, 'ha-disarmed') ? [] : cluster.members;
 		return armed.flatMap(({device}): readonly Countdown[] => {
 			const state = damage.idle.get(device) ?? effectiveDaemon({device, daemon}, effects);
 			if (isOff(damage, device) || state === 'stopped') {

@@ -8,7 +8,7 @@ import {
 	movedGuests,
 	reachableHosts,
 } from '../../../model/network/queries/moved-guests.ts';
-import {activeEffects, type World} from '../world.ts';
+import {activeEffects, isPowered, type World} from '../world.ts';
 import {haGuests, startObstacle, unmanagedLoad} from '../../../model/workload/ha-rules.ts';
 import type {Ha} from './ha.types.ts';
 
@@ -71,7 +71,7 @@ export function stopService(world: World, place: HaGuestOnNode): void {
 export function canMigrate(world: World, place: HaGuestOnNode, to: DeviceId): boolean {
 	const there: HaGuestOnNode = {...place, on: to};
 	const designed = place.ha.designed.get(place.guest);
-	if (designed === undefined || world.hosts.get(to)?.device.powered !== true || isRunning(there)) {
+	if (designed === undefined || !isPowered(world, to) || isRunning(there)) {
 		return false;
 	}
 	const hosts = reachableHosts(designed);

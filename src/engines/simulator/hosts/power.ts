@@ -1,22 +1,18 @@
 /** Simulates what happens to a server's daemons when it loses power, boots or freezes. */
-import {effectiveDaemon, effectiveDevice} from '../../interface/effective.ts';
+import {effectiveDaemon, effectiveDevice, type RunState} from '../../interface/effective.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
 import {setLines} from '../net/fabric.ts';
 import {noticeLinks} from '../switching/switching.ts';
 import {activeEffects, after, type World} from '../world.ts';
 import {freezeHostDaemon, stopHostDaemon} from './daemons.ts';
-import type {Host, HostEnding} from './host.ts';
+import type {Daemon, Host, HostEnding} from './host.ts';
 
 /** Cuts a host's power. */
 export function killHost(world: World, host: Host): void {
-	const {journal} = world;
 	const daemons = [...host.running.entries()];
 	losePower(host);
-	journal.record({kind: 'device', device: host.server.id, state: 'killed'});
-	for (const [name, daemon] of daemons) {
-		daemon.kill(world.nowMs);
-		journal.record({kind: 'daemon', node: host.server.id, daemon: name, state: 'killed'});
-	}
+	recordState(world, host, 'killed');
+	killDaemons(world, host, daemons);
 	host.endGuests();
 }
 
@@ -47,25 +43,20 @@ export function stopHost(world: World, host: Host, ending: HostEnding): void {
 export function forceShutdown(world: World, host: Host): void {
 	const daemons = [...host.running];
 	switchOff(world, host);
-	for (const [name, daemon] of daemons) {
-		daemon.kill(world.nowMs);
-		world.journal.record({kind: 'daemon', node: host.server.id, daemon: name, state: 'killed'});
-	}
+	killDaemons(world, host, daemons);
 }
 
 function switchOff(world: World, host: Host): void {
 	losePower(host);
-	setLines(world.fabric, activeEffects(world), world.nowMs);
-	noticeLinks(world);
-	world.journal.record({kind: 'device', device: host.server.id, state: 'stopped'});
+	followPower(world);
+	recordState(world, host, 'stopped');
 	host.endGuests();
 	// A shutdown that waited for guests to leave may end after its fault has.
 	if (isMeantToRun(world, host)) {
 		after(world, world.profile.powerOffMs, () => {
 			if (!host.device.powered && isMeantToRun(world, host)) {
 				bootHost(world, host);
-				setLines(world.fabric, activeEffects(world), world.nowMs);
-				noticeLinks(world);
+				followPower(world);
 			}
 		});
 	}
@@ -78,7 +69,7 @@ const isMeantToRun = (world: World, host: Host): boolean =>
 export function bootHost(world: World, host: Host): void {
 	host.device.powered = true;
 	host.frozen = false;
-	world.journal.record({kind: 'device', device: host.server.id, state: 'running'});
+	recordState(world, host, 'running');
 	const cycle = host.powerCycles;
 	after(world, world.profile.bootMs, atMs => {
 		if (host.powerCycles !== cycle) {
@@ -92,7 +83,7 @@ export function bootHost(world: World, host: Host): void {
 
 /** Freezes every process on a host. The kernel still forwards and answers packets. */
 export function freezeHost(world: World, host: Host): void {
-	world.journal.record({kind: 'device', device: host.server.id, state: 'frozen'});
+	recordState(world, host, 'frozen');
 	host.frozen = true;
 	for (const daemon of host.running.values()) {
 		daemon.freeze(world.nowMs);
@@ -105,7 +96,7 @@ export function thawHost(world: World, host: Host): void {
 		return;
 	}
 	host.frozen = false;
-	world.journal.record({kind: 'device', device: host.server.id, state: 'running'});
+	recordState(world, host, 'running');
 	for (const [name, daemon] of host.running) {
 		if (stateOf(world, host, name) !== 'frozen') {
 			daemon.thaw(world.nowMs);
@@ -145,4 +136,25 @@ function losePower(host: Host): void {
 	host.listeners.clear();
 	host.corosyncListener = null;
 	host.deaf.clear();
+}
+
+/** Lets links, bonds and bridges follow a change of power. */
+export function followPower(world: World): void {
+	setLines(world.fabric, activeEffects(world), world.nowMs);
+	noticeLinks(world);
+}
+
+function recordState({journal}: World, {server}: Host, state: RunState): void {
+	journal.record({kind: 'device', device: server.id, state});
+}
+
+function killDaemons(
+	world: World,
+	{server}: Host,
+	daemons: readonly (readonly [DaemonName, Daemon])[],
+): void {
+	for (const [name, daemon] of daemons) {
+		daemon.kill(world.nowMs);
+		world.journal.record({kind: 'daemon', node: server.id, daemon: name, state: 'killed'});
+	}
 }

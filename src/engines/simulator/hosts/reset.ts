@@ -1,9 +1,7 @@
 /** Simulates a watchdog's reset of its machine. */
 import {effectiveDevice} from '../../interface/effective.ts';
 import type {Host} from './host.ts';
-import {bootHost, killHost} from './power.ts';
-import {setLines} from '../net/fabric.ts';
-import {noticeLinks} from '../switching/switching.ts';
+import {bootHost, followPower, killHost} from './power.ts';
 import {activeEffects, after, type World} from '../world.ts';
 import {timeMs} from '../../../model/network/times.ts';
 
@@ -12,8 +10,7 @@ export function resetHost(world: World, host: Host, beforePowerChanges: () => vo
 	const change = (power: () => void): void => {
 		beforePowerChanges();
 		power();
-		setLines(world.fabric, activeEffects(world), world.nowMs);
-		noticeLinks(world);
+		followPower(world);
 	};
 	change(() => {
 		world.journal.record({kind: 'fence', node: host.server.id, state: 'reset'});

@@ -5,7 +5,9 @@ import {daemonStarted, promptDaemon} from '../hosts/daemons.ts';
 import type {Host} from '../hosts/host.ts';
 import {closeTunnelPort, openTunnelPort} from '../hosts/tunnel-ports.ts';
 import type {World} from '../world.ts';
-import {daemonName} from './tunnels.ts';
+import {daemonName, daemonPassMs, type underlayRoute} from './tunnels.ts';
+import {quantised} from '../clock.ts';
+import {launch} from '../net/frames.ts';
 
 export type OverlayInWorld = {readonly world: World; readonly overlay: Overlay};
 
@@ -54,4 +56,34 @@ export function recordTunnel(
 	state: 'up' | 'down',
 ): void {
 	world.journal.record({kind: 'tunnel', node, overlay: overlay.id, peer, state});
+}
+
+export function recordReady({world, overlay}: OverlayInWorld, node: DeviceId): void {
+	world.journal.record({kind: 'daemon', node, daemon: daemonName(overlay), state: 'ready'});
+}
+
+type ControlPacket = {readonly to: Host; readonly packetBytes: number; readonly body: unknown};
+
+/** Sends a packet of the daemon's own to the same daemon on another host, if there is a route. */
+export function sendControl(
+	{world, overlay}: OverlayInWorld,
+	route: ReturnType<typeof underlayRoute>,
+	{to, packetBytes, body}: ControlPacket,
+): void {
+	const sender = daemonName(overlay);
+	if (route !== null) {
+		launch(
+			world.queue,
+			{
+				sender,
+				packetBytes,
+				multicast: false,
+				body,
+				arrive: (_device, sent, atMs) => {
+					to.listeners.get(sender)?.(sent, atMs);
+				},
+			},
+			{route, startMs: world.nowMs + quantised(daemonPassMs(overlay))},
+		);
+	}
 }

@@ -15,12 +15,17 @@ import {overlayMemberOf} from '../../../model/overlays/_common.ts';
 import {retryPauseMs} from '../../../model/overlays/_openvpn-retry.ts';
 import {quantised} from '../clock.ts';
 import type {Host} from '../hosts/host.ts';
-import {launch, type Packet} from '../net/frames.ts';
 import {isWayOpen} from '../net/way.ts';
-import {after, type World} from '../world.ts';
-import {recordTunnel, startProcess, type TunnelProcess} from './daemon.ts';
+import {after, simulatedHostOf, type World} from '../world.ts';
+import {
+	recordReady,
+	recordTunnel,
+	sendControl,
+	startProcess,
+	type TunnelProcess,
+} from './daemon.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
-import {connectTunnels, daemonName, daemonPassMs} from './tunnels.ts';
+import {connectTunnels, daemonName} from './tunnels.ts';
 
 type Tunnel = {
 	readonly world: World;
@@ -56,10 +61,8 @@ export function createOpenvpnP2p(
 			[a, b],
 			[b, a],
 		] as const) {
-			const host = world.hosts.get(device);
-			if (host !== undefined) {
-				ends.set(device, newEnd(overlay, host, peer));
-			}
+			const host = simulatedHostOf(world, device);
+			ends.set(device, newEnd(overlay, host, peer));
 		}
 	}
 	const tunnel: Tunnel = {world, overlay, options, ends};
@@ -147,13 +150,11 @@ function beginWaiting(tunnel: Tunnel, end: End): void {
 }
 
 function hear(tunnel: Tunnel, end: End): void {
-	const {world, overlay} = tunnel;
-	end.heardMs = world.nowMs;
+	end.heardMs = tunnel.world.nowMs;
 	end.restarts = 0;
 	if (end.state === 'waiting') {
 		setState(tunnel, end, 'up');
-		const node = end.member.device;
-		world.journal.record({kind: 'daemon', node, daemon: daemonName(overlay), state: 'ready'});
+		recordReady(tunnel, end.member.device);
 		ping(tunnel, end);
 	}
 }
@@ -206,17 +207,7 @@ function setState(tunnel: Tunnel, end: End, state: End['state']): void {
 function ping({world, overlay, ends}: Tunnel, end: End): void {
 	const target = ends.get(end.peer.device);
 	const route = world.router.unicast(end.host.device, end.peer.underlayAddress);
-	if (!works(end) || target === undefined || route === null) {
-		return;
+	if (works(end) && target !== undefined) {
+		sendControl({world, overlay}, route, {to: target.host, packetBytes: PING_BYTES, body: null});
 	}
-	const packet: Packet = {
-		sender: daemonName(overlay),
-		packetBytes: PING_BYTES,
-		multicast: false,
-		body: null,
-		arrive: (_place, body, atMs) => {
-			target.host.listeners.get(daemonName(overlay))?.(body, atMs);
-		},
-	};
-	launch(world.queue, packet, {route, startMs: world.nowMs + quantised(daemonPassMs(overlay))});
 }

@@ -9,8 +9,8 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
-import {after, type World} from '../world.ts';
-import {startProcess, type TunnelProcess} from './daemon.ts';
+import {after, simulatedHostOf, type World} from '../world.ts';
+import {recordReady, recordTunnel, startProcess, type TunnelProcess} from './daemon.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
 import {connectTunnels, daemonName} from './tunnels.ts';
 
@@ -34,14 +34,12 @@ export function createPeerOverlay(world: World, overlay: Overlay): SimulatedOver
 		return node?.state === 'found' && !node.frozen;
 	};
 	for (const {device} of overlay.members) {
-		const host = world.hosts.get(device);
-		if (host !== undefined) {
-			const node: Node = {host, state: 'off', frozen: false, starts: 0};
-			nodes.set(device, node);
-			host.wanted.set(daemonName(overlay), () => {
-				start(peers, device, node);
-			});
-		}
+		const host = simulatedHostOf(world, device);
+		const node: Node = {host, state: 'off', frozen: false, starts: 0};
+		nodes.set(device, node);
+		host.wanted.set(daemonName(overlay), () => {
+			start(peers, device, node);
+		});
 	}
 	const state = {sends: works, receives: (_from: DeviceId, to: DeviceId) => works(to)};
 	world.overlays.set(overlay.id, connectTunnels({world, overlay, state}));
@@ -64,7 +62,7 @@ function start(peers: Peers, id: DeviceId, node: Node): void {
 	after(world, draws.next() * overlay.recovery.restartOutageMsMax, () => {
 		if (node.starts === starts) {
 			node.state = 'found';
-			world.journal.record({kind: 'daemon', node: id, daemon: name, state: 'ready'});
+			recordReady(peers, id);
 			findAll(peers, id);
 		}
 	});
@@ -99,6 +97,6 @@ function recordChange({world, overlay, up}: Peers, {node, peer, state}: TunnelCh
 	const key = `${node} ${peer}`;
 	if ((state === 'up') !== up.has(key)) {
 		up[state === 'up' ? 'add' : 'delete'](key);
-		world.journal.record({kind: 'tunnel', node, overlay: overlay.id, peer, state});
+		recordTunnel({world, overlay}, [node, peer], state);
 	}
 }

@@ -5,9 +5,10 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
-import type {World} from '../world.ts';
+import {isPowered, type World} from '../world.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
 import {connectTunnels, daemonName} from './tunnels.ts';
+import {recordReady, recordTunnel} from './daemon.ts';
 
 /** The hooks of a kind that needs a handshake before frames pass, which is WireGuard. `isOpen` says whether two ends have a session. */
 type Sessions = {
@@ -21,7 +22,7 @@ export function createStateless(
 	overlay: Overlay,
 	{isOpen, booted}: Sessions = {isOpen: () => true, booted: () => undefined},
 ): SimulatedOverlay {
-	const runs = (id: DeviceId): boolean => world.hosts.get(id)?.device.powered === true;
+	const runs = (id: DeviceId): boolean => isPowered(world, id);
 	world.overlays.set(
 		overlay.id,
 		connectTunnels({
@@ -48,15 +49,15 @@ export function createStateless(
 	};
 }
 
-function setUp({journal}: World, overlay: Overlay, node: DeviceId): void {
-	journal.record({kind: 'daemon', node, daemon: daemonName(overlay), state: 'ready'});
+function setUp(world: World, overlay: Overlay, node: DeviceId): void {
+	recordReady({world, overlay}, node);
 	if (overlay.bfd !== null) {
 		return;
 	}
 	for (const {a, b} of overlay.tunnels) {
 		if (a === node || b === node) {
 			const peer = a === node ? b : a;
-			journal.record({kind: 'tunnel', node, overlay: overlay.id, peer, state: 'up'});
+			recordTunnel({world, overlay}, [node, peer], 'up');
 		}
 	}
 }

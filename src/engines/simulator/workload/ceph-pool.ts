@@ -67,10 +67,9 @@ export function addPool(world: World, config: CephPool): void {
 		stopped: new Set(),
 		flapped: new Set(),
 	};
-	const nothing = (): void => undefined;
+
 	for (const {host} of cluster.backs) {
-		const begin = () => ({receive: nothing, stop: nothing, killed: nothing});
-		addProcess(world, host, {name: 'ceph-osd', startMs: START_MS, begin});
+		addProcess(world, host, {name: 'ceph-osd', startMs: START_MS, begin: () => ({})});
 	}
 	run(cluster);
 }

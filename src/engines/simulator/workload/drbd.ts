@@ -20,6 +20,7 @@ import {
 } from './drbd-generations.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
 import {PATIENCE_MS, storeVoice, type StoreVoice, WRITE_INTERVAL_MS} from './store-voice.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 
 /** The time from loading the resource to its first connection attempt. */
 const START_MS = 500;
@@ -392,7 +393,7 @@ function disksToWrite(node: Node): readonly string[] {
 	if (resource.quorum === 0 && node.peers.some(peer => peer.hasCopy && peer.generations === null)) {
 		return [];
 	}
-	const order = resource.nodes.map(({device}) => device);
+	const order = devicesOfEnds(resource.nodes);
 	// A promotion needs the consent of every peer, and one that still sees the Primary refuses.
 	const known = connected(node).flatMap(({end, sees}) => [end.device, ...sees]);
 	const hasEarlierNode = known.some(

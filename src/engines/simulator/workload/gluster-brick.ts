@@ -86,7 +86,5 @@ function serve(process: Process, volumes: readonly GlusterVolume[]): DaemonLogic
 			const answer: BrickAnswer = {brick, number, blamed: [...blamed]};
 			process.unicast({address, daemon: `gluster:${volume}`}, answer, MESSAGE_BYTES);
 		},
-		stop: () => undefined,
-		killed: () => undefined,
 	};
 }

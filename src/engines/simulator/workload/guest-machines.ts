@@ -12,7 +12,7 @@ import {guestMachines, needsQuorumToStart} from '../../../model/workload/guest-m
 import {applyEffects} from '../effects.ts';
 import type {Ha} from '../ha/ha.types.ts';
 import {isRunning} from '../ha/services.ts';
-import {activeEffects, after, type World} from '../world.ts';
+import {activeEffects, after, isPowered, type World} from '../world.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {isOnStore} from '../../../model/network/queries/moved-guests.ts';
 
@@ -139,8 +139,5 @@ function managedHostOf(
 	machine.isInherited &&= host === undefined && machine.isStarted();
 	return machine.isInherited ? home : host;
 }
-
-const isPowered = ({hosts}: World, server: DeviceId): boolean =>
-	hosts.get(server)?.device.powered === true;
 
 const isFrozen = ({hosts}: World, server: DeviceId): boolean => hosts.get(server)?.frozen === true;

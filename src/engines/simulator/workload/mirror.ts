@@ -81,8 +81,6 @@ function answer(process: Process, {array, from, to}: Message, kind: Message['kin
 	send(process, {kind, array, from: to, to: from});
 }
 
-const NO_GOODBYE = {stop: () => undefined, killed: () => undefined};
-
 function runController(process: Process, side: MirrorSide): DaemonLogic {
 	const {world, timers, host} = process;
 	const {array, mirror} = side;
@@ -114,7 +112,6 @@ function runController(process: Process, side: MirrorSide): DaemonLogic {
 	};
 	beat();
 	return {
-		...NO_GOODBYE,
 		receive: body => {
 			const message = body as Message;
 			if (message.kind === 'ping') {
@@ -143,7 +140,6 @@ function noteCopies({journal, nowMs}: World, side: MirrorSide, isAlone: boolean)
 function createWitness(): (process: Process) => DaemonLogic {
 	let winner: string | null = null;
 	return process => ({
-		...NO_GOODBYE,
 		receive: body => {
 			const message = body as Message;
 			winner = message.kind === 'claim' ? (winner ?? message.array) : null;

@@ -12,13 +12,13 @@ import {createTimers, type Timers} from '../hosts/timers.ts';
 
 export type DaemonLogic = {
 	/** What a daemon of another node sent. */
-	readonly receive: (body: unknown) => void;
+	readonly receive?: (body: unknown) => void;
 	/** The kernel of the addressee says that nobody listens for this. */
 	readonly refused?: (body: unknown) => void;
 	/** Ends in order, and says so to others where its protocol does. */
-	readonly stop: () => void;
+	readonly stop?: () => void;
 	/** The machine lost its power or the process its life. */
-	readonly killed: (cause: 'process' | 'power') => void;
+	readonly killed?: (cause: 'process' | 'power') => void;
 };
 
 /** IP and TCP headers. */
@@ -70,15 +70,15 @@ function start(world: World, host: Host, {name, startMs, begin}: ProcessOptions)
 	};
 	const read = (): void => {
 		for (const body of unread.splice(0, unread.length)) {
-			logic?.receive(body);
+			logic?.receive?.(body);
 		}
 	};
 	const daemon: Daemon = {
 		kill: () => {
-			end()?.killed(host.device.powered ? 'process' : 'power');
+			end()?.killed?.(host.device.powered ? 'process' : 'power');
 		},
 		stop: (atMs, whenEnded) => {
-			end()?.stop();
+			end()?.stop?.();
 			whenEnded(atMs);
 		},
 		freeze: () => {
@@ -107,7 +107,7 @@ function start(world: World, host: Host, {name, startMs, begin}: ProcessOptions)
 			}
 		};
 		const exit = (): void => {
-			end()?.stop();
+			end()?.stop?.();
 			daemonExited(world, host, {name, daemon});
 		};
 		logic = begin({world, host, name, timers, exit, ...sending({world, host, name}, refused)});

@@ -121,7 +121,6 @@ function run(process: Process, part: Part, {guests, watchdog}: HostParts): Daemo
 	const sanlock = createSanlockHost(configOf(leased, host, hostId), sink);
 	handleSanlock(sanlock, {type: 'start'});
 	return {
-		receive: () => undefined,
 		stop: () => {
 			handleSanlock(sanlock, {type: 'stop'});
 			endAll(guests);

@@ -6,15 +6,10 @@ import type {CableId, DeviceId, OverlayId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
 import type {DamageParts} from '../../../outcome/forecast/damage.ts';
+import {cablesOfDevices} from '../../../model/network/queries/cable-ends.ts';
 
-const DEAD_WITH_THE_MACHINE = [
-	'dead',
-	'corosync',
-	'qdevice',
-	'multicast',
-	'ceph-mon',
-	'glusterd',
-] as const;
+/** The parts of a device that can fail by themselves. */
+const DEVICE_PARTS = ['corosync', 'qdevice', 'multicastBlockedAt', 'monitors', 'glusterd'] as const;
 
 /** Returns a key for each broken thing, such as `dead:a` or `cut:c1/aToB`. */
 export function closureOf(network: Network, damage: DamageParts): ReadonlySet<string> {
@@ -25,36 +20,19 @@ export function closureOf(network: Network, damage: DamageParts): ReadonlySet<st
 		...[...oneWayCuts].map(([cable, direction]) => `cut:${cable}/${direction}`),
 		...[...overlays].flatMap(id => keysOfOverlay(network, id)),
 		...[...tunnels].map(tunnel => `tunnel:${tunnel}`),
-		...keysOfDaemons(damage),
+		...DEVICE_PARTS.flatMap(part => [...(damage[part] ?? [])].map(device => `${part}:${device}`)),
+		...(damage.qnetd === true ? ['qnetd'] : []),
 	]);
 }
 
-function keysOfDaemons({
-	corosync = [],
-	qdevice = [],
-	qnetd = false,
-	multicastBlockedAt = [],
-	monitors = [],
-	glusterd = [],
-}: DamageParts): readonly string[] {
-	return [
-		...corosync.map(device => `corosync:${device}`),
-		...qdevice.map(device => `qdevice:${device}`),
-		...[...multicastBlockedAt].map(device => `multicast:${device}`),
-		...(qnetd ? ['qnetd'] : []),
-		...monitors.map(device => `ceph-mon:${device}`),
-		...glusterd.map(device => `glusterd:${device}`),
-	];
-}
-
 function keysOfDevice(network: Network, device: DeviceId): readonly string[] {
-	const {cables, overlays, cluster} = network;
+	const {overlays, cluster} = network;
 	const isAt = ({a, b}: {readonly a: DeviceId; readonly b: DeviceId}): boolean =>
 		a === device || b === device;
 	return [
-		...DEAD_WITH_THE_MACHINE.map(kind => `${kind}:${device}`),
+		...['dead', ...DEVICE_PARTS].map(kind => `${kind}:${device}`),
 		...(cluster?.qdevice?.device === device ? ['qnetd'] : []),
-		...cables.filter(({a, b}) => isAt({a: a.device, b: b.device})).flatMap(({id}) => bothWays(id)),
+		...cablesOfDevices(network, [device]).flatMap(bothWays),
 		...overlays.flatMap(({id, members, tunnels}) =>
 			members.some(member => member.device === device && member.role === 'server')
 				? keysOfOverlay(network, id)

@@ -32,6 +32,7 @@ import {followWorkload, sharedStoresOf} from '../../../engines/interface/workloa
 import {followBeliefs, type Belief, isQuorate} from '../../../engines/interface/beliefs.ts';
 import type {ClusterOutcome} from '../../../outcome/forecast/model/cluster-outcome.ts';
 import {hasSettledAfterFaults} from '../../../outcome/history/cluster.ts';
+import {AT_ONCE, SETTLE} from '../../../engines/scenario/driver/step-kinds.ts';
 
 export type CaseRequest = {
 	/** The effects of each failure, in the order in which they strike. An empty list runs the cluster without any failure. */
@@ -101,8 +102,6 @@ const withoutHa = memoize((network: Network): Network => ({
 }));
 
 export function planCase(network: Network, failures: CaseRequest['failures']): PlannedRun {
-	const now = {atMs: null, afterMs: 0};
-	const wait: PlannedStep = {...now, kind: 'wait', until: 'settled', limitMs: null};
 	return {
 		id: 'failures',
 		scenario: 'failures',
@@ -119,8 +118,8 @@ export function planCase(network: Network, failures: CaseRequest['failures']): P
 					: 0,
 			);
 			return [
-				{...now, kind: 'fault', fault, forMs: null},
-				{...wait, afterMs: maxOf(failoversMs, 0)},
+				{...AT_ONCE, kind: 'fault', fault, forMs: null},
+				{...SETTLE, afterMs: maxOf(failoversMs, 0)},
 			];
 		}),
 		refusal: null,

@@ -4,6 +4,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import type {ClusterOutcome} from '../../../outcome/forecast/model/cluster-outcome.ts';
+import {hasKind} from '../../../core/of-kind.ts';
 
 /**
  * Whether a case has to be simulated, because votes and cables alone do not decide it. A cable that passes frames one way makes nodes
@@ -15,13 +16,13 @@ export function isTimed(
 	forecast: ClusterOutcome,
 ): boolean {
 	const {cluster, overlays} = network;
-	if (failing.some(({kind}) => kind === 'multicast')) {
+	if (hasKind(failing, 'multicast')) {
 		// A running cluster may outlast its multicast for minutes. The forecast gives the state after that.
 		return false;
 	}
 	return (
 		forecast === 'unsettled' ||
-		failing.some(({kind}) => kind === 'one-way') ||
+		hasKind(failing, 'one-way') ||
 		overlays.length > 0 ||
 		(cluster !== null && (cluster.qdevice !== null || hasMemory(cluster))) ||
 		sharedStores(network).some(({whyOrderMatters}) => whyOrderMatters !== undefined)

@@ -14,6 +14,7 @@ import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {isSmallPart} from '../../../outcome/catalogue/failures.ts';
 import type {WorkloadEvent} from '../../../outcome/forecast/workload/subjects.ts';
 import {hasBit} from '../../../outcome/forecast/bits.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 type Evidence = 'static' | 'simulated';
 
@@ -72,9 +73,7 @@ export function findCutSets(request: CutSetRequest): readonly EventCuts[] {
 			: [];
 	return questionsOf(request).map(question => {
 		const {event, subject, key} = question;
-		const cuts = known.get(key) ?? findCuts(question);
-		known.set(key, cuts);
-		return {event, subject, cuts};
+		return {event, subject, cuts: getOrCreate(known, key, () => findCuts(question))};
 	});
 }
 

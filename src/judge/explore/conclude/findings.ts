@@ -20,6 +20,7 @@ import type {WorkloadSubject} from '../../../outcome/forecast/workload/subjects.
 import type {Row} from '../../../outcome/row.schema.ts';
 import {uniq} from 'es-toolkit/array';
 import {findCase, emptyTally} from '../exhaustive.ts';
+import {hasKind} from '../../../core/of-kind.ts';
 
 export type ExplorationFindings = Pick<
 	Exploration,
@@ -268,5 +269,5 @@ function notesOf({network, options, plan}: FindingsRequest, isSampled: boolean):
 		);
 	}
 	// The first note is about multicast.
-	return plan.elements.some(({kind}) => kind === 'multicast') ? notes : notes.slice(1);
+	return hasKind(plan.elements, 'multicast') ? notes : notes.slice(1);
 }

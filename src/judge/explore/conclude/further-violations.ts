@@ -1,5 +1,5 @@
 /** Finds the failures and combinations that cost more than the requirements allow, and that the table of `prove` does not report. */
-import {uniq} from 'es-toolkit/array';
+import {uniq, uniqBy} from 'es-toolkit/array';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type TaskResults, simulatedRow} from '../run/tasks.ts';
 import type {EventCuts} from './cut-sets.ts';
@@ -37,7 +37,10 @@ export function findFurtherViolations({
 		.filter(isViolated);
 	const fatal = new Set([...known, ...singles.map(({id}) => id)]);
 	const distinct = uniq(cuts.map(eventCuts => eventCuts.cuts)).flat();
-	const sets = [...new Map(distinct.map(cut => [cut.elements.join(), cut.elements])).values()]
+	const sets = uniqBy(
+		distinct.map(cut => cut.elements),
+		String,
+	)
 		.map(numbers => numbers.flatMap(number => elements[number]?.id ?? []))
 		.filter(ids => ids.length > 1 && !ids.some(id => fatal.has(id)));
 	return [singles, judgeCombinations(network, sets).filter(isViolated)].flatMap(rows =>

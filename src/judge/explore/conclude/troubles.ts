@@ -6,6 +6,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {CaseFinding, GuestFinding} from '../cases/finding.schema.ts';
 import {type Bits, hasBit} from '../../../outcome/forecast/bits.ts';
 import type {WorkloadSubject} from '../../../outcome/forecast/workload/subjects.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 /** Maps the index of each lost store or guest to the evidence for its loss. */
 export type Troubles = ReadonlyMap<number, 'static' | 'simulated'>;
@@ -30,9 +31,7 @@ export function mergedTroubles(
 	// Thousands of pairs that are forecast only have one of a few answers.
 	const known = forecastTroubles(subjects);
 	const key = forecast.join();
-	const troubles = known.get(key) ?? troublesOf(network, request);
-	known.set(key, troubles);
-	return troubles;
+	return getOrCreate(known, key, () => troublesOf(network, request));
 }
 
 const forecastTroubles = memoize<readonly WorkloadSubject[], Map<string, Troubles>>(

@@ -1,4 +1,7 @@
 /** Chooses which of the random schedules that violated a property are shrunk and reported. */
+import {range} from 'es-toolkit/math';
+import {uniqBy} from 'es-toolkit/array';
+
 import type {Network} from '../../../model/network/network.types.ts';
 import type {WorkerPool} from '../run/worker-pool.types.ts';
 import type {ShrunkSchedule} from '../random/shrink.ts';
@@ -7,7 +10,6 @@ import {menuFor} from '../random/menu.ts';
 import {PROPERTIES, type Property} from '../random/properties.ts';
 import type {SearchOptions} from '../run/search-plan.ts';
 import {type TaskResults, scheduleAnswer} from '../run/tasks.ts';
-import {groupBy} from '../../../core/group-by.ts';
 
 export type FoundViolation = ShrunkSchedule & {
 	readonly property: Property;
@@ -59,7 +61,7 @@ function violating(
 	{options, answers}: Pick<ViolationsRequest, 'options' | 'answers'>,
 	property: Property,
 ): readonly Candidate[] {
-	return Array.from({length: options.schedules}, (_, number) => number).flatMap(number => {
+	return range(options.schedules).flatMap(number => {
 		const answer = scheduleAnswer(answers, number);
 		const isViolated = answer?.violations.some(violation => violation.property === property);
 		return isViolated === true ? [{property, number, eventsBefore: answer?.eventCount ?? 0}] : [];
@@ -85,5 +87,5 @@ function withoutDuplicates(found: readonly FoundViolation[]): readonly FoundViol
 			a.schedule.events.length - b.schedule.events.length ||
 			a.number - b.number,
 	);
-	return [...groupBy(sorted, keyOf).values()].map(([first]) => first);
+	return uniqBy(sorted, keyOf);
 }

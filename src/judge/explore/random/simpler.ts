@@ -2,6 +2,8 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {SingleStep} from './schedule.types.ts';
+import {cablesOfDevices} from '../../../model/network/queries/cable-ends.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
 
 const SIMPLER_FAULTS: Readonly<Record<string, string>> = {
 	'node-stop': 'node-crash',
@@ -46,7 +48,7 @@ function smallerTargets(network: Network, {fault, target}: SingleStep): readonly
 
 /** Returns the steps that kill the cluster's daemon on this server. */
 function daemonKills({cluster}: Network, target: string, name: string): readonly SingleStep[] {
-	const isMember = cluster?.members.some(({device}) => device === name) === true;
+	const isMember = memberIds({cluster}).some(id => id === name);
 	const isArbiter = cluster?.qdevice?.device === name;
 	const daemon = isMember ? 'corosync' : isArbiter ? 'corosync-qnetd' : null;
 	return daemon === null ? [] : [{fault: 'daemon-kill', target, params: {daemon}}];
@@ -62,8 +64,9 @@ function machinesAt({devices}: Network, site: string): readonly SingleStep[] {
 		);
 }
 
-function cutsAt({cables}: Network, device: DeviceId): readonly SingleStep[] {
-	return cables
-		.filter(({a, b}) => a.device === device || b.device === device)
-		.map(({id}) => ({fault: 'cable-cut', target: `cable:${id}`, params: {}}));
-}
+const cutsAt = (network: Network, device: DeviceId): readonly SingleStep[] =>
+	cablesOfDevices(network, [device]).map(id => ({
+		fault: 'cable-cut',
+		target: `cable:${id}`,
+		params: {},
+	}));

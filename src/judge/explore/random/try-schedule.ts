@@ -1,5 +1,5 @@
 /** Runs one schedule in a fresh simulator and says which properties it violates. */
-import {bug, RingproofError} from '../../../core/errors.ts';
+import {bug, ifRefused} from '../../../core/errors.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {parseScenario} from '../../../engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../engines/scenario/plan.ts';
@@ -33,10 +33,7 @@ export function isRealisable(network: Network, step: SingleStep): boolean {
 		const plans = plansOf(network, {events: [{...step, atMs: 0, forMs: null}]});
 		return plans.every(({refusal}) => refusal === null);
 	} catch (error) {
-		if (error instanceof RingproofError) {
-			return false;
-		}
-		throw error;
+		return ifRefused(false)(error);
 	}
 }
 

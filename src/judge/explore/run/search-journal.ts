@@ -8,10 +8,12 @@ import {invalidInput} from '../../../core/errors.ts';
 import {readJson, readLines, RECORD_LIMITS} from '../../../core/input.ts';
 import {stableJson} from '../../../core/stable-json.ts';
 import {addTo, makeFolder, writeAtomically} from '../../../core/files/write.ts';
-import {caseFindingSchema, figureSchema, guestsFindingSchema} from '../cases/finding.schema.ts';
+import {caseFindingSchema, guestsFindingSchema} from '../cases/finding.schema.ts';
 import {PROPERTIES} from '../random/properties.ts';
 import {SIMULATE_CHOICES} from './search-plan.ts';
 import type {TaskResult} from './tasks.ts';
+import {amountSchema, countSchema} from '../../../engines/interface/parts.schema.ts';
+import {DEPTHS} from '../exhaustive.ts';
 
 const headSchema = z.object({
 	journal: z.literal('ringproof-search'),
@@ -21,9 +23,9 @@ const headSchema = z.object({
 	build: z.string().optional(),
 	design: z.object({file: z.string(), text: z.string()}),
 	options: z.object({
-		depth: z.union([z.literal(1), z.literal(2), z.literal(3)]),
+		depth: z.literal(DEPTHS),
 		simulate: z.enum(SIMULATE_CHOICES),
-		schedules: z.int().nonnegative(),
+		schedules: countSchema,
 		seed: z.number(),
 	}),
 });
@@ -32,8 +34,8 @@ const answerSchema = z.union([
 	caseFindingSchema,
 	guestsFindingSchema,
 	z.object({
-		eventCount: z.int().nonnegative(),
-		violations: z.array(z.object({property: z.enum(PROPERTIES), figureMs: figureSchema})),
+		eventCount: countSchema,
+		violations: z.array(z.object({property: z.enum(PROPERTIES), figureMs: amountSchema})),
 	}),
 ]) satisfies z.ZodType<TaskResult>;
 

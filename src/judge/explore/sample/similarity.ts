@@ -2,7 +2,7 @@
  * Groups failures of the same kind of part at the same kind of position in the cabling. Similar pairs also have the
  * same parts in common. They may still behave differently, because corosync's token visits the nodes in a fixed order.
  */
-import {uniq} from 'es-toolkit/array';
+import {difference, uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, memberIds} from '../../../model/network/queries/lookup.ts';
@@ -12,6 +12,9 @@ import {buildSymmetryGraph, vertexKey} from '../../../model/network/symmetry/gra
 import {namelessForm} from '../../../model/network/symmetry/nameless.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
+import {devicesJoinedBy} from '../../../model/network/queries/cable-ends.ts';
+import {cablesAt} from '../../../model/network/queries/cards.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 /** In each function, `failing` holds one or two indices into the list of failures. */
 export type Similarity = {
@@ -43,8 +46,7 @@ export function similarityOf(network: Network, elements: readonly Failure[]): Si
 			parts.set(name, `${parts.get(name) ?? colourOf(name)} ${part}`);
 		}
 		const text = `${element.kind}: ${[...parts.values()].sort().join()}`;
-		const shape = shapes.get(text) ?? shapes.size;
-		shapes.set(text, shape);
+		const shape = getOrCreate(shapes, text, () => shapes.size);
 		const isInvolved = (id: DeviceId): boolean =>
 			involved.some(([name]) => name === vertexKey('device', id));
 		// These are the positions of the failure's nodes in the token's ring.
@@ -117,8 +119,10 @@ function involvedIn(network: Network, {damage}: Failure): readonly Involved[] {
 			named('device', daemon, damage[daemon]),
 		),
 		...[...(damage.cables ?? [])].flatMap(id => {
-			const {a, b} = cableOf(network, id);
-			return [...named('cable', 'cut', [id]), ...named('device', 'end', [a.device, b.device])];
+			return [
+				...named('cable', 'cut', [id]),
+				...named('device', 'end', devicesJoinedBy(network, id)),
+			];
 		}),
 		...[...(damage.oneWayCuts ?? [])].flatMap(([id, direction]) => {
 			const {a, b} = cableOf(network, id);
@@ -147,12 +151,8 @@ function surroundings(network: Network, involved: readonly Involved[]): readonly
 		.filter(({id, kind}) => kind === 'server' && names.has(vertexKey('device', id)))
 		.flatMap(({id, site, ports}): readonly Involved[] => [
 			...(site === null ? [] : [[vertexKey('site', site), 'site'] as const]),
-			...ports.flatMap(({cable}): readonly Involved[] => {
-				if (cable === null) {
-					return [];
-				}
-				const {a, b} = cableOf(network, cable);
-				return [[vertexKey('device', a.device === id ? b.device : a.device), 'cabled']];
-			}),
+			...cablesAt(ports)
+				.flatMap(cable => difference(devicesJoinedBy(network, cable), [id]))
+				.map(far => [vertexKey('device', far), 'cabled'] as const),
 		]);
 }

@@ -13,6 +13,7 @@ import {type DamageParts, removalOfDamage} from '../damage.ts';
 import {cutsToIsolateSwitch, damageByLeaf, isolatesSwitch, type LeafDamage} from './leaves.ts';
 import type {StaticModel} from './model.ts';
 import {arbiterTraffic, corosyncTraffic, type PairTraffic, trafficAmong} from './packets.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 /** Takes the failed elements, and returns the servers that each server is connected to. The rows are valid until the next call. */
 type Connections = (failed: readonly number[]) => readonly Bits[];
@@ -156,11 +157,8 @@ type Pieces = {
 
 function cutIntoPieces({network, damages}: StaticModel): Pieces {
 	const known = new Map<string, Piece>();
-	const pieceOf = (key: string, parts: Omit<Piece, 'number'>): Piece => {
-		const piece = known.get(key) ?? {number: known.size, ...parts};
-		known.set(key, piece);
-		return piece;
-	};
+	const pieceOf = (key: string, parts: Omit<Piece, 'number'>): Piece =>
+		getOrCreate(known, key, () => ({number: known.size, ...parts}));
 	const byElement = damages.map(
 		(damage, element) =>
 			damageByLeaf(network, damage)?.map(leafDamage =>

@@ -1,4 +1,6 @@
 /** Compiles a network's stores and guests for the forecast, which refers to servers and networks by index. */
+import {isSubsetWith, uniqWith} from 'es-toolkit/array';
+
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {StackEnd} from '../../../model/network/workload.types.ts';
@@ -32,9 +34,7 @@ export function compileWorkload(
 ): WorkloadModel {
 	const nets: (readonly StackEnd[])[] = [];
 	const netOf = (ends: readonly StackEnd[]): number => {
-		const distinct = ends.filter(
-			(end, index) => ends.findIndex(other => isSameEnd(end, other)) === index,
-		);
+		const distinct = uniqWith(ends, isSameEnd);
 		const known = nets.findIndex(net => hasSameEnds(net, distinct));
 		return known === -1 ? nets.push(distinct) - 1 : known;
 	};
@@ -47,10 +47,7 @@ export function compileWorkload(
 }
 
 function hasSameEnds(ends: readonly StackEnd[], other: readonly StackEnd[]): boolean {
-	return (
-		ends.length === other.length &&
-		ends.every(end => other.some(candidate => isSameEnd(end, candidate)))
-	);
+	return ends.length === other.length && isSubsetWith(other, ends, isSameEnd);
 }
 
 function isSameEnd(end: StackEnd, other: StackEnd): boolean {

@@ -6,9 +6,7 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
  * `storage-lost`: no server can use the store. `storage-split`: two of its copies take writes without each other.
  * `service-down`: no server can run the guest.
  */
-export const WORKLOAD_EVENTS = ['storage-lost', 'storage-split', 'service-down'] as const;
-
-export type WorkloadEvent = (typeof WORKLOAD_EVENTS)[number];
+export type WorkloadEvent = 'storage-lost' | 'storage-split' | 'service-down';
 
 export type WorkloadSubject = {
 	readonly event: WorkloadEvent;

@@ -24,6 +24,7 @@ import type {WorkloadSubject} from './subjects.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {fenceAgentOf} from '../../../model/network/queries/fencing.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 /** This limit bounds the memory of a search through sets of three failures. */
 const CACHE_ENTRIES_MAX = 50_000;
@@ -137,9 +138,7 @@ export function judgeGuests(judge: WorkloadJudge, workloadCase: WorkloadCase): G
 		keyOfBits([moment.powered, moment.quorate ?? moment.powered, ...users]) +
 		fencing +
 		outdated.join();
-	const guests = cache.get(key) ?? toGuestVerdicts(model, fatesAfter(network, aftermath()));
-	cache.set(key, guests);
-	return guests;
+	return getOrCreate(cache, key, () => toGuestVerdicts(model, fatesAfter(network, aftermath())));
 }
 
 function fencingKey(network: Network, aftermath: FailureAftermath): string {

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import {isRefused, type OpenvpnOptions} from '../../../../model/overlays/openvpn.ts';
 import {isWayOpen} from '../../net/way.ts';
-import {after, type World} from '../../world.ts';
+import {after, simulatedHostOf, type World} from '../../world.ts';
 import {startProcess} from '../daemon.ts';
 import type {SimulatedOverlay} from '../overlay.types.ts';
 import {connectTunnels, daemonName, underlayRoute} from '../tunnels.ts';
@@ -30,20 +30,18 @@ export function createOpenvpn(
 ): SimulatedOverlay {
 	const nodes = new Map<DeviceId, OpenvpnNode>();
 	for (const member of overlay.members) {
-		const host = world.hosts.get(member.device);
-		if (host !== undefined) {
-			const sessions = new Map<DeviceId, OpenvpnSession>();
-			nodes.set(member.device, {
-				host,
-				member,
-				sessions,
-				running: false,
-				frozen: false,
-				starts: 0,
-				ready: false,
-				failures: 0,
-			});
-		}
+		const host = simulatedHostOf(world, member.device);
+		const sessions = new Map<DeviceId, OpenvpnSession>();
+		nodes.set(member.device, {
+			host,
+			member,
+			sessions,
+			running: false,
+			frozen: false,
+			starts: 0,
+			ready: false,
+			failures: 0,
+		});
 	}
 	const openvpn: Openvpn = {world, overlay, options, nodes, attempts: 0};
 	const state = {

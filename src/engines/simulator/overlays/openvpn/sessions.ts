@@ -12,10 +12,9 @@ import {retryPauseMs} from '../../../../model/overlays/_openvpn-retry.ts';
 import {hasNoRoute} from '../../../interface/effective.ts';
 import {quantised} from '../../clock.ts';
 import {openTunnelPort} from '../../hosts/tunnel-ports.ts';
-import {launch, type Packet} from '../../net/frames.ts';
 import {activeEffects, after} from '../../world.ts';
-import {recordTunnel} from '../daemon.ts';
-import {daemonName, daemonPassMs, underlayRoute} from '../tunnels.ts';
+import {recordReady, recordTunnel, sendControl} from '../daemon.ts';
+import {daemonName, underlayRoute} from '../tunnels.ts';
 import type {Control, OpenvpnNode, Openvpn, OpenvpnSession} from './openvpn.types.ts';
 
 /** A client resends its first packet after 2 s, 4 s, 8 s …, and starts over when a minute has passed. */
@@ -191,19 +190,8 @@ function send(
 		return;
 	}
 	const route = underlayRoute({world, overlay}, node.host.device, to);
-	if (route === null) {
-		return;
-	}
-	const packet: Packet<Control> = {
-		sender: daemonName(overlay),
-		packetBytes: CONTROL_BYTES,
-		multicast: false,
-		body: {kind, from: node.host.server.id, attempt},
-		arrive: (_device, body, atMs) => {
-			target.host.listeners.get(daemonName(overlay))?.(body, atMs);
-		},
-	};
-	launch(world.queue, packet, {route, startMs: world.nowMs + quantised(daemonPassMs(overlay))});
+	const body: Control = {kind, from: node.host.server.id, attempt};
+	sendControl({world, overlay}, route, {to: target.host, packetBytes: CONTROL_BYTES, body});
 }
 
 export function dropSession(openvpn: Openvpn, node: OpenvpnNode, peer: DeviceId): void {
@@ -214,11 +202,10 @@ export function dropSession(openvpn: Openvpn, node: OpenvpnNode, peer: DeviceId)
 	}
 }
 
-export function sayReady({world, overlay}: Openvpn, node: OpenvpnNode): void {
+export function sayReady(openvpn: Openvpn, node: OpenvpnNode): void {
 	if (node.ready) {
 		return;
 	}
 	node.ready = true;
-	const {id} = node.host.server;
-	world.journal.record({kind: 'daemon', node: id, daemon: daemonName(overlay), state: 'ready'});
+	recordReady(openvpn, node.host.server.id);
 }

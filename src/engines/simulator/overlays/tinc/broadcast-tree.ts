@@ -11,6 +11,7 @@ import {conditionOf} from './condition.ts';
 import {treeNeighbours, type TincEdge} from './graph.ts';
 import {invalidateTincRoutes} from './send-meta.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
+import {devicesOfEnds} from '../../../../model/workload/storage/kind.ts';
 
 /**
  * By how much the handshakes of two equal connections may differ. It is a guess that allows for a busy server; in the lab they
@@ -42,6 +43,6 @@ export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly De
 			headStarts.clear();
 		}
 		const neighbours = treeNeighbours(node.graph, node.id, unluckyWeight);
-		return overlay.members.map(({device}) => device).filter(to => neighbours.has(to));
+		return devicesOfEnds(overlay.members).filter(to => neighbours.has(to));
 	};
 }

@@ -19,8 +19,8 @@ import type {Overlay} from '../../../../model/network/network.types.ts';
 import type {TincOptions} from '../../../../model/overlays/tinc.ts';
 import {overlayMemberOf, peersOf} from '../../../../model/overlays/_common.ts';
 import {closeSocket, openSocket} from '../../hosts/connection.ts';
-import type {World} from '../../world.ts';
-import {startProcess} from '../daemon.ts';
+import {simulatedHostOf, type World} from '../../world.ts';
+import {recordReady, startProcess} from '../daemon.ts';
 import type {SimulatedOverlay} from '../overlay.types.ts';
 import {connectTunnels, daemonName} from '../tunnels.ts';
 import {createBroadcastTree} from './broadcast-tree.ts';
@@ -89,32 +89,30 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 function createNodes(world: World, overlay: Overlay): ReadonlyMap<DeviceId, TincNode> {
 	const nodes = new Map<DeviceId, TincNode>();
 	for (const {device} of overlay.members) {
-		const host = world.hosts.get(device);
-		if (host !== undefined) {
-			nodes.set(device, {
-				world,
-				id: device,
-				host,
-				member: overlayMemberOf(overlay, device),
-				draws: world.prng.fork(`tinc ${overlay.id} ${device}`),
-				socket: null,
-				frozen: false,
-				starts: 0,
-				overdue: [],
-				graph: createGraph(overlay.members.map(member => member.device)),
-				hops: new Map(),
-				pastRequests: new Map(),
-				connections: new Set(),
-				active: new Map(),
-				unflushed: [],
-				backoffMs: new Map(),
-				lostMs: new Map(),
-				peers: new Map(),
-				keysMade: 0,
-				keysFor: new Map(),
-				frameBytesMax: new Map(),
-			});
-		}
+		const host = simulatedHostOf(world, device);
+		nodes.set(device, {
+			world,
+			id: device,
+			host,
+			member: overlayMemberOf(overlay, device),
+			draws: world.prng.fork(`tinc ${overlay.id} ${device}`),
+			socket: null,
+			frozen: false,
+			starts: 0,
+			overdue: [],
+			graph: createGraph(overlay.members.map(member => member.device)),
+			hops: new Map(),
+			pastRequests: new Map(),
+			connections: new Set(),
+			active: new Map(),
+			unflushed: [],
+			backoffMs: new Map(),
+			lostMs: new Map(),
+			peers: new Map(),
+			keysMade: 0,
+			keysFor: new Map(),
+			frameBytesMax: new Map(),
+		});
 	}
 	return nodes;
 }
@@ -132,8 +130,7 @@ function straightTo({hops, peers}: TincNode): readonly DeviceId[] {
 }
 
 function start(tinc: Tinc, node: TincNode): void {
-	const {world, overlay, options} = tinc;
-	const name = daemonName(overlay);
+	const {world, options} = tinc;
 	const ended = (): void => {
 		if (node.socket !== null) {
 			closeSocket(node.socket);
@@ -150,7 +147,7 @@ function start(tinc: Tinc, node: TincNode): void {
 	const spreadMs = node.draws.next() * world.profile.startSpreadMs;
 	setTincTimer(node, START_MS + spreadMs, () => {
 		listen(tinc, node);
-		world.journal.record({kind: 'daemon', node: node.id, daemon: name, state: 'ready'});
+		recordReady(tinc, node.id);
 		invalidateTincRoutes(tinc);
 		for (const peer of options.connectTo.get(node.id) ?? []) {
 			node.backoffMs.set(peer, 0);
