@@ -27,8 +27,6 @@ export type FinishedSearch = Searched & {
 	readonly options: SearchOptions;
 	readonly startedAtMs: number;
 	readonly durationMs: number;
-	/** The speed of the search, or `null` if some answers come from an earlier run. */
-	readonly schedulesPerMinute: number | null;
 	readonly versions: Exploration['versions'];
 	readonly command: string;
 	/** The folder in which the found scenarios will be saved. The replay commands name it. */
@@ -58,7 +56,6 @@ export async function concludeSearch(search: FinishedSearch): Promise<Explored> 
 			const file = `${search.folder}/${scenarios[index]?.fileName ?? ''}`;
 			return violationOf(violation, {file, search});
 		}),
-		schedulesPerMinute: search.schedulesPerMinute,
 	};
 	const proof = search.proof ?? judge({network, runs: []});
 	const {verdict, reasons, consequences} = proof;

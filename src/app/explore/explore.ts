@@ -35,7 +35,6 @@ export async function explore(
 		...found,
 		startedAtMs,
 		durationMs: clock() - startedAtMs,
-		schedulesPerMinute: null,
 		versions: {},
 		command: formatExploreCommand(design.file, wanted),
 		folder: '.',

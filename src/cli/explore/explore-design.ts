@@ -1,6 +1,6 @@
 /** Runs `explore`: searches, and then builds the result, unless this is only one part of a search. */
 import {formatExploreCommand} from '../../app/explore/explore.ts';
-import {limitToSupported, requirePlan, search, type Searched} from '../../app/explore/search.ts';
+import {limitToSupported, requirePlan, search} from '../../app/explore/search.ts';
 import {EXIT, usage} from '../../core/errors.ts';
 import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
@@ -71,8 +71,6 @@ export async function exploreDesign(
 			guard,
 			...work,
 			...searched,
-			schedulesPerMinute:
-				journal.known.size > 0 ? null : paceOf(searched, {...options, durationMs}),
 			versions: {ringproof: version},
 			command: commandLine(file, flags),
 			isConfirmed: flags.confirm === 'docker',
@@ -109,15 +107,6 @@ function shardOf(text: string | undefined): Shard {
 
 function optionsOf({depth, simulate, random, seed}: ExploreFlags): SearchOptions {
 	return {depth: Number(depth) as SearchOptions['depth'], simulate, schedules: random, seed};
-}
-
-/** Returns the random schedules searched per minute, or `null` if the search also did other work. */
-function paceOf(
-	{plan}: Searched,
-	{schedules, durationMs}: {readonly schedules: number; readonly durationMs: number},
-): number | null {
-	const isOnlyRandom = plan.tasks.every(({kind}) => kind === 'schedule');
-	return schedules === 0 || !isOnlyRandom ? null : Math.round((60_000 * schedules) / durationMs);
 }
 
 function commandLine(file: string, flags: ExploreFlags): string {

@@ -63,7 +63,6 @@ export async function mergeParts(
 			...work,
 			...searched,
 			durationMs: Date.now() - startedAtMs,
-			schedulesPerMinute: null,
 			versions: {ringproof: head.toolVersion},
 			command: shellLine(['ringproof', 'merge', ...files]),
 			isConfirmed: confirm === 'docker',

@@ -133,7 +133,8 @@ const availabilitySchema = z.object({
 	lossesPerYear: amountSchema,
 	meanTimeToLossYears: amountSchema.nullable(),
 	unratedElements: textsSchema.describe('They fail without a rate, and are left out.'),
-	method: z.string(),
+	/** Only in older files. */
+	method: z.string().optional(),
 	assumptions: textsSchema,
 	longRun: z
 		.object({
@@ -220,7 +221,8 @@ const randomSchema = z.object({
 	schedules: countSchema,
 	violating: z.record(z.string(), z.int()).describe('Schedules that violated a property.'),
 	violations: z.array(violationSchema),
-	schedulesPerMinute: amountSchema.nullable().describe('null: merged or resumed.'),
+	/** Only in older files. */
+	schedulesPerMinute: amountSchema.nullish(),
 });
 
 export const explorationSchema = z

@@ -233,8 +233,7 @@ function randomBlock({random}: Exploration): Block | null {
 	if (random === null) {
 		return null;
 	}
-	const pace = random.schedulesPerMinute === null ? '' : `, ${random.schedulesPerMinute} a minute`;
-	const title = `${random.schedules} random schedules${pace}`;
+	const title = `${random.schedules} random schedules`;
 	return random.violations.length === 0
 		? {...text(`No violations in ${title}.`), tone: 'pass'}
 		: section(title, list(random.violations.map(violationItem)));

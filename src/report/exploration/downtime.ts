@@ -108,7 +108,7 @@ function quorumBlocks({availability, guestDowntime}: Exploration, hasDetails: bo
 	if (availability === null) {
 		return [];
 	}
-	const {minutesPerYear, longRun, meanTimeToLossYears: years, method, assumptions} = availability;
+	const {minutesPerYear, longRun, meanTimeToLossYears: years, assumptions} = availability;
 	const share =
 		guestDowntime === undefined
 			? ` (quorum for ${percentAvailable(minutesPerYear.upper)} of the time)`
@@ -123,7 +123,7 @@ function quorumBlocks({availability, guestDowntime}: Exploration, hasDetails: bo
 	];
 	return [
 		{...text(`${yearlyRange(minutesPerYear)} a year${share}`), label: 'Time without quorum'},
-		...(hasDetails ? [list(details), aside([method, ...assumptions].join(' '))] : []),
+		...(hasDetails ? [list(details), aside(assumptions.join(' '))] : []),
 	];
 }
 

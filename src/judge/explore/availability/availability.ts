@@ -32,12 +32,6 @@ const YEAR_MS = MINUTES_A_YEAR * MINUTE_MS;
 /** The number of failures and repairs in the long simulated run. They take well under a second. */
 const LONG_RUN_EVENTS = 400_000;
 
-const METHOD =
-	'Product form over all sets of at most `depth` simultaneous failures, split into those that contain a minimal ' +
-	'cut set and those that do not; what more failures at once could add is the distance between the bounds. ' +
-	'Mean time to the first loss: absorbing Markov chain over the same sets. ' +
-	'The answers to failures that quorum survives come from the simulator.';
-
 const ASSUMPTIONS = [
 	'Failures and repairs are independent of each other and come at constant rates (exponential times).',
 	'Every failure is repaired by itself, without waiting for a free technician.',
@@ -71,7 +65,6 @@ export function estimateAvailability(request: AvailabilityRequest): Availability
 		unratedElements: elements
 			.filter((_, index) => !system.parts.some(({element}) => element === index))
 			.map(({id}) => id),
-		method: METHOD,
 		assumptions: ASSUMPTIONS,
 		longRun: longRunOf(system, seed),
 	};

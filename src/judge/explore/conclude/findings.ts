@@ -2,7 +2,6 @@
 import {findFurtherViolations} from './further-violations.ts';
 import {findOverruledForecasts} from './overruled.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {estimateAvailability, type AvailabilityRequest} from '../availability/availability.ts';
 import {estimateGuestDowntime} from '../availability/guest-downtime.ts';
@@ -108,10 +107,7 @@ export function deriveExplorationFindings(request: FindingsRequest): Exploration
 			verdicts,
 			depth: options.depth,
 		}),
-		notes: [
-			...notesOf(request, sampling !== null),
-			...(listed.length < countCuts(cuts) ? [FOLDED_NOTE] : []),
-		],
+		notes: [...notesOf(request), ...(listed.length < countCuts(cuts) ? [FOLDED_NOTE] : [])],
 	};
 }
 
@@ -236,7 +232,7 @@ function simulatedOf(
 	});
 }
 
-function notesOf({network, options, plan}: FindingsRequest, isSampled: boolean): readonly string[] {
+function notesOf({options, plan}: FindingsRequest): readonly string[] {
 	const notes = [
 		'Blocked multicast is judged as after the next change of the membership: a running ring does not need it until then.',
 	];
@@ -251,23 +247,8 @@ function notesOf({network, options, plan}: FindingsRequest, isSampled: boolean):
 			'Guests and the copies of Ceph’s objects are forecast: a guest runs where its node, ' +
 				'its disk, and for a highly available one quorum and enough memory, are left.',
 		);
-		if (options.simulate !== 'none' && movedGuests(network).length > 0) {
-			notes.push(
-				'What the HA manager does with its guests is simulated as well, after every single failure and after ' +
-					'the simulated pairs of whole nodes, cables and places that leave some nodes without the others: ' +
-					'how long a guest is down, whether it comes back, and whose watchdog fires.',
-			);
-		}
 	}
-	if (options.simulate === 'timed') {
-		notes.push(
-			isSampled
-				? 'Pairs whose outcome votes and cables decide alone are forecast. ' +
-						'Of the others, and of the cables of a large design, one of each group of similar cases is simulated, ' +
-						'and the whole group if that one is worse than its forecast. A sampled pair may have run in one order only.'
-				: 'Pairs whose outcome votes and cables decide alone are forecast; all others are simulated, in both orders.',
-		);
-	}
+
 	// The first note is about multicast.
 	return hasKind(plan.elements, 'multicast') ? notes : notes.slice(1);
 }
