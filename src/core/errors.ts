@@ -73,6 +73,13 @@ export function formatProblem(problem: Problem): string {
 export const quotedLines = ({quoted = []}: Problem): readonly string[] =>
 	quoted.map(line => `  | ${line}`);
 
+export const located = (problem: Problem, place: Place | undefined): Problem =>
+	place === undefined ? problem : {...problem, place};
+
+/** Returns the error for a mistake that concerns a whole file. */
+export const invalidFile = (file: string | undefined, problem: Problem): RingproofError =>
+	invalidInput([located(problem, file === undefined ? undefined : {file, line: 1, column: 1})]);
+
 /** Returns one error for all mistakes in an input, with exit code 65. */
 export function invalidInput(problems: readonly Problem[]): RingproofError {
 	return new RingproofError(EXIT.invalidInput, problems);
@@ -92,18 +99,12 @@ export function usage(code: string, message: string, remedy: string): RingproofE
 export function unavailable(
 	code: string,
 	message: string,
-	options: {remedy?: string; quoted?: readonly string[]; cause?: unknown} = {},
+	{cause, ...details}: {remedy?: string; quoted?: readonly string[]; cause?: unknown} = {},
 ): RingproofError {
-	const problem: Problem = {
-		code,
-		message,
-		...(options.remedy !== undefined && {remedy: options.remedy}),
-		...(options.quoted !== undefined && {quoted: options.quoted}),
-	};
 	return new RingproofError(
 		EXIT.unavailable,
-		[problem],
-		options.cause === undefined ? undefined : {cause: options.cause},
+		[{code, message, ...details}],
+		cause === undefined ? undefined : {cause},
 	);
 }
 

@@ -3,7 +3,7 @@
  * before anything is parsed, and undoes what terminals and word processors do to a line. YAML has limits of its own, in `yaml.ts`.
  */
 import {ensureString} from 'ensure-string';
-import {invalidInput, type Problem} from './errors.ts';
+import {invalidFile, invalidInput} from './errors.ts';
 
 export const TEXT_LIMITS = {
 	/** Empty lines count too. A ping with a reply each second for five days has fewer. */
@@ -171,14 +171,11 @@ export function withoutLineNumbers(lines: readonly string[], numbered: RegExp): 
 /** Refuses RTF, which TextEdit and WordPad write unless they are told otherwise. */
 export function refuseRichText(text: string, file: string | undefined): void {
 	if (!text.startsWith(String.raw`{\rtf`)) return;
-	const problem: Problem = {
+	throw invalidFile(file, {
 		code: 'rich-text',
 		message: `${file ?? 'The text'} is in Rich Text Format (RTF).`,
 		remedy: 'Save it as plain text. In TextEdit, choose Format > Make Plain Text first.',
-	};
-	throw invalidInput([
-		file === undefined ? problem : {...problem, place: {file, line: 1, column: 1}},
-	]);
+	});
 }
 
 export const NO_JSON = 'It is not JSON, or has too many lists or levels.';

@@ -13,6 +13,23 @@ export function memoize<Key extends object, Answer>(
 	};
 }
 
+/** Memoizes a function of a name, or of anything for which `keyOf` gives one. The results are kept for as long as the returned function lives. */
+export function memoizeByKey<Input, Answer>(
+	compute: (input: Input) => Answer,
+	keyOf: (input: Input) => unknown = input => input,
+): (input: Input) => Answer {
+	const cache = new Map<unknown, Answer>();
+	return input => {
+		const key = keyOf(input);
+		let answer = cache.get(key);
+		if (answer === undefined) {
+			answer = compute(input);
+			cache.set(key, answer);
+		}
+		return answer;
+	};
+}
+
 /** Memoizes a function of two immutable objects, such as a network and a run. */
 export function memoizePair<First extends object, Second extends object, Answer>(
 	compute: (first: First, second: Second) => Answer,

@@ -13,11 +13,8 @@ export type Prng = {
  * and the purpose, so that streams for different purposes are independent).
  */
 export function createPrng(seed: number | string, purpose = ''): Prng {
-	const [a0, b0, c0, d0] = hashWords(`${String(seed)}\u0000${purpose}`);
-	let a = a0;
-	let b = b0;
-	let c = c0;
-	let d = d0;
+	let [a, b, c, d] = hashWords(`${String(seed)}\u0000${purpose}`);
+
 	const nextWord = (): number => {
 		const t = (((a + b) | 0) + d) | 0;
 		d = (d + 1) | 0;

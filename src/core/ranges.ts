@@ -5,7 +5,7 @@
  *   in a list       `[node1..5]` stands for five items
  *   in a value      `vm1..80: {server: node1..5}` hands the five to the copies in turn; so does an end of a cable
  */
-import {invalidInput, type Problem} from './errors.ts';
+import {invalidInput, located, type Problem} from './errors.ts';
 import type {DocumentPath, PlaceOf} from './places.ts';
 import {shortened} from './visible.ts';
 import type {YamlDocument} from './yaml.ts';
@@ -185,5 +185,5 @@ function rangeIn(text: string, at: Position): Range | null {
 
 function refuse({expansion, path}: Position, problem: Problem): never {
 	const place = expansion.placeOf(path, typeof path.at(-1) === 'number' ? 'value' : 'key');
-	throw invalidInput([{...problem, ...(place && {place})}]);
+	throw invalidInput([located(problem, place)]);
 }

@@ -4,7 +4,7 @@
  */
 import type * as z from 'zod';
 import {capital} from './text.ts';
-import type {Problem} from './errors.ts';
+import {located, type Problem} from './errors.ts';
 import {nearest, suggest} from './nearest.ts';
 import {formatPath, type DocumentPath, type PlaceOf} from './places.ts';
 import {shortened} from './visible.ts';
@@ -248,10 +248,6 @@ function wrongValue(
 		},
 		placeOf(path),
 	);
-}
-
-function located(problem: Problem, place: ReturnType<PlaceOf>): Problem {
-	return {...problem, ...(place !== undefined && {place})};
 }
 
 export function pathOf(issue: Issue): DocumentPath {

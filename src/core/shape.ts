@@ -4,7 +4,7 @@
  * in the same run.
  */
 import type * as z from 'zod';
-import type {Problem} from './errors.ts';
+import {located, type Problem} from './errors.ts';
 import {nearest} from './nearest.ts';
 import type {DocumentPath, PlaceOf} from './places.ts';
 import {isMapping} from './ranges.ts';
@@ -156,11 +156,12 @@ function isOtherDocument(issue: Issue, value: unknown, hints: Hints): boolean {
 }
 
 function otherDocumentProblem({message}: Issue, placeOf: PlaceOf): Problem {
-	const place = placeOf([]);
-	return {
-		code: 'unknown-document',
-		message: 'This is another kind of document: it has none of the keys that are read here.',
-		remedy: `Valid keys: ${message}.`,
-		...(place !== undefined && {place}),
-	};
+	return located(
+		{
+			code: 'unknown-document',
+			message: 'This is another kind of document: it has none of the keys that are read here.',
+			remedy: `Valid keys: ${message}.`,
+		},
+		placeOf([]),
+	);
 }

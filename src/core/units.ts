@@ -107,29 +107,19 @@ export function parseDurationMs(text: string): number | undefined {
 }
 
 /** Parses a rate such as `1Gbit`, `100 Mbit/s` or `10GbE` into bits per second. The prefixes are decimal. */
-export function parseRateBps(text: string): number | undefined {
-	return RATE.parse(text);
-}
+export const parseRateBps = RATE.parse;
 
 /** Parses a bandwidth limit such as `400Mbit` or `50MB/s` into bits per second. */
-export function parseLimitBps(text: string): number | undefined {
-	return LIMIT.parse(text);
-}
+export const parseLimitBps = LIMIT.parse;
 
 /** Parses a size such as `16GiB` or `800GB`. */
-export function parseSizeBytes(text: string): number | undefined {
-	return SIZE.parse(text);
-}
+export const parseSizeBytes = SIZE.parse;
 
 /** Parses a length such as `40m` or `12 km`. */
-export function parseLengthKm(text: string): number | undefined {
-	return LENGTH.parse(text);
-}
+export const parseLengthKm = LENGTH.parse;
 
 /** Reads a size of memory, which may also be written `512G`, in bytes. */
-export function parseMemoryBytes(text: string): number | undefined {
-	return MEMORY.parse(text);
-}
+export const parseMemoryBytes = MEMORY.parse;
 
 /** Whether the dot in a quantity such as `1.000 Mbit/s` is ambiguous whatever its key. */
 export const hasThousandsDot = (text: string): boolean =>

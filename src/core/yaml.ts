@@ -3,7 +3,7 @@
  * from anybody, so size, nesting and aliases are limited, and no key can reach an object's prototype.
  */
 import {Composer, Lexer, LineCounter, Parser, type CST, type Document} from 'yaml';
-import {bug, invalidInput, type Place, type Problem} from './errors.ts';
+import {bug, invalidFile, invalidInput, type Place, type Problem} from './errors.ts';
 import {refuseRichText} from './input.ts';
 import {cleanPasted} from './pasted.ts';
 import type {PlaceOf} from './places.ts';
@@ -60,14 +60,11 @@ function parse(source: string, file: string, {limits, isText}: Reading): Parsed 
 	refuseRichText(source, file);
 	if (source.length > limits.characters) {
 		const message = `The file has ${source.length} characters; at most ${limits.characters} are read.`;
-		throw invalidInput([
-			{
-				code: 'file-too-large',
-				message,
-				remedy: 'Split it into several designs.',
-				place: {file, line: 1, column: 1},
-			},
-		]);
+		throw invalidFile(file, {
+			code: 'file-too-large',
+			message,
+			remedy: 'Split it into several designs.',
+		});
 	}
 	const text = cleanPasted(source);
 	const lineCounter = new LineCounter();

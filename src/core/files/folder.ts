@@ -1,11 +1,10 @@
 /** Writes a folder of results atomically, by filling it under a hidden name and then renaming it. */
-import {randomBytes} from 'node:crypto';
 import {lstat, readdir, rm} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {EXIT} from '../errors.ts';
 import {realPlace} from './place.ts';
 import {IS_WINDOWS, move} from './windows.ts';
-import {makeFolder, renamedFailure, withFileErrors} from './write.ts';
+import {isTaken, makeFolder, randomName, renamedFailure, withFileErrors} from './write.ts';
 
 type Fill = (folder: string) => Promise<void>;
 
@@ -16,7 +15,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 export async function freeFolder(parent: string, name: string): Promise<string> {
 	for (let attempt = 1; ; attempt += 1) {
 		const folder = join(parent, attempt === 1 ? name : `${name}-${String(attempt)}`);
-		if ((await lstat(folder).catch(() => null)) === null) return folder;
+		if (!(await isTaken(folder))) return folder;
 	}
 }
 
@@ -33,7 +32,7 @@ export async function writeFolder(folder: string, fill: Fill): Promise<boolean> 
 	await makeFolder(dirname(folder));
 	const place = await realPlace(folder);
 	await removeAbandoned(dirname(place));
-	const hidden = join(dirname(place), `.ringproof-unfinished-${randomBytes(6).toString('hex')}`);
+	const hidden = join(dirname(place), randomName('.ringproof-unfinished'));
 	return uninterrupted(async () => {
 		try {
 			await makeFolder(hidden);
@@ -64,7 +63,7 @@ async function movedInPlace(hidden: string, place: string): Promise<boolean> {
 		return true;
 	} catch (error) {
 		// The error's code for a name that is taken differs between systems.
-		if ((await lstat(place).catch(() => null)) !== null) return false;
+		if (await isTaken(place)) return false;
 		throw error;
 	}
 }

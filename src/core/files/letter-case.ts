@@ -1,10 +1,9 @@
 /** Names that differ only in case. Windows and macOS usually take them for one file, and so do some shares and disks on Linux. */
-import {randomBytes} from 'node:crypto';
 import {rm, writeFile} from 'node:fs/promises';
 import {dirname, join, parse} from 'node:path';
 import {unavailable} from '../errors.ts';
 import {realPlace} from './place.ts';
-import {nearestExisting, withFileErrors} from './write.ts';
+import {nearestExisting, randomName, withFileErrors} from './write.ts';
 
 /**
  * Checks that the file system keeps these paths below `folder` apart.
@@ -52,7 +51,7 @@ export async function freePath(file: string): Promise<string> {
 /** Whether a folder ignores the case of names. It writes a trial file, because each disk or folder has its own setting, which a new folder inherits. */
 export async function ignoresCase(folder: string): Promise<boolean> {
 	const parent = await nearestExisting(await realPlace(folder));
-	const name = `.trial-${randomBytes(6).toString('hex')}`;
+	const name = randomName('.trial');
 	const [trial, upperCased] = [join(parent, name), join(parent, name.toUpperCase())];
 	return withFileErrors(folder, async () => {
 		await writeFile(trial, '', {flag: 'wx'});

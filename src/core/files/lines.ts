@@ -1,12 +1,10 @@
 /** Streams plain or compressed text of any length in constant memory. */
 import {spawn} from 'node:child_process';
-import {constants} from 'node:fs';
-import {open} from 'node:fs/promises';
 import {Readable} from 'node:stream';
 import {createGunzip} from 'node:zlib';
-import {invalidInput} from '../errors.ts';
+import {invalid} from '../errors.ts';
 import {decodeText, TEXT_LIMITS} from '../input.ts';
-import {readPathKind} from './read.ts';
+import {openToRead, readPathKind} from './read.ts';
 import {realPlace} from './place.ts';
 
 /** The magic numbers of compressed files, with the program that unpacks each format that Node.js cannot. */
@@ -37,9 +35,7 @@ export async function* textOfFile(
 	if ((await readPathKind(file)) !== 'file') {
 		throw unreadable(file, 'There is no such file.');
 	}
-	// These flags keep a newly created link or a pipe without a writer from blocking the read.
-	const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-	await using handle = await open(await realPlace(file), flags);
+	await using handle = await openToRead(await realPlace(file));
 	if (!(await handle.stat()).isFile()) {
 		throw unreadable(file, 'It is a device or a pipe.');
 	}
@@ -154,10 +150,8 @@ async function* unpacked(
 }
 
 const unreadable = (file: string, reason: string): Error =>
-	invalidInput([
-		{
-			code: 'unreadable-file',
-			message: `The log \`${file}\` cannot be read. ${reason}`,
-			remedy: 'Check the path, or unpack the file first.',
-		},
-	]);
+	invalid(
+		'unreadable-file',
+		`The log \`${file}\` cannot be read. ${reason}`,
+		'Check the path, or unpack the file first.',
+	);

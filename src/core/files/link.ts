@@ -2,12 +2,11 @@
  * Keeps a name such as `latest` pointed at a folder beside it. That is a symbolic link, or on Windows a junction, which
  * needs no special right. Network shares and FAT have neither, so there it is a small file that `realPlace` follows.
  */
-import {randomBytes} from 'node:crypto';
-import {lstat, rm, stat, symlink, writeFile} from 'node:fs/promises';
+import {rm, stat, symlink, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {linkFileText, readLinkTarget} from './place.ts';
 import {IS_WINDOWS, move} from './windows.ts';
-import {withFileErrors} from './write.ts';
+import {isTaken, randomName, withFileErrors} from './write.ts';
 
 /** Points the link at an entry in the same folder. Except on Windows it is replaced atomically, so that it is never missing. */
 export async function pointLink(parent: string, link: string, name: string): Promise<void> {
@@ -16,7 +15,7 @@ export async function pointLink(parent: string, link: string, name: string): Pro
 		// A file or folder of the user has this name. The run is saved without the link.
 		return;
 	}
-	const fresh = join(parent, `.${link}-${randomBytes(6).toString('hex')}`);
+	const fresh = join(parent, randomName(`.${link}`));
 	await withFileErrors(path, async () => {
 		try {
 			if (!(await madeLink(fresh, name))) await writeFile(fresh, linkFileText(name), {flag: 'wx'});
@@ -32,7 +31,7 @@ export async function pointLink(parent: string, link: string, name: string): Pro
 /** Whether a name is unused or already belongs to a link. */
 export async function canLink(parent: string, link: string): Promise<boolean> {
 	const path = join(parent, link);
-	return (await lstat(path).catch(() => null)) === null || (await readLinkTarget(path)) !== null;
+	return !(await isTaken(path)) || (await readLinkTarget(path)) !== null;
 }
 
 /** Creates a link, and returns whether it works. A share may accept a junction that then leads nowhere. */

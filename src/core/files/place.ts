@@ -5,7 +5,7 @@
 import {realpathSync} from 'node:fs';
 import {lstat, readFile, readlink} from 'node:fs/promises';
 import {basename, isAbsolute, join, parse, relative, resolve, sep} from 'node:path';
-import {invalidInput} from '../errors.ts';
+import {invalid} from '../errors.ts';
 import {IS_WINDOWS} from './windows.ts';
 
 /** The most links that are followed, which is the kernel's limit (path_resolution(7)). */
@@ -83,11 +83,9 @@ function isWithin(path: string, folder: string): boolean {
 }
 
 function leadsElsewhere(path: string, link: string, target: string): Error {
-	return invalidInput([
-		{
-			code: 'leads-elsewhere',
-			message: `\`${path}\` leads through the link \`${link}\` to \`${target}\`, which is not followed.`,
-			remedy: 'If you trust it, name the place that it leads to.',
-		},
-	]);
+	return invalid(
+		'leads-elsewhere',
+		`\`${path}\` leads through the link \`${link}\` to \`${target}\`, which is not followed.`,
+		'If you trust it, name the place that it leads to.',
+	);
 }

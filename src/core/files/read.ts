@@ -2,7 +2,7 @@
 import {constants, type Stats} from 'node:fs';
 import {type FileHandle, open, readdir, stat} from 'node:fs/promises';
 import {join, resolve, sep} from 'node:path';
-import {invalidInput, RingproofError} from '../errors.ts';
+import {invalid, invalidFile, RingproofError} from '../errors.ts';
 import {decodeText, readText} from '../input.ts';
 import {FILE_LIMITS} from './limits.ts';
 import {isGitFolder, realPlace} from './place.ts';
@@ -81,9 +81,7 @@ async function bytesIfThere(
 	try {
 		// The type is checked first, because merely opening a device can trigger it.
 		requireFile(await stat(place), {file, what, bytesMax});
-		// These flags keep a newly created link or a pipe without a writer from blocking the read.
-		const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-		await using handle = await open(place, flags);
+		await using handle = await openToRead(place);
 		requireFile(await handle.stat(), {file, what, bytesMax});
 		return await bytesOf(handle, {file, what, bytesMax});
 	} catch (error) {
@@ -189,14 +187,11 @@ async function bytesOf(handle: FileHandle, {file, what, bytesMax}: Wanted): Prom
 }
 
 function tooLarge(file: string, what: string, bytesMax: number): Error {
-	return invalidInput([
-		{
-			code: 'file-too-large',
-			message: `The ${what} is larger than ${String(bytesMax)} bytes.`,
-			remedy: 'No more is read.',
-			place: {file, line: 1, column: 1},
-		},
-	]);
+	return invalidFile(file, {
+		code: 'file-too-large',
+		message: `The ${what} is larger than ${bytesMax} bytes.`,
+		remedy: 'No more is read.',
+	});
 }
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -209,11 +204,13 @@ const notAFile = (file: string, what: string): Error =>
 	unreadable(file, what, 'It is a device or a pipe, not a file.');
 
 function unreadable(file: string, what: string, reason: string): Error {
-	return invalidInput([
-		{
-			code: 'unreadable-file',
-			message: `The ${what} \`${file}\` cannot be read. ${reason}`,
-			remedy: 'Check the path; it is relative to the current folder.',
-		},
-	]);
+	return invalid(
+		'unreadable-file',
+		`The ${what} \`${file}\` cannot be read. ${reason}`,
+		'Check the path; it is relative to the current folder.',
+	);
 }
+
+/** These flags keep a newly created link or a pipe without a writer from blocking the read. */
+export const openToRead = (place: string): Promise<FileHandle> =>
+	open(place, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);

@@ -8,7 +8,7 @@ import {requireDistinct} from './letter-case.ts';
 import {FILE_LIMITS} from './limits.ts';
 import {realPlace} from './place.ts';
 import {readInput} from './read.ts';
-import {makeFolder, withFileErrors, writeTogether, writeAtomically} from './write.ts';
+import {createIfFree, makeFolder, writeAtomically, writeTogether} from './write.ts';
 
 /** Lists the checksums of the files in its folder that cannot hold their own: a line for each, with checksum and path. */
 const CHECKSUM_LIST = '.ringproof-checksums';
@@ -112,16 +112,7 @@ async function keepCopy(file: string, stem: string): Promise<string> {
 	const source = await realPlace(file);
 	for (let count = 1; ; count += 1) {
 		const copy = count === 1 ? `${stem}.bak` : `${stem}.${String(count)}.bak`;
-		if (await withFileErrors(copy, () => copyIfFree(source, copy))) return copy;
-	}
-}
-
-async function copyIfFree(source: string, copy: string): Promise<boolean> {
-	try {
-		await copyFile(source, copy, constants.COPYFILE_EXCL);
-		return true;
-	} catch (error) {
-		if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-		throw error;
+		if (await createIfFree(copy, () => copyFile(source, copy, constants.COPYFILE_EXCL)))
+			return copy;
 	}
 }

@@ -5,6 +5,7 @@
 import {randomBytes} from 'node:crypto';
 import {constants, type Stats} from 'node:fs';
 import {
+	lstat,
 	access,
 	appendFile,
 	chmod,
@@ -54,8 +55,7 @@ export async function newFolder(parent: string, name: string): Promise<string> {
 	await makeFolder(parent);
 	for (let attempt = 1; ; attempt += 1) {
 		const folder = join(parent, attempt === 1 ? name : `${name}-${String(attempt)}`);
-		const isNew = await withFileErrors(folder, () => createIfNew(folder));
-		if (isNew) {
+		if (await createIfFree(folder, () => mkdir(folder))) {
 			return folder;
 		}
 	}
@@ -64,7 +64,7 @@ export async function newFolder(parent: string, name: string): Promise<string> {
 /** Checks that a folder can be written to, before long work begins. It does not create the folder. */
 export async function requireWritable(folder: string): Promise<void> {
 	if (IS_WINDOWS) await placeToWrite(folder);
-	const trial = join(await nearestExisting(folder), `.trial-${randomBytes(6).toString('hex')}`);
+	const trial = join(await nearestExisting(folder), randomName('.trial'));
 	await withFileErrors(folder, async () => {
 		const place = await realPlace(trial);
 		try {
@@ -88,17 +88,24 @@ export function spareFolder(): Promise<string> {
 	return mkdtemp(join(tmpdir(), 'ringproof-run-'));
 }
 
-async function createIfNew(folder: string): Promise<boolean> {
-	try {
-		await mkdir(folder);
-		return true;
-	} catch (error) {
-		if ((error as NodeJS.ErrnoException).code === 'EEXIST') {
-			return false;
+/** Returns whether `create` made something new, or `false` if its name is taken. */
+export const createIfFree = (path: string, create: () => Promise<unknown>): Promise<boolean> =>
+	withFileErrors(path, async () => {
+		try {
+			await create();
+			return true;
+		} catch (error) {
+			if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+			throw error;
 		}
-		throw error;
-	}
-}
+	});
+
+/** Returns a name that nobody else has, or can guess. */
+export const randomName = (stem: string): string => `${stem}-${randomBytes(6).toString('hex')}`;
+
+/** Whether anything has this name, also a link that leads nowhere. */
+export const isTaken = async (path: string): Promise<boolean> =>
+	(await lstat(path).catch(() => null)) !== null;
 
 /** Writes the whole file or leaves what was there. A file that is replaced keeps its owner and mode. */
 export async function writeAtomically(
@@ -163,7 +170,7 @@ async function missingFolders(folder: string): Promise<readonly string[]> {
 
 async function writeAside({file, content, mode = 0o666}: Write): Promise<Aside> {
 	const place = await placeToWrite(file);
-	const fresh = join(dirname(place), `.${basename(place)}-${randomBytes(6).toString('hex')}`);
+	const fresh = join(dirname(place), randomName(`.${basename(place)}`));
 	await withFileErrors(file, async () => {
 		const there = await stat(place).catch(() => null);
 		if (there !== null && !there.isFile()) {

@@ -34,6 +34,11 @@ const LISTS_OF_SERVERS = new Set<unknown>(
 	'monitors clients initiators to nodes diskless bricks members devices group'.split(' '),
 );
 
+const SHARE = '{server: nas, clients: [pve1, pve2], over: eno1}';
+const IP_DISK = '{target: san, initiators: [pve1, pve2], over: [eno1, eno2]}';
+const HBA_DISK = '{target: san, initiators: [pve1, pve2], over: [hba1, hba2]}';
+const MULTIPATH = '{no_path_retry: queue}';
+
 /** The examples by path pattern. A message puts each in backticks, so an entry with two examples closes and reopens them. */
 const EXAMPLES = new Map(
 	Object.entries({
@@ -60,7 +65,7 @@ const EXAMPLES = new Map(
 		'stack.corosync.links': '[{over: eno1}, {over: eno2}]',
 		'stack.corosync.totem': '{token: 3000}',
 		'stack.corosync.quorum': '{device: {net: {host: qdevice}}}',
-		'stack.nfs': '{share: {server: nas, clients: [pve1, pve2], over: eno1}}',
+		'stack.nfs': `{share: ${SHARE}}`,
 		'servers.*.interfaces.*.ports': '[eno1, eno2]',
 		'cables.*.ends': '[pve1.eno1, sw1]',
 		traffic: '{backup: {to: nas}}',
@@ -96,15 +101,15 @@ const EXAMPLES = new Map(
 		'stack.gluster.volumes.*': '{bricks: [pve1, pve2, pve3]}',
 		'stack.gluster.volumes.*.options': '{network.ping-timeout: 10}',
 		'stack.drbd.*': '{nodes: [pve1, pve2], over: eno1}',
-		'stack.iscsi.*': '{target: san, initiators: [pve1, pve2], over: [eno1, eno2]}',
-		'stack.iscsi.*.multipath': '{no_path_retry: queue}',
-		'stack.nvme.*': '{target: san, initiators: [pve1, pve2], over: [eno1, eno2]}',
-		'stack.fc.*': '{target: san, initiators: [pve1, pve2], over: [hba1, hba2]}',
-		'stack.sas.*': '{target: san, initiators: [pve1, pve2], over: [hba1, hba2]}',
-		'stack.nfs.*': '{server: nas, clients: [pve1, pve2], over: eno1}',
-		'stack.smb.*': '{server: nas, clients: [pve1, pve2], over: eno1}',
-		'stack.fc.*.multipath': '{no_path_retry: queue}',
-		'stack.sas.*.multipath': '{no_path_retry: queue}',
+		'stack.iscsi.*': IP_DISK,
+		'stack.iscsi.*.multipath': MULTIPATH,
+		'stack.nvme.*': IP_DISK,
+		'stack.fc.*': HBA_DISK,
+		'stack.sas.*': HBA_DISK,
+		'stack.nfs.*': SHARE,
+		'stack.smb.*': SHARE,
+		'stack.fc.*.multipath': MULTIPATH,
+		'stack.sas.*.multipath': MULTIPATH,
 		'stack.sanlock': '{hosts: {pve1: 1, pve2: 2}, storage: "iscsi:vms"}',
 		'stack.sanlock.hosts': '{pve1: 1, pve2: 2}',
 		'traffic.guests': '{limit: 500Mbit}',

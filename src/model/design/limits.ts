@@ -1,5 +1,5 @@
 /** How large a design may be. Beyond these the engines would exhaust the machine long before they gave an answer. */
-import type {Problem} from '../../core/errors.ts';
+import {located, type Problem} from '../../core/errors.ts';
 import type {DocumentPath, PlaceOf} from '../../core/places.ts';
 import {valueAt} from '../../core/shape-problems.ts';
 import {WRITTEN_KINDS} from './storage.ts';
@@ -53,9 +53,8 @@ export function limitProblems(design: unknown, placeOf: PlaceOf): readonly Probl
 			code: 'too-many-entries',
 			message: `${owner} has ${count} ${part === 'power' ? 'power feeds' : part}; at most ${limit} are taken.`,
 			remedy: 'Split it into several designs.',
-			...(place !== undefined && {place}),
 		};
-		return [problem];
+		return located(problem, place);
 	});
 }
 

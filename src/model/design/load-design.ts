@@ -1,6 +1,6 @@
 /** Parses and validates the text of a design file, and collects every mistake in its form. */
 import {invalidInput, RingproofError, type Problem} from '../../core/errors.ts';
-import type {DocumentPath, PlaceOf} from '../../core/places.ts';
+import {type DocumentPath, NO_PLACES, type PlaceOf} from '../../core/places.ts';
 import {expandRanges} from '../../core/ranges.ts';
 import {checkShape} from '../../core/shape.ts';
 import {readYaml} from '../../core/yaml.ts';
@@ -42,7 +42,7 @@ export function parseDesignDraft(text: string, file: string): DesignDraft {
 		};
 	} catch (error) {
 		if (error instanceof RingproofError) {
-			return {spec: null, placeOf: () => undefined, problems: error.problems, mended: []};
+			return {spec: null, placeOf: NO_PLACES, problems: error.problems, mended: []};
 		}
 		throw error;
 	}

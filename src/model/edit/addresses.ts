@@ -4,15 +4,13 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {FRESH_SUBNETS, routedPlaceholder} from '../network/placeholders.ts';
 import {freeHostFrom, overlaps, parseAddress, subnetOf} from '../network/subnet.ts';
 import {refuseEdit} from './spec.ts';
+import {writtenMachines} from '../design/arrays.ts';
 
 /** Every address and subnet that the design names, as it is written: with a prefix length or without. */
 function addressesIn(spec: DesignSpec): readonly string[] {
 	const servers = Object.values(spec.servers);
-	const controllers = Object.values(spec.arrays ?? {}).flatMap(array =>
-		Object.values(array.controllers),
-	);
 	return [
-		...[...servers, ...controllers]
+		...Object.values(writtenMachines(spec))
 			.flatMap(({interfaces}) => Object.values(interfaces))
 			.flatMap(({address, moreAddresses = [], gateway}) => [address, ...moreAddresses, gateway]),
 		...servers.flatMap(({routes = {}}) => Object.entries(routes).flat()),

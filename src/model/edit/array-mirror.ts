@@ -8,11 +8,11 @@ import {
 	copyOf,
 	endsFrom,
 	entryOf,
+	isSwitch,
 	linesAt,
 	nextName,
-	writtenNodes,
 	refuseEdit,
-	applySetting,
+	writtenNodes,
 } from './spec.ts';
 import {addNetwork} from './switches.ts';
 
@@ -25,7 +25,7 @@ export function addMirrorArray(spec: DesignSpec, name: string, {site, witness}: 
 	const second = copyOf({...first, title: undefined, site, controllers: {}});
 	const neighbour = writtenNodes(spec).find(node => spec.servers[node]?.site === site) ?? '';
 	setSupplies(second, suppliesOf(entryOf(spec.servers, neighbour)));
-	applySetting(spec, {path: ['arrays', partner], value: second});
+	(spec.arrays ??= {})[partner] = second;
 	const over = Object.keys(first.controllers).map((like, index) => {
 		const [added, port] = withControllersAsServers(spec, () => {
 			const copy = nextName(like, takenMachineNames(spec));
@@ -52,7 +52,7 @@ function moveToSite(spec: DesignSpec, controller: string, site: string) {
 		const line =
 			linesAt(spec, old).find(candidate => {
 				const [, far] = endsFrom(candidate, old);
-				return Object.hasOwn(spec.switches ?? {}, far) && isAtSite(far) !== isAtSite(old);
+				return isSwitch(spec, far) && isAtSite(far) !== isAtSite(old);
 			}) ?? refuseEdit(`No line leads from \`${old}\` to a switch at ${site}.`);
 		entryOf(spec.cables, cable.name).ends = [controllerEnd, endsFrom(line, old)[1]];
 		return entryOf(spec.cables, line.name);

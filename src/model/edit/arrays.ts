@@ -61,15 +61,24 @@ export function moveInto(spec: DesignSpec, array: ArraySpec, name: string): void
 	drop(spec.servers, name);
 }
 
+/** Adds an array without controllers, at the site and on the power feeds of a server. */
+function addEmptyArray(
+	spec: DesignSpec,
+	beside: ServerSpec,
+	capacity?: string,
+): readonly [string, ArraySpec] {
+	const name = freeName('san', takenMachineNames(spec));
+	const array: ArraySpec = copyOf({site: beside.site, capacity, controllers: {}});
+	setSupplies(array, suppliesOf(beside));
+	(spec.arrays ??= {})[name] = array;
+	return [name, array];
+}
+
 type NewArray = {readonly like: string; readonly port: string};
 
 /** Adds an array with two controllers, each wired like the node `like` on the network of `port`. Returns the array's name. */
 export function addArray(spec: DesignSpec, {like, port}: NewArray): string {
-	const name = freeName('san', takenMachineNames(spec));
-	const node = entryOf(spec.servers, like);
-	const array: ArraySpec = {...(node.site !== undefined && {site: node.site}), controllers: {}};
-	setSupplies(array, suppliesOf(node));
-	applySetting(spec, {path: ['arrays', name], value: array});
+	const [name, array] = addEmptyArray(spec, entryOf(spec.servers, like));
 	const controllers = [1, 2].map(() =>
 		addBox(spec, {like, port, name: nextName('san1', takenMachineNames(spec)), role: 'bystander'}),
 	);
@@ -79,14 +88,8 @@ export function addArray(spec: DesignSpec, {like, port}: NewArray): string {
 
 /** Turns a storage server into the first of a new array's two controllers. The array then serves the server's disks and shares. */
 function replaceWithArray(spec: DesignSpec, server: string): void {
-	const name = freeName('san', takenMachineNames(spec));
 	const old = entryOf(spec.servers, server);
-	const array: ArraySpec = {
-		...copyOf({site: old.site, capacity: old.resources?.disk}),
-		controllers: {},
-	};
-	setSupplies(array, suppliesOf(old));
-	applySetting(spec, {path: ['arrays', name], value: array});
+	const [name, array] = addEmptyArray(spec, old, old.resources?.disk);
 	moveInto(spec, array, server);
 	for (const {kind, store, holders} of writtenStores(spec)) {
 		if (holders.every(holder => holder === server)) {

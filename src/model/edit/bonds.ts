@@ -6,14 +6,16 @@ import {freeInterface, removeCable, writeLine} from './cables.ts';
 import {chooseSpareBeside} from './cards.ts';
 import {interfaceReferences, replaceAll} from './references.ts';
 import {
+	type CableOrUplink,
 	copyOf,
 	drop,
 	endsFrom,
 	entryOf,
 	isSingleNic,
-	type CableOrUplink,
+	isSwitch,
 	linesAt,
 	matesOf,
+	portsUnder,
 	refuseEdit,
 	renameKey,
 } from './spec.ts';
@@ -34,7 +36,7 @@ export function addBond(spec: DesignSpec, {nic, mode}: NewBond): string {
 	for (const name of servers) {
 		const line = lineAt(spec, name, nic);
 		const far = line === undefined ? '' : endsFrom(line, name)[1];
-		if (line === undefined || !Object.hasOwn(spec.switches ?? {}, far)) {
+		if (line === undefined || !isSwitch(spec, far)) {
 			refuseEdit(`\`${name}.${nic}\` has no cable to a switch, so a bond has nowhere to go.`);
 		}
 		if (lineAt(spec, name, second) === undefined) {
@@ -73,7 +75,7 @@ function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): s
 		all.every(
 			interfaces =>
 				Object.keys(interfaces[name] ?? {}).length === 0 &&
-				Object.values(interfaces).every(({of, ports = [of]}) => !ports.includes(name)),
+				Object.values(interfaces).every(upper => !portsUnder(upper).includes(name)),
 		);
 	const spares = all.flatMap(interfaces => Object.keys(interfaces)).filter(isSpare);
 	const spare = chooseSpareBeside(spec, {server: servers[0] ?? '', nic}, spares);

@@ -6,19 +6,22 @@ import {nextInterfaceName} from './cards.ts';
 import {cableReferences, dropReferences, replaceAll, replaceInFailures} from './references.ts';
 import {joinsSites, routeBetween} from './routes.ts';
 import {
+	applySetting,
+	type CableOrUplink,
 	copyOf,
 	deviceOfEnd,
 	drop,
 	endsFrom,
 	entryOf,
 	freeName,
-	type CableOrUplink,
+	isProvider,
+	isSwitch,
 	lineNames,
 	linesAt,
-	writtenCablesAndUplinks,
 	nicOf,
+	portsUnder,
 	refuseEdit,
-	applySetting,
+	writtenCablesAndUplinks,
 } from './spec.ts';
 import {findSlowCables} from './speeds.ts';
 
@@ -100,7 +103,7 @@ type NewLine = Pick<CableOrUplink, 'ends' | 'settings'> & {readonly name?: strin
 
 /** Writes a cable, or an uplink if one end is a provider. Returns its unique name. */
 export function writeLine(spec: DesignSpec, {ends, settings, name: wanted}: NewLine): string {
-	const [to, ...others] = ends.filter(end => Object.hasOwn(spec.providers ?? {}, end));
+	const [to, ...others] = ends.filter(end => isProvider(spec, end));
 	if (others.length > 0) {
 		refuseEdit(
 			`\`${ends[0]}\` and \`${ends[1]}\` are providers: only a server or switch has a cable.`,
@@ -141,7 +144,7 @@ export function spareNics(spec: DesignSpec, server: string): readonly string[] {
 	const {interfaces} = entryOf(spec.servers, server);
 	const used = new Set([
 		...linesAt(spec, server).map(line => nicOf(endsFrom(line, server)[0])),
-		...Object.values(interfaces).flatMap(({of, ports = [of]}) => ports),
+		...Object.values(interfaces).flatMap(portsUnder),
 	]);
 	return Object.entries(interfaces)
 		.filter(
@@ -167,10 +170,10 @@ function addressBeside(
 	far: string,
 	serverInterfaces: readonly InterfaceSpec[],
 ): InterfaceSpec {
-	if (Object.hasOwn(spec.providers ?? {}, far)) {
+	if (isProvider(spec, far)) {
 		return routedAddress(spec);
 	}
-	const neighbours = Object.hasOwn(spec.switches ?? {}, far)
+	const neighbours = isSwitch(spec, far)
 		? linesAt(spec, far).map(line => endsFrom(line, far)[1])
 		: [far];
 	const known = neighbours

@@ -11,24 +11,24 @@ import {deviceReferences} from './references.ts';
 import {isInSubnet} from '../network/subnet.ts';
 import {addBox, addServer} from './servers.ts';
 import {
+	applySetting,
 	copyOf,
-	writtenDevices,
 	drop,
 	endsFrom,
 	entryOf,
 	freeName,
+	hostOf,
+	isSwitch,
 	lineNames,
 	linesAt,
 	nextName,
 	nicOf,
 	refuseEdit,
-	applySetting,
+	writtenDevices,
 } from './spec.ts';
 
 export const writtenFirewalls = ({servers}: DesignSpec): readonly string[] =>
 	Object.keys(servers).filter(name => servers[name]?.role === 'firewall');
-
-const hostOf = ({address = ''}: InterfaceSpec): string => address.replace(/\/.*/, '');
 
 /** Adds a firewall that is wired like a node on the guests' network. It takes the nodes' gateway address. */
 export function addFirewall(spec: DesignSpec, network: Network): string {
@@ -65,7 +65,7 @@ export function addFirewall(spec: DesignSpec, network: Network): string {
 function moveUsersOutside(spec: DesignSpec): void {
 	for (const guest of Object.values(spec.services ?? {})) {
 		const users = [guest.users ?? []].flat();
-		if (guest.gateway === undefined && users.every(at => Object.hasOwn(spec.switches ?? {}, at))) {
+		if (guest.gateway === undefined && users.every(at => isSwitch(spec, at))) {
 			drop(guest, 'users');
 		}
 	}
@@ -149,7 +149,7 @@ export function addSecondFirewall(spec: DesignSpec, first: string): string {
 	const {overlays} = copyOf({overlays: spec.overlays});
 	addServer(spec, first, second);
 	applySetting(spec, {path: ['overlays'], value: overlays});
-	keepVpnOnFirst(spec, {first, second, shared, firstAddress: hostOf(lan)});
+	keepVpnOnFirst(spec, {first, second, shared, firstAddress: hostOf(lan.address)});
 	const [track] = wanOf(spec, first) ?? [];
 	applySetting(spec, {path: ['addresses', vip, 'track'], value: track});
 	if (track !== undefined && linesAt(spec, second).some(({section}) => section === 'uplinks')) {
@@ -161,7 +161,7 @@ export function addSecondFirewall(spec: DesignSpec, first: string): string {
 	}
 	const covered = linesAt(spec, first).map(({section, name}) => `${section.slice(0, -1)}:${name}`);
 	[`server:${first}`, ...covered].forEach(id => drop(spec.requirements?.accept, id));
-	return `Added ${second}, wired like ${first}. Both share the address ${hostOf({address: shared})} by VRRP.${vpnNote(spec, first)}`;
+	return `Added ${second}, wired like ${first}. Both share the address ${hostOf(shared)} by VRRP.${vpnNote(spec, first)}`;
 }
 
 const tunnelsOf = (spec: DesignSpec, firewall: string) =>
@@ -179,7 +179,7 @@ type Pair = Readonly<Record<'first' | 'second' | 'shared' | 'firstAddress', stri
 
 /** Routes the subnets behind the VPN through the first firewall's own address, on the standby and on all that used the shared address. */
 function keepVpnOnFirst(spec: DesignSpec, {first, second, shared, firstAddress}: Pair): void {
-	const gateway = hostOf({address: shared});
+	const gateway = hostOf(shared);
 	const tunnelSubnets = tunnelsOf(spec, first).flatMap(([, {subnet}]) => subnet ?? []);
 	const farSubnets = Object.entries(entryOf(spec.servers, first).routes ?? {})
 		.filter(([, hop]) => tunnelSubnets.some(subnet => isInSubnet(hop, subnet)))
@@ -210,7 +210,7 @@ function lanOf(spec: DesignSpec, name: string): readonly [string, InterfaceSpec]
 		.flatMap(({interfaces}: ServerSpec) => Object.values(interfaces))
 		.map(({gateway}) => gateway);
 	return (
-		inside.find(([, settings]) => gateways.includes(hostOf(settings))) ??
+		inside.find(([, settings]) => gateways.includes(hostOf(settings.address))) ??
 		inside[0] ??
 		refuseEdit(`\`${name}\` has no address on the guests’ side.`)
 	);
@@ -241,10 +241,10 @@ function useOtherSide(spec: DesignSpec, second: string): void {
 	const [firewallEnd, far] = endsFrom(only, second);
 	const neighbours = linesAt(spec, far)
 		.map(line => endsFrom(line, far)[1])
-		.filter(end => Object.hasOwn(spec.switches ?? {}, end));
+		.filter(end => isSwitch(spec, end));
 	const siteOf = (name: string) => spec.switches?.[name]?.site;
 	const neighbour = neighbours.find(name => siteOf(name) !== siteOf(far)) ?? neighbours[0];
-	if (neighbour !== undefined && Object.hasOwn(spec.switches ?? {}, far)) {
+	if (neighbour !== undefined && isSwitch(spec, far)) {
 		entryOf(spec.cables, only.name).ends = [firewallEnd, neighbour];
 		applySetting(spec, {
 			path: ['servers', second, 'site'],

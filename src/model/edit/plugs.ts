@@ -1,6 +1,6 @@
 /** Where the frames of a server's interface leave it, in a design as written. */
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../design/design.types.ts';
-import {endsFrom, writtenCablesAndUplinks} from './spec.ts';
+import {endsFrom, portsUnder, writtenCablesAndUplinks} from './spec.ts';
 
 /** An interface of a server, or an overlay that it is a member of. */
 export type WrittenEnd = {readonly device: string; readonly port: string};
@@ -28,15 +28,13 @@ export function writtenPlugsBeneath(spec: DesignSpec, end: WrittenEnd): readonly
 	const {address, gateway} = interfaceAt(spec, end) ?? {};
 	const lines = writtenCablesAndUplinks(spec);
 	const below = (port: string): readonly Omit<WrittenPlug, 'device' | 'address' | 'gateway'>[] => {
-		const {
-			of,
-			ports = of === undefined ? [] : [of],
-			tag,
-			mtu,
-		} = interfaceAt(spec, {device, port}) ?? {};
+		const written = interfaceAt(spec, {device, port}) ?? {};
+		const {tag, mtu} = written;
 		const line = lines.find(({ends}) => ends.includes(`${device}.${port}`));
 		return line === undefined
-			? ports.flatMap(below).map(plug => ({...plug, tag: tag ?? plug.tag, mtu: mtu ?? plug.mtu}))
+			? portsUnder(written)
+					.flatMap(below)
+					.map(plug => ({...plug, tag: tag ?? plug.tag, mtu: mtu ?? plug.mtu}))
 			: [{far: endsFrom(line, device)[1], cable: line.settings, tag: undefined, mtu}];
 	};
 	return address === undefined

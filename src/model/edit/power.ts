@@ -1,12 +1,12 @@
 /** Edits of power feeds (UPSs and circuits). A device has up to two power supplies, and its `power` names the feed of each. */
 import type {DesignSpec} from '../design/design.types.ts';
-import {drop, entryOf, nextName, writtenNodes, applySetting} from './spec.ts';
+import {drop, entryOf, nextName, virtualServers, writtenNodes} from './spec.ts';
 
 type Powered = {site?: string | undefined; power?: string | string[] | undefined};
 
 /** Returns the switches, arrays and physical servers by name. A server that is some guest's `machine` is virtual, and is left out. */
 export function poweredDevices(spec: DesignSpec): ReadonlyMap<string, Powered> {
-	const guestMachines = new Set(Object.values(spec.services ?? {}).map(({machine}) => machine));
+	const guestMachines = virtualServers(spec);
 	const devices = Object.entries<Powered>({...spec.servers, ...spec.switches, ...spec.arrays});
 	return new Map(devices.filter(([name]) => !guestMachines.has(name)));
 }
@@ -27,7 +27,7 @@ export function setSupplies(device: Powered, feeds: readonly string[]): void {
 /** Adds a feed with nothing plugged in, and returns its name. A feed is also a shared risk, so the name is free among those too. */
 function addPowerFeed(spec: DesignSpec): string {
 	const name = nextName('ups1', Object.keys({...spec.power, ...spec.sharedRisks}));
-	applySetting(spec, {path: ['power', name], value: {}});
+	(spec.power ??= {})[name] = {};
 	return name;
 }
 

@@ -9,7 +9,7 @@ import {parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.t
 import type {ArraySpec, CableSpec, DesignSpec, ServerSpec} from '../design/design.types.ts';
 import {suppliesOf} from './power.ts';
 import {joinsSites} from './routes.ts';
-import {deviceOfEnd, drop, linesAt, writtenCablesAndUplinks} from './spec.ts';
+import {deviceOfEnd, drop, linesAt, virtualServers, writtenCablesAndUplinks} from './spec.ts';
 import {GIGABIT, switchRate} from './speeds.ts';
 
 const FLAW_KEYS = ['loss', 'burstLoss', 'corrupt', 'jitter', 'reverse'] as const;
@@ -79,7 +79,7 @@ export function settlePrices(before: DesignSpec, after: DesignSpec, unseen: Unpr
 
 /** Leaves out the servers that are guests, and their virtual cables. */
 function listParts(spec: DesignSpec): readonly Part[] {
-	const virtual = new Set(Object.values(spec.services ?? {}).map(({machine}) => machine));
+	const virtual = virtualServers(spec);
 	return (Object.keys(PIECES) as Section[]).flatMap(section =>
 		Object.entries((spec[section] ?? {}) as Record<string, Entry>).flatMap(([name, entry]) =>
 			(entry.ends ?? [name]).some(end => virtual.has(deviceOfEnd(end)))

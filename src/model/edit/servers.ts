@@ -7,20 +7,22 @@ import {nextAddress, routedAddress} from './addresses.ts';
 import {writeLine} from './cables.ts';
 import {deviceReferences} from './references.ts';
 import {
+	applySetting,
 	copyOf,
 	deviceOfEnd,
-	writtenDevices,
-	isDirect,
 	drop,
 	endsFrom,
 	entryOf,
 	freeName,
+	hostOf,
+	isDirect,
 	linesAt,
 	nextName,
 	nicOf,
-	writtenNodes,
+	portsUnder,
 	refuseEdit,
-	applySetting,
+	writtenDevices,
+	writtenNodes,
 } from './spec.ts';
 
 /** The lists that a copy of a server joins. Monitors, bricks and replicas are left out, because their number matters. */
@@ -94,8 +96,7 @@ export function addBox(spec: DesignSpec, {like, port, name: wanted, role}: Box):
 
 /** The interface, and those that it is made of. */
 function stackUnder(interfaces: ServerSpec['interfaces'], port: string): readonly string[] {
-	const {of, ports = of === undefined ? [] : [of]} = interfaces[port] ?? {};
-	return [...ports.flatMap(lower => stackUnder(interfaces, lower)), port];
+	return [...portsUnder(interfaces[port]).flatMap(lower => stackUnder(interfaces, lower)), port];
 }
 
 type Copy = {
@@ -140,7 +141,7 @@ function interfaceLike(spec: DesignSpec, written: InterfaceSpec): InterfaceSpec 
 	}
 	const neighbours = Object.values(spec.servers)
 		.flatMap(({interfaces}) => Object.values(interfaces))
-		.filter(other => isInSubnet(other.address?.split('/')[0] ?? '', address));
+		.filter(other => isInSubnet(hostOf(other.address), address));
 	// An interface that is alone in its subnet and has a gateway is taken to be at a hoster, where the copy needs a subnet of its own.
 	const isRouted = gateway !== undefined && spec.uplinks !== undefined && neighbours.length === 1;
 	return {...copy, ...(isRouted ? routedAddress(spec) : {address: nextAddress(spec, address)})};

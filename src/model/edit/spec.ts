@@ -1,6 +1,6 @@
 /** Helpers that all edits share. They read and change a design whose ranges are expanded. A "line" is a cable or an uplink. */
 import {invalidInput, RingproofError} from '../../core/errors.ts';
-import type {DesignSpec, ServerSpec} from '../design/design.types.ts';
+import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types.ts';
 
 /** `value: undefined` takes the key out. */
 export type DesignSetting = {readonly path: readonly (string | number)[]; readonly value: unknown};
@@ -29,6 +29,25 @@ export const writtenNodes = ({servers}: DesignSpec): readonly string[] =>
 
 export const writtenDevices = ({servers, switches, providers}: DesignSpec): readonly string[] =>
 	Object.keys({...servers, ...switches, ...providers});
+
+export const isSwitch = ({switches = {}}: DesignSpec, name: string): boolean =>
+	Object.hasOwn(switches, name);
+
+export const isProvider = ({providers = {}}: DesignSpec, name: string): boolean =>
+	Object.hasOwn(providers, name);
+
+/** The servers that are guests, and so have neither hardware nor real cables. */
+export const virtualServers = ({services = {}}: DesignSpec): ReadonlySet<string | undefined> =>
+	new Set(Object.values(services).map(({machine}) => machine));
+
+/** The interfaces that a VLAN, bond or bridge is made of. */
+export const portsUnder = ({
+	of,
+	ports = of === undefined ? [] : [of],
+}: InterfaceSpec = {}): readonly string[] => ports;
+
+/** An address without its prefix length. */
+export const hostOf = (address = ''): string => address.replace(/\/.*/, '');
 
 export function entryOf<Entry>(entries: Record<string, Entry> | undefined, name: string): Entry {
 	const entry = entries !== undefined && Object.hasOwn(entries, name) ? entries[name] : undefined;

@@ -5,7 +5,8 @@ import {intersects} from '../../core/lists.ts';
 import type {CableSpec, DesignSpec} from '../design/design.types.ts';
 import {parseAddress, subnetOf} from '../network/subnet.ts';
 import {joinsSites} from './routes.ts';
-import {deviceOfEnd, nicOf, writtenNodes} from './spec.ts';
+import {deviceOfEnd, isSwitch, nicOf, portsUnder, virtualServers, writtenNodes} from './spec.ts';
+import {writtenMachines} from '../design/arrays.ts';
 
 /** The slowest speed at which ports are still sold. It is also what a cable without a `rate` is taken to have. */
 export const GIGABIT = '1Gbit';
@@ -15,12 +16,9 @@ const bpsOf = (rate: string | undefined): number => parseRateBps(rate ?? '') ?? 
 const fastestOf = (rates: readonly (string | undefined)[]): string | undefined =>
 	rates.toSorted((a, b) => bpsOf(b) - bpsOf(a))[0];
 
-const isSwitch = ({switches = {}}: DesignSpec, end: string): boolean =>
-	Object.hasOwn(switches, end);
-
 /** Lists the cables that are real, and within a site. The speed of a radio or of a carrier's line tells nothing of a port. */
 function listLocalCables(spec: DesignSpec): readonly CableSpec[] {
-	const guests = new Set(Object.values(spec.services ?? {}).map(({machine}) => machine));
+	const guests = virtualServers(spec);
 	return Object.values(spec.cables ?? {}).filter(
 		({ends, medium = 'ethernet'}) =>
 			medium === 'ethernet' &&
@@ -48,15 +46,12 @@ export const switchRate = (spec: DesignSpec, switches: readonly string[]): strin
 	);
 
 /** Lists the subnets that a NIC carries, through the bonds, bridges and VLANs above it. */
-function subnetsAbove({servers, arrays = {}}: DesignSpec, end: string): readonly string[] {
-	const [machine] = [servers, ...Object.values(arrays).map(({controllers}) => controllers)].flatMap(
-		machines => machines[deviceOfEnd(end)] ?? [],
-	);
-	const interfaces = Object.entries(machine?.interfaces ?? {});
+function subnetsAbove(spec: DesignSpec, end: string): readonly string[] {
+	const interfaces = Object.entries(writtenMachines(spec)[deviceOfEnd(end)]?.interfaces ?? {});
 	const above = new Set([nicOf(end)]);
 	for (const name of above) {
 		interfaces
-			.filter(([, {of, ports = [of]}]) => ports.includes(name))
+			.filter(([, upper]) => portsUnder(upper).includes(name))
 			.forEach(([upper]) => above.add(upper));
 	}
 	return interfaces.flatMap(([name, {address = ''}]) => {

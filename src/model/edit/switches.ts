@@ -14,24 +14,23 @@ import {freeInterface, freeLag, spareNics, writeLine} from './cables.ts';
 import {routeBetween} from './routes.ts';
 import {switchRate} from './speeds.ts';
 import {
+	type CableOrUplink,
 	copyOf,
-	writtenDevices,
 	drop,
 	endsFrom,
 	entryOf,
 	freeName,
-	type CableOrUplink,
 	linesAt,
 	matesOf,
 	nextName,
 	refuseEdit,
-	applySetting,
+	writtenDevices,
 } from './spec.ts';
 
 /** Adds a switch and returns its name. */
 export function addSwitch(spec: DesignSpec, settings: SwitchSpec): string {
 	const name = nextName('switch1', writtenDevices(spec));
-	applySetting(spec, {path: ['switches', name], value: settings});
+	(spec.switches ??= {})[name] = settings;
 	return name;
 }
 

@@ -8,7 +8,7 @@ import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import {parseLengthKm} from '../../core/units.ts';
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../design/design.types.ts';
-import {PROVIDER_PRESETS} from '../design/presets/providers.ts';
+import {providerKind} from '../design/presets/providers.ts';
 import {overlaps} from '../network/subnet.ts';
 import {nextAddress, routedAddress} from './addresses.ts';
 import {withControllersAsServers, listingControllers} from './arrays.ts';
@@ -16,17 +16,20 @@ import {removeCable, writeLine} from './cables.ts';
 import {type WrittenEnd, interfaceAt, type WrittenPlug, writtenPlugsBeneath} from './plugs.ts';
 import {joinsSites, longestRoute, siteOf} from './routes.ts';
 import {
+	applySetting,
 	copyOf,
 	deviceOfEnd,
-	writtenDevices,
 	drop,
 	entryOf,
 	freeName,
+	hostOf,
+	isProvider,
 	linesAt,
+	writtenDevices,
 	writtenNodes,
-	applySetting,
 } from './spec.ts';
 import {GIGABIT} from './speeds.ts';
+import {addressBits} from '../../core/address-family.ts';
 
 export type WitnessNeeds = {
 	/** The networks over which the voters may reach the witness, the best first. Each lists the voters' interfaces or their overlay. */
@@ -131,10 +134,8 @@ function siteBeside(spec: DesignSpec, ends: readonly WrittenEnd[]): string | und
 	return sites.length > 1 ? thirdSite(spec) : sites[0];
 }
 
-function isRouted({providers = {}}: DesignSpec, name: string): boolean {
-	const provider = Object.hasOwn(providers, name) ? providers[name] : undefined;
-	return (provider && (provider.kind ?? PROVIDER_PRESETS[provider.preset].kind)) === 'routed';
-}
+const isRouted = (spec: DesignSpec, name: string): boolean =>
+	isProvider(spec, name) && providerKind(entryOf(spec.providers, name)) === 'routed';
 
 function addPublicPort(draft: DesignSpec, name: string, provider: string): void {
 	entryOf(draft.servers, name).interfaces = {eth0: routedAddress(draft)};
@@ -205,7 +206,7 @@ function overInternet(
 /** The routers that share this gateway address. */
 const holdersOf = ({addresses = {}}: DesignSpec, gateway: string | undefined): readonly string[] =>
 	Object.values(addresses)
-		.filter(({address}) => address.split('/')[0] === gateway)
+		.filter(({address}) => hostOf(address) === gateway)
 		.flatMap(({holders}) => Object.keys(holders));
 
 /** Returns the address of the router at a voter's own site, if its gateway address may be with another. */
@@ -218,8 +219,7 @@ function ownRouter(spec: DesignSpec, end: WrittenEnd): string | undefined {
 		?.address?.split('/')[0];
 }
 
-const hostRoute = (address: string): string =>
-	`${address.split('/')[0] ?? ''}/${address.includes('.') ? 32 : 128}`;
+const hostRoute = (address: string): string => `${hostOf(address)}/${addressBits(address)}`;
 
 /** One more peer of a VPN that joins the voters themselves, or the routers of their sites. */
 function inVpn(
@@ -316,7 +316,7 @@ function onNetwork(
 		? atThirdSite(spec, plugs, needs)
 		: {kind: 'switch' as const, site: siteBeside(spec, ends), legs: inOneRoom(plugs, needs)};
 	const via = legs.map(({far}) => far);
-	const isAtProvider = via.some(far => Object.hasOwn(spec.providers ?? {}, far));
+	const isAtProvider = via.some(far => isProvider(spec, far));
 	const {addressed, isBonded} = portsOf(legs);
 	const [port = ''] = Object.keys(addressed);
 	const connect: WitnessPlace['connect'] = (draft, name) =>
@@ -365,7 +365,7 @@ function atThirdSite(
 	const shared = writtenDevices(spec)
 		.filter(device => reached.every(devices => devices.has(device)))
 		.sort();
-	const provider = shared.find(device => Object.hasOwn(spec.providers ?? {}, device));
+	const provider = shared.find(device => isProvider(spec, device));
 	const thirdSwitch = shared.find(device => ![undefined, ...sites].includes(siteOf(spec, device)));
 	if (thirdSwitch !== undefined) {
 		const legs = [legLike({...like, far: thirdSwitch}, {rate: GIGABIT})];
@@ -450,9 +450,7 @@ function connectLegs(
 	}
 	// The second site reaches the witness's first address over its own line, and not through the first site.
 	entryOf(draft.servers, name).forwards = true;
-	const [address = '', hop] = [firstAddress, secondAddress].map(
-		withPrefix => withPrefix.split('/')[0],
-	);
+	const [address = '', hop] = [firstAddress, secondAddress].map(hostOf);
 	for (const {device} of ends.filter(end =>
 		overlaps(interfaceAt(draft, end)?.address ?? '', secondAddress),
 	)) {

@@ -1,11 +1,12 @@
 /** The value of a key such as `over`, which names an interface on each server. */
 import {uniq} from 'es-toolkit/array';
+import {ownValueOf} from '../../core/merge-patch.ts';
 
 /** One interface name for all servers, such as `eth1`, or a name for each, such as `{node1: 'eth1', node2: 'eno2'}`. */
 export type InterfaceChoice = string | Record<string, string>;
 
-export const portOn = (over: InterfaceChoice, server: string): string | undefined =>
-	typeof over === 'string' ? over : over[server];
+export const portOn = (over: InterfaceChoice | undefined, server: string): string | undefined =>
+	typeof over === 'string' ? over : (ownValueOf(over, server) as string | undefined);
 
 /** Returns a single name if all these servers use the same one. */
 export function chooseInterfaces(

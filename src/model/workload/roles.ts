@@ -27,14 +27,10 @@ export function portRole(network: Network, port: PortRef): string | null {
 	return rolesByPort(network).get(portKey(port)) ?? null;
 }
 
-/** Names the network on an interface of these servers, by default the nodes: `the iSCSI network (ens1f0)`, or `the network on eno2`. */
-export function networkText(
-	network: Network,
-	over: InterfaceChoice,
-	servers = memberIds(network),
-): string {
+/** Names the network on an interface of the nodes: `the iSCSI network (ens1f0)`, or `the network on eno2`. */
+export function networkText(network: Network, over: InterfaceChoice): string {
 	const port = interfaceNames(over);
-	const [role = null] = servers.flatMap(
+	const [role = null] = memberIds(network).flatMap(
 		device => portRole(network, {device, port: portOn(over, device) ?? ''}) ?? [],
 	);
 	if (role === null) {

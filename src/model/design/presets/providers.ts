@@ -39,52 +39,48 @@ export const FAILOVER_IP_MOVES_MS = 120_000;
 /** The same time as a design writes it. */
 export const FAILOVER_IP_MOVES_IN = `${FAILOVER_IP_MOVES_MS / 60_000}min`;
 
-const GBIT = 1e9;
+/** The figures of a network whose own are not known. */
+const USUAL = {mtuBytes: 1500, oneWayDelayMs: 0.25, rateBps: 1e9} as const;
+
+/** A hoster's private network on layer 2. */
+const HOSTERS_LAN = {...USUAL, isOfOneHoster: true, kind: 'switched', scope: 'private'} as const;
 
 export const PROVIDER_PRESETS = {
 	routed: {
+		...USUAL,
 		title: 'A hoster’s routed network',
 		kind: 'routed',
 		scope: 'public',
 		carriesMulticast: false,
-		mtuBytes: 1500,
-		oneWayDelayMs: 0.25,
-		rateBps: GBIT,
 		source: 'Layer 3: routers forward no multicast by default (RFC 1812, section 5.3.13).',
 		unverified: ['oneWayDelayMs', 'rateBps'],
 	},
 	internet: {
+		...USUAL,
 		title: 'The internet',
 		kind: 'routed',
 		scope: 'internet',
 		carriesMulticast: false,
-		mtuBytes: 1500,
 		oneWayDelayMs: 5,
-		rateBps: GBIT,
 		source:
 			'Many networks with ways around each other: one that fails takes its own customers with it, not the others.',
 		unverified: ['oneWayDelayMs', 'rateBps'],
 	},
 	switched: {
+		...USUAL,
 		title: 'A plain layer-2 network',
 		kind: 'switched',
 		scope: 'private',
 		carriesMulticast: true,
-		mtuBytes: 1500,
 		oneWayDelayMs: 0.1,
-		rateBps: GBIT,
 		source: 'An Ethernet switch floods multicast that it does not snoop (IEEE 802.1D).',
 		unverified: ['oneWayDelayMs', 'rateBps'],
 	},
 	'hetzner-vswitch': {
+		...HOSTERS_LAN,
 		title: 'Hetzner vSwitch',
-		isOfOneHoster: true,
-		kind: 'switched',
-		scope: 'private',
 		carriesMulticast: false,
 		mtuBytes: 1400,
-		oneWayDelayMs: 0.25,
-		rateBps: GBIT,
 		macsPerPortMax: 32,
 		carriesPublicSubnets: true,
 		source:
@@ -92,6 +88,7 @@ export const PROVIDER_PRESETS = {
 		unverified: ['carriesMulticast', 'mtuBytes', 'oneWayDelayMs'],
 	},
 	'hetzner-cloud': {
+		...USUAL,
 		title: 'Hetzner Cloud network',
 		isOfOneHoster: true,
 		kind: 'routed',
@@ -99,46 +96,31 @@ export const PROVIDER_PRESETS = {
 		carriesMulticast: false,
 		mtuBytes: 1450,
 		oneWayDelayMs: 0.185,
-		rateBps: GBIT,
 		source:
 			'Hetzner docs, Networks: layer 3, MTU 1450; published measurements of about 0.74 ms round trip in one site.',
 		unverified: ['rateBps'],
 	},
 	'online-rpn': {
+		...HOSTERS_LAN,
 		title: 'Online RPN v2',
-		isOfOneHoster: true,
-		kind: 'switched',
-		scope: 'private',
 		carriesMulticast: true,
 		mtuBytes: 9000,
-		oneWayDelayMs: 0.25,
-		rateBps: GBIT,
 		source: 'Online documentation, RPN v2: layer 2, multicast carried, at most 255 servers.',
 		unverified: ['mtuBytes', 'oneWayDelayMs'],
 	},
 	'scaleway-elastic-metal': {
+		...HOSTERS_LAN,
 		title: 'Scaleway Private Network',
-		isOfOneHoster: true,
 		hasTagPerServer: true,
-		kind: 'switched',
-		scope: 'private',
 		carriesMulticast: false,
-		mtuBytes: 1500,
-		oneWayDelayMs: 0.25,
-		rateBps: GBIT,
 		source:
 			'Scaleway documentation, Understanding Elastic Metal networking: a VLAN on the only NIC in use, which also carries the public traffic.',
 		unverified: ['carriesMulticast', 'mtuBytes', 'oneWayDelayMs', 'rateBps'],
 	},
 	'ovh-vrack': {
+		...HOSTERS_LAN,
 		title: 'OVH vRack',
-		isOfOneHoster: true,
-		kind: 'switched',
-		scope: 'private',
 		carriesMulticast: true,
-		mtuBytes: 1500,
-		oneWayDelayMs: 0.25,
-		rateBps: GBIT,
 		carriesPublicSubnets: true,
 		source: 'OVH documentation, vRack: one layer-2 network of VLANs across data centres.',
 		unverified: ['carriesMulticast', 'mtuBytes', 'oneWayDelayMs'],
@@ -158,3 +140,10 @@ type Scoped = {
 /** `internet` is a word of the format: a provider of that name is the internet, whose delays are far longer than one hoster's. */
 export const providerScope = (name: string, {preset, scope}: Scoped): NetworkScope =>
 	scope ?? (name === 'internet' ? 'internet' : PROVIDER_PRESETS[preset].scope);
+
+export const providerKind = ({
+	preset,
+	kind,
+}: Pick<Scoped, 'preset'> & {
+	readonly kind?: ProviderPreset['kind'] | undefined;
+}): ProviderPreset['kind'] => kind ?? PROVIDER_PRESETS[preset].kind;

@@ -27,7 +27,7 @@ export type CorosyncDefaults = {
 export type DebianRelease = 11 | 12 | 13;
 
 /** The defaults since Proxmox VE 6, which introduced knet. It set no timer of its own until 9.2. */
-const PVE_OVER_KNET = {
+const COROSYNC_3 = {
 	version: 3,
 	transport: 'knet',
 	tokenMs: 3000,
@@ -64,28 +64,28 @@ export const STACK_PRESETS = {
 	'proxmox-ve-6': {
 		title: 'Proxmox VE 6 with its last packages (corosync 3.1 over knet)',
 		platform: 'Proxmox VE 6',
-		corosync: {...PVE_OVER_KNET, debian: 11},
+		corosync: {...COROSYNC_3, debian: 11},
 		profile: 'pve-current',
 		source: `${PVE_SOURCE} The corosync 3.0 of its first packages has a token of 1000 ms: set \`token\`.`,
 	},
 	'proxmox-ve-7': {
 		title: 'Proxmox VE 7 (corosync 3.1 over knet)',
 		platform: 'Proxmox VE 7',
-		corosync: {...PVE_OVER_KNET, debian: 11},
+		corosync: {...COROSYNC_3, debian: 11},
 		profile: 'pve-current',
 		source: PVE_SOURCE,
 	},
 	'proxmox-ve-8': {
 		title: 'Proxmox VE 8 (corosync 3.1 over knet)',
 		platform: 'Proxmox VE 8',
-		corosync: PVE_OVER_KNET,
+		corosync: COROSYNC_3,
 		profile: 'pve-current',
 		source: PVE_SOURCE,
 	},
 	'proxmox-ve-9': {
 		title: 'Proxmox VE 9, cluster made with 9.2 or later (corosync 3.1 over knet)',
 		platform: 'Proxmox VE 9',
-		corosync: {...PVE_OVER_KNET, tokenCoefficientMs: 125, debian: 13},
+		corosync: {...COROSYNC_3, tokenCoefficientMs: 125, debian: 13},
 		profile: 'pve-current',
 		source:
 			'pve-docs 9.1.3: knet on UDP 5405–5412; corosync 3.1.0: token 3000 ms; ' +
@@ -103,15 +103,7 @@ export const STACK_PRESETS = {
 	'corosync-3': {
 		title: 'corosync 3.1 with its own defaults, as Debian 11 to 13 have it',
 		platform: 'corosync 3',
-		corosync: {
-			version: 3,
-			transport: 'knet',
-			tokenMs: 3000,
-			tokenCoefficientMs: 650,
-			secauth: false,
-			writesTwoNode: false,
-			debian: 12,
-		},
+		corosync: {...COROSYNC_3, secauth: false},
 		profile: 'rhel-ha',
 		source:
 			'corosync 3.1 exec/totemconfig.c:68-97; corosync.conf(5): crypto_cipher and crypto_hash none.',
@@ -119,15 +111,7 @@ export const STACK_PRESETS = {
 	'rhel-ha': {
 		title: 'RHEL 8 and later, or a rebuild, set up with pcs (corosync 3.1, Pacemaker)',
 		platform: 'Red Hat HA',
-		corosync: {
-			version: 3,
-			transport: 'knet',
-			tokenMs: 3000,
-			tokenCoefficientMs: 650,
-			secauth: true,
-			writesTwoNode: true,
-			debian: 12,
-		},
+		corosync: {...COROSYNC_3, writesTwoNode: true},
 		profile: 'rhel-ha',
 		source:
 			'pcs(8), cluster setup: knet with cipher aes256 and hash sha256; pcs/lib/corosync/config_facade.py, ' +

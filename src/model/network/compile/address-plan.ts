@@ -5,13 +5,15 @@ import {boundPathPorts, targetNames} from '../../design/storage.ts';
 import type {Cable, InterfaceAddress, PortRef, Segment} from '../network.types.ts';
 import {isRoutedBridge} from '../queries/routed-bridge.ts';
 import {isInSubnet, isOffSubnet, overlaps, parseAddress, subnetOf} from '../subnet.ts';
-import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isAlreadyReported, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevice, DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
+import {hasPort, portKey} from '../queries/lookup.ts';
+import {draftPortAt, draftServers} from './drafts.ts';
 
 /** Gives each router port the gateway addresses that its servers name, unless a server has that address itself. */
 export function giveRoutersAddresses(devices: DraftDevices, segments: readonly Segment[]): void {
 	for (const segment of segments) {
-		const ends = segment.ports.map(({device, port}) => draftPort(devices, device, port));
+		const ends = segment.ports.map(ref => draftPort(devices, ref));
 		const gateways = new Map<string, InterfaceAddress>();
 		for (const {device, port} of ends) {
 			for (const hop of nextHopsOf(device, port)) {
@@ -46,9 +48,7 @@ export function neighbourKinds(
 	segments: readonly Segment[],
 	end: PortRef,
 ): readonly DraftDevice['kind'][] {
-	const segment = segments.find(({ports}) =>
-		ports.some(({device, port}) => device === end.device && port === end.port),
-	);
+	const segment = segments.find(({ports}) => hasPort(ports, end));
 	return (segment?.ports ?? [])
 		.filter(({device}) => device !== end.device)
 		.flatMap(({device}) => devices.get(device)?.kind ?? []);
@@ -59,7 +59,7 @@ export function checkAddressPlan(
 	devices: DraftDevices,
 	wiring: {segments: readonly Segment[]; cables: readonly Cable[]},
 ): void {
-	const servers = [...devices.values()].filter(device => device.kind === 'server');
+	const servers = draftServers(devices);
 	checkDuplicates(compilation, servers);
 	for (const server of servers) {
 		checkOverlaps(compilation, server);
@@ -147,7 +147,7 @@ function checkSingleGateway(compilation: Compilation, server: DraftServer): void
 function checkPrefixes(compilation: Compilation, devices: DraftDevices, segment: Segment): void {
 	const first = new Map<string, {prefixLength: number; where: string}>();
 	for (const ref of segment.ports) {
-		const {device, port} = draftPort(devices, ref.device, ref.port);
+		const {device, port} = draftPort(devices, ref);
 		if (device.kind !== 'server') {
 			continue;
 		}
@@ -189,7 +189,7 @@ function checkOffSubnetGateways(
 	}
 	for (const {ports} of segments) {
 		const [first] = ports.flatMap(ref => {
-			const {device, port} = draftPort(devices, ref.device, ref.port);
+			const {device, port} = draftPort(devices, ref);
 			const hop = nextHopsOf(device, port).find(nextHop => isOffSubnet(nextHop, port.addresses));
 			if (device.kind !== 'server' || hop === undefined) return [];
 			const others = neighbourKinds(devices, segments, ref);
@@ -222,7 +222,7 @@ function checkUplinks(
 	cables: readonly Cable[],
 ): void {
 	for (const cable of cables) {
-		const {device, port} = draftPort(devices, cable.a.device, cable.a.port);
+		const {device, port} = draftPort(devices, cable.a);
 		// An uplink has its provider at the end `b`.
 		if (devices.get(cable.b.device)?.kind !== 'router' || device.kind !== 'server') {
 			continue;
@@ -232,14 +232,13 @@ function checkUplinks(
 			device.routes.some(route => [port.name, written.name].includes(route.port)) ||
 			isAlreadyReported(compilation, [...device.path, 'routes']);
 		if (written.address === undefined || (written.gateway === undefined && !hasRoute)) {
-			reportMistake(compilation, port.path, {
+			reportKey(compilation, port.path, {
 				code: 'uplink-without-gateway',
 				message:
 					`\`${device.id}.${port.name}\` leads into the routed network \`${cable.b.device}\` ` +
 					`without ${written.address === undefined ? 'an address' : 'a gateway'}.`,
 				remedy:
 					'Give it `address` and `gateway`. For a second routed network, give the server `routes`, such as `{10.0.0.0/16: 10.0.0.1}`.',
-				part: 'key',
 			});
 		}
 	}
@@ -263,12 +262,7 @@ function addressPath(port: DraftPort) {
 	return port.overlay === null ? [...port.path, 'address'] : port.path;
 }
 
-function draftPort(
-	devices: DraftDevices,
-	device: string,
-	port: string,
-): {device: DraftDevice; port: DraftPort} {
-	const owner = devices.get(device) ?? bug(`No device ${device}`);
-	const found = owner.ports.find(({name}) => name === port) ?? bug(`No port ${device}.${port}`);
-	return {device: owner, port: found};
+function draftPort(devices: DraftDevices, ref: PortRef): {device: DraftDevice; port: DraftPort} {
+	const [device, port] = [devices.get(ref.device), draftPortAt(devices, ref)];
+	return device && port ? {device, port} : bug(`No port ${portKey(ref)}`);
 }

@@ -6,6 +6,7 @@ import type {InterfaceAddress} from '../network.types.ts';
 import {isInSubnet, isLinkLocal, parseAddress, subnetEdges, subnetOf} from '../subnet.ts';
 import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftPort} from './draft.types.ts';
+import {newPort} from './drafts.ts';
 
 /** Ethernet's own (IEEE 802.3). */
 const DEFAULT_MTU_BYTES = 1500;
@@ -23,18 +24,14 @@ export function interfacePort(
 		written.push([text, [...path, 'moreAddresses', index]]);
 	}
 	const addresses = written.flatMap(([text, where]) => hostAddress(compilation, text, where) ?? []);
-	return {
+	return newPort({
 		name: String(path.at(-1)),
 		mtuBytes: spec.mtu ?? DEFAULT_MTU_BYTES,
 		addresses,
 		gateway:
 			spec.gateway === undefined ? null : gateway(compilation, spec.gateway, {path, addresses}),
-		cable: null,
-		overlay: null,
-		over: null,
-		vlans: null,
 		path,
-	};
+	});
 }
 
 /** An address that a host may have, or `null` after reporting why not. */

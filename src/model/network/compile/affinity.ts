@@ -2,7 +2,7 @@
 import {memoize} from '../../../core/memoize.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 import type {Guest} from '../workload.types.ts';
-import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, isKnown, reportKey} from './compilation.ts';
 
 type Affinity = Pick<Guest, 'apartFrom' | 'togetherWith'>;
 
@@ -34,11 +34,10 @@ function namesOf(
 		isKnown(compilation, {name: other, path: [...path, key, index], what, candidates: managed});
 	});
 	if (written.length > 0 && entryAt(guests, name)?.highlyAvailable !== true) {
-		reportMistake(compilation, [...path, key], {
+		reportKey(compilation, [...path, key], {
 			code: 'rule-without-ha',
 			message: `Nothing moves \`${name}\`, so nothing keeps it from others or with them.`,
 			remedy: 'Set `highlyAvailable: true`, or leave the rule out.',
-			part: 'key',
 		});
 	}
 	return managed.filter(

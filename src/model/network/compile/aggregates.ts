@@ -1,39 +1,38 @@
 /** Compiles link aggregation between switches into a bond on each switch or MLAG pair. */
-import type {SwitchUnion} from '../network.types.ts';
-import {reportMistake, type Compilation} from './compilation.ts';
+import {uniq} from 'es-toolkit/array';
+import {type Compilation, reportKey} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftSwitch} from './draft.types.ts';
+import {logicalSwitch} from '../queries/mlag.ts';
 
 export function compileAggregates(compilation: Compilation, devices: DraftDevices): void {
 	const {cables = {}} = compilation.spec;
-	const aggregates = new Map<string, string[]>();
+
 	for (const [name, {lag, ends, lacpRate}] of Object.entries(cables)) {
 		if (lag === undefined) {
 			if (lacpRate !== undefined) {
-				reportMistake(compilation, ['cables', name, 'lacpRate'], {
+				reportKey(compilation, ['cables', name, 'lacpRate'], {
 					code: 'lonely-cable',
 					message: `\`${name}\` has an LACP rate, but belongs to no \`lag\`.`,
 					remedy: 'Name its `lag`. For a server’s bond, write `lacpRate` on the bond’s interface.',
-					part: 'key',
 				});
 			}
 			continue;
 		}
 		if (ends.some(end => devices.get(end)?.kind !== 'switch')) {
-			reportMistake(compilation, ['cables', name, 'lag'], {
+			reportKey(compilation, ['cables', name, 'lag'], {
 				code: 'not-between-switches',
 				message: `\`${name}\` does not connect two switches.`,
 				remedy:
 					'Write a server’s aggregate as an interface with `kind: bond`; its switch takes part by itself.',
-				part: 'key',
 			});
 		}
-		aggregates.set(lag, [...(aggregates.get(lag) ?? []), name]);
 	}
-	for (const [lag, members] of aggregates) {
+	for (const lag of uniq(Object.values(cables).flatMap(cable => cable.lag ?? []))) {
+		const members = Object.keys(cables).filter(name => cables[name]?.lag === lag);
 		const lacpRate = rateOf(members.flatMap(name => cables[name]?.lacpRate ?? []));
 		const switches = [...devices.values()].filter(device => device.kind === 'switch');
 		const bonded = switches.filter(device => {
-			const group = switches.filter(other => other === device || isSame(other.union, device.union));
+			const group = switches.filter(other => logicalSwitch(other) === logicalSwitch(device));
 			return (
 				new Set(group.flatMap(member => portsIn(member, members)).map(({cable}) => cable)).size > 1
 			);
@@ -42,18 +41,14 @@ export function compileAggregates(compilation: Compilation, devices: DraftDevice
 			addBond(device, {lag, lacpRate}, portsIn(device, members));
 		}
 		if (bonded.length === 0) {
-			reportMistake(compilation, ['cables', members[0] ?? '', 'lag'], {
+			reportKey(compilation, ['cables', members[0] ?? '', 'lag'], {
 				code: 'lonely-cable',
 				message: `No switch has a second cable of \`${lag}\`.`,
 				remedy: 'Give all cables of the aggregate the same `lag`, or remove the key.',
-				part: 'key',
 			});
 		}
 	}
 }
-
-const isSame = (a: SwitchUnion | null, b: SwitchUnion | null): boolean =>
-	a !== null && a.kind === b?.kind && a.name === b.name;
 
 const portsIn = ({ports}: DraftSwitch, cables: readonly string[]): readonly DraftPort[] =>
 	ports.filter(({cable}) => cable !== null && cables.includes(cable));

@@ -2,14 +2,14 @@
  * Drops the questions of `init` that the design has answered since. A design stores a question as its sentence only, also in
  * every release so far, so the sentence identifies it. A test holds this table against the drafts.
  */
-import {maxOf} from '../../../core/lists.ts';
+import {maxOf, unorderedPairs} from '../../../core/lists.ts';
 import {matchesAny} from '../../../core/patterns.ts';
 import {parseRateBps, parseSizeBytes} from '../../../core/units.ts';
 import type {DesignSpec} from '../../design/design.types.ts';
 import {budgetOf} from '../delays/budget.ts';
 import {hopsOf} from '../delays/crossings.ts';
 import type {Network, Server} from '../network.types.ts';
-import {cableOf} from '../queries/lookup.ts';
+import {cableOf, serversOf} from '../queries/lookup.ts';
 import type {Path} from '../queries/path.types.ts';
 import {ringPath} from '../queries/reach.ts';
 import {PLACEHOLDER_RANGE} from '../placeholders.ts';
@@ -251,8 +251,8 @@ function pingedGuesses({unconfirmed = []}: DesignSpec, {delays, guesses}: Networ
 	});
 }
 
-const nodesOf = ({devices}: Network): readonly Server[] =>
-	devices.filter(device => device.kind === 'server').filter(({role}) => role === 'member');
+const nodesOf = (network: Network): readonly Server[] =>
+	serversOf(network).filter(({role}) => role === 'member');
 
 const nicsOf = ({ports}: Server): Server['ports'] =>
 	ports.filter(({cable, fabricAddress}) => cable !== null && fabricAddress === undefined);
@@ -270,12 +270,10 @@ function holdsOnOneLink(
 	holds: (network: Network, path: Path) => boolean,
 ): boolean {
 	return (network.cluster?.rings ?? []).some(({addresses}) =>
-		addresses.every((from, index) =>
-			addresses.slice(index + 1).every(to => {
-				const path = ringPath(network, {from, to});
-				return path !== null && holds(network, path);
-			}),
-		),
+		unorderedPairs(addresses).every(([from, to]) => {
+			const path = ringPath(network, {from, to});
+			return path !== null && holds(network, path);
+		}),
 	);
 }
 

@@ -5,7 +5,7 @@
 import type {DocumentPath} from '../../../core/places.ts';
 import {chassisName, controllersNamed, machinePath} from '../../design/arrays.ts';
 import type {ArraySpec, DesignSpec, ServerSpec} from '../../design/design.types.ts';
-import {entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, reportKey, reportMistake} from './compilation.ts';
 
 type SharedRisks = NonNullable<DesignSpec['sharedRisks']>;
 
@@ -59,11 +59,10 @@ function nameChecker(compilation: Compilation): (name: string, path: DocumentPat
 	const taken = new Set([servers, switches, providers].flatMap(part => Object.keys(part ?? {})));
 	return (name, path) => {
 		if (taken.has(name)) {
-			reportMistake(compilation, path, {
+			reportKey(compilation, path, {
 				code: 'duplicate-name',
 				message: `\`${name}\` is already the name of another server, switch, provider, array or controller.`,
 				remedy: 'Give each of them a name of its own.',
-				part: 'key',
 			});
 			return false;
 		}
@@ -87,11 +86,10 @@ function sharedRisksOf(compilation: Compilation): SharedRisks {
 		([name, {controllers, reliability}]) => {
 			const devices = Object.keys(controllers);
 			if (entryAt(spec.sharedRisks, chassisName(name)) !== undefined) {
-				reportMistake(compilation, ['sharedRisks', chassisName(name)], {
+				reportKey(compilation, ['sharedRisks', chassisName(name)], {
 					code: 'duplicate-name',
 					message: `\`${chassisName(name)}\` is already the name of the chassis of the array \`${name}\`.`,
 					remedy: 'Remove this risk, or give it another name.',
-					part: 'key',
 				});
 			}
 			const risk = {

@@ -6,7 +6,7 @@ import type {ArraySpec} from '../../design/design.types.ts';
 import {ASSUMPTIONS} from '../assumptions.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import type {Mirror, StackEnd, StorageArray} from '../workload.types.ts';
-import {isKnown, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isKnown, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {addressedEnds, resolveEnds, findEnd, resolveServers} from './ends.ts';
 
@@ -80,10 +80,10 @@ function mirrorOf(compilation: Compilation, devices: DraftDevices, {name, spec}:
 		return sides.flatMap(controllers => {
 			const ends = controllers.flatMap(controller => findEnd(controller, over) ?? []);
 			// One controller of each array has to be on the link; `resolveEnds` reports that none is.
-			const names = controllers.slice(0, 1).map(({id}) => String(id));
+
 			return ends.length > 0
 				? ends
-				: resolveEnds(compilation, devices, {names, path, form: 'single', over, overPath});
+				: resolveEnds(compilation, controllers.slice(0, 1), {over, path: overPath});
 		});
 	});
 	const witnessNetwork = witnessEnds(compilation, devices, {spec, path, controllers: sides.flat()});
@@ -112,16 +112,15 @@ function witnessEnds(
 	const overPath = [...path, 'witnessOver'];
 	if (name === undefined) {
 		if (over !== undefined) {
-			reportMistake(compilation, overPath, {
+			reportKey(compilation, overPath, {
 				code: 'key-out-of-place',
 				message: 'The mirror has no `witness` to speak to.',
 				remedy: 'Name a server under `witness`, or remove the key.',
-				part: 'key',
 			});
 		}
 		return [];
 	}
-	const named = {names: [name], path: [...path, 'witness'], form: 'single'} as const;
+	const named = {names: name, path: [...path, 'witness']};
 	const {spec} = compilation;
 	if (findArray(spec, name) !== undefined || arrayWithController(spec, name) !== undefined) {
 		reportMistake(compilation, named.path, {
@@ -136,8 +135,7 @@ function witnessEnds(
 		return [];
 	}
 	if (over !== undefined) {
-		const names = [witness, ...controllers].map(({id}) => String(id));
-		return resolveEnds(compilation, devices, {...named, names, over, overPath});
+		return resolveEnds(compilation, [witness, ...controllers], {over, path: overPath});
 	}
 	const ends = firstSharedSubnet([witness, ...controllers]);
 	if (ends === undefined) {

@@ -3,9 +3,10 @@ import {parseMemoryBytes} from '../../../core/units.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import type {Ceph, StackEnd} from '../workload.types.ts';
-import {reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {resolveEnds, findEnd, resolveServers} from './ends.ts';
+import {draftServers} from './drafts.ts';
 
 /** The defaults of osd_pool_default_size and mon_stretch_pool_size (ceph, src/common/options/global.yaml.in). */
 const SIZE = 3;
@@ -33,17 +34,14 @@ export function compileCeph(compilation: Compilation, devices: DraftDevices): Ce
 			remedy: `Write at most ${size}.`,
 		});
 	}
-	const hosts = resolveServers(compilation, devices, {
-		names: Object.keys(osds),
-		path: [...PATH, 'osds'],
-		form: 'keys',
-	});
-	const monitors = resolveEnds(compilation, devices, {
+	const hosts = resolveServers(compilation, devices, {names: osds, path: [...PATH, 'osds']});
+	const monitorHosts = resolveServers(compilation, devices, {
 		names: spec.monitors,
 		path: [...PATH, 'monitors'],
-		form: 'list',
+	});
+	const monitors = resolveEnds(compilation, monitorHosts, {
 		over: spec.over,
-		overPath: [...PATH, 'over'],
+		path: [...PATH, 'over'],
 	});
 	if (spec.failure_domain === 'site') {
 		checkSites(compilation, hosts);
@@ -53,7 +51,7 @@ export function compileCeph(compilation: Compilation, devices: DraftDevices): Ce
 		osdHosts: hosts.map(({id}) => ({device: id, osds: osds[id] ?? 0})),
 		osdMemoryBytes: osdMemoryBytes(spec),
 		publicNetwork: publicEnds(compilation, devices, {spec, monitors}),
-		clusterNetwork: clusterEnds(compilation, devices, {spec, hosts}),
+		clusterNetwork: clusterEnds(compilation, spec, hosts),
 		size,
 		minSize,
 		downReporters: spec.mon_osd_min_down_reporters ?? DOWN_REPORTERS,
@@ -93,46 +91,37 @@ function publicEnds(
 		(server.role !== 'arbiter' &&
 			!server.forwards &&
 			(typeof over !== 'string' || inMonitorSubnet(server).length > 0));
-	return [...devices.values()]
-		.filter(device => device.kind === 'server')
+	return draftServers(devices)
 		.filter(isOnPublicNetwork)
 		.flatMap(server => findEnd(server, over) ?? inMonitorSubnet(server).slice(0, 1));
 }
 
 function clusterEnds(
 	compilation: Compilation,
-	devices: DraftDevices,
-	{spec, hosts}: {readonly spec: CephSpec; readonly hosts: readonly DraftServer[]},
+	spec: CephSpec,
+	hosts: readonly DraftServer[],
 ): readonly StackEnd[] {
 	if (spec.cluster_network === undefined) {
 		return [];
 	}
 	const overPath = [...PATH, 'cluster_network'];
 	if (Object.keys(spec.osds ?? {}).length === 0) {
-		reportMistake(compilation, overPath, {
+		reportKey(compilation, overPath, {
 			code: 'cluster-network-without-osds',
 			message: 'Only OSDs use `cluster_network`, and the design names none.',
 			remedy: 'List the servers that hold data under `osds`, or remove the key.',
-			part: 'key',
 		});
 	}
-	return resolveEnds(compilation, devices, {
-		names: hosts.map(({id}) => id),
-		path: [...PATH, 'osds'],
-		form: 'keys',
-		over: spec.cluster_network,
-		overPath,
-	});
+	return resolveEnds(compilation, hosts, {over: spec.cluster_network, path: overPath});
 }
 
 /** Reports OSD hosts without a site, which CRUSH cannot use when it places copies by site. */
 function checkSites(compilation: Compilation, hosts: readonly DraftServer[]): void {
 	for (const {id} of hosts.filter(({site}) => site === null)) {
-		reportMistake(compilation, [...PATH, 'osds', id], {
+		reportKey(compilation, [...PATH, 'osds', id], {
 			code: 'osds-without-site',
 			message: `\`${id}\` has OSDs and no \`site\`, so Ceph cannot place copies by site.`,
 			remedy: `Give \`${id}\` its \`site\`, or leave \`failure_domain\` out.`,
-			part: 'key',
 		});
 	}
 }

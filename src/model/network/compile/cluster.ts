@@ -1,6 +1,6 @@
 /** Compiles the design's stack into corosync's configuration, with every default resolved. */
 import {counted} from '../../../core/text.ts';
-import type {StackSpec} from '../../design/design.types.ts';
+import type {DesignSpec, StackSpec} from '../../design/design.types.ts';
 import {
 	type CorosyncDefaults,
 	hasStaticScheduler,
@@ -9,12 +9,13 @@ import {
 import type {Cluster, ClusterMember, QuorumSettings} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-guests.ts';
 import {RETRANSMIT_MS_MIN, retransmitMsOf, totemSettings} from '../totem-timers.ts';
-import {type Compilation, reportMistake} from './compilation.ts';
-import type {DraftDevices, DraftServer} from './draft.types.ts';
+import {type Compilation, numberClaims, reportKey, reportMistake} from './compilation.ts';
+import type {DraftDevices} from './draft.types.ts';
 import {compileFencing} from './fencing.ts';
 import {isOn} from './flag.ts';
 import {compileQdevice} from './qdevice.ts';
 import {compileRings} from './rings.ts';
+import {draftServers} from './drafts.ts';
 
 type Totem = NonNullable<NonNullable<StackSpec['corosync']>['totem']>;
 
@@ -28,11 +29,10 @@ export function compileCluster(compilation: Compilation, devices: DraftDevices):
 	const {totem = {}, quorum = {}} = stack.corosync ?? {};
 	const members = compileMembers(compilation, devices);
 	if (members.length < 2) {
-		reportMistake(compilation, ['servers'], {
+		reportKey(compilation, ['servers'], {
 			code: 'too-few-members',
 			message: `The stack \`${stack.preset}\` needs at least two nodes; the design has ${members.length}.`,
 			remedy: 'Add servers with `role: member`, or choose the stack `none`.',
-			part: 'key',
 		});
 	}
 	const transport = totem.transport ?? defaults.transport;
@@ -75,10 +75,11 @@ function haSettings(
 }
 
 /** Whether fencing is implied. In Proxmox VE, any HA guest arms the watchdog. Other stacks must declare their fencing. */
-function isFencedByItself({stack, services = {}}: Compilation['spec']): boolean {
-	const isAnyMoved = Object.values(services).some(({highlyAvailable}) => highlyAvailable === true);
-	return hasHaManager(stack.preset) && isAnyMoved;
-}
+const isFencedByItself = (spec: DesignSpec): boolean =>
+	hasHaManager(spec.stack.preset) && hasHaGuests(spec);
+
+export const hasHaGuests = ({services = {}}: DesignSpec): boolean =>
+	Object.values(services).some(({highlyAvailable}) => highlyAvailable === true);
 
 /** Fills in the totem settings from the preset, or else from corosync's defaults (exec/totemconfig.c:68-97). */
 function writtenTotem(totem: Totem, defaults: CorosyncDefaults) {
@@ -139,31 +140,21 @@ function checkTransport(
 }
 
 function compileMembers(compilation: Compilation, devices: DraftDevices): readonly ClusterMember[] {
-	const servers = [...devices.values()].filter(
-		(device): device is DraftServer => device.kind === 'server' && device.role === 'member',
-	);
+	const servers = draftServers(devices).filter(({role}) => role === 'member');
 	const {servers: specs} = compilation.spec;
-	const owners = new Map<number, string>();
-	for (const {id} of servers) {
-		const nodeid = specs[id]?.nodeid;
-		const owner = nodeid === undefined ? undefined : owners.get(nodeid);
-		if (owner !== undefined) {
-			reportMistake(compilation, ['servers', id, 'nodeid'], {
-				code: 'duplicate-nodeid',
-				message: `\`${owner}\` and \`${id}\` both have the nodeid ${String(nodeid)}.`,
-				remedy: 'corosync refuses two nodes with one nodeid: give each its own.',
-			});
-		} else if (nodeid !== undefined) {
-			owners.set(nodeid, id);
-		}
-	}
-	let next = 1;
+	const claimNodeid = numberClaims(compilation, {
+		code: 'duplicate-nodeid',
+		what: 'nodeid',
+		remedy: 'corosync refuses two nodes with one nodeid: give each its own.',
+	});
+	servers.forEach(({id}) => claimNodeid(id, specs[id]?.nodeid, ['servers', id, 'nodeid']));
+	const stated = new Set(servers.map(({id}) => specs[id]?.nodeid));
+	let last = 0;
 	const freeNodeid = (): number => {
-		while (owners.has(next)) {
-			next += 1;
-		}
-		owners.set(next, '');
-		return next;
+		do {
+			last += 1;
+		} while (stated.has(last));
+		return last;
 	};
 	return servers
 		.map(({id}) => ({

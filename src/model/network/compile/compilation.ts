@@ -1,5 +1,5 @@
 /** The state that the compiler's passes share: the document, and the mistakes found so far. */
-import type {Problem} from '../../../core/errors.ts';
+import {located, type Problem} from '../../../core/errors.ts';
 import {nearest, suggest} from '../../../core/nearest.ts';
 import {isRelatedPath, type DocumentPath, type PlaceOf} from '../../../core/places.ts';
 import type {DesignSpec} from '../../design/design.types.ts';
@@ -32,9 +32,12 @@ export function reportMistake(
 	if (compilation.refused.some(refused => isRelatedPath(refused, path))) {
 		return;
 	}
-	const place = compilation.placeOf(path, part);
-	compilation.problems.push({...problem, path, ...(place !== undefined && {place})});
+	compilation.problems.push({...located(problem, compilation.placeOf(path, part)), path});
 }
+
+/** Reports a mistake that lies in the key at this path, and not in its value. */
+export const reportKey = (compilation: Compilation, path: DocumentPath, mistake: Mistake): void =>
+	reportMistake(compilation, path, {...mistake, part: 'key'});
 
 /** Whether a problem at or below this path was already reported, so that its consequences need not be. */
 export function isAlreadyReported(compilation: Compilation, path: DocumentPath): boolean {
@@ -85,4 +88,24 @@ export function entryAt<Value>(
 	key: string,
 ): Value | undefined {
 	return mapping !== undefined && Object.hasOwn(mapping, key) ? mapping[key] : undefined;
+}
+
+/** Returns a function that gives a part its number, and reports it if an earlier part has that number. */
+export function numberClaims(
+	compilation: Compilation,
+	{code, what, remedy}: Readonly<Record<'code' | 'what' | 'remedy', string>>,
+) {
+	const owners = new Map<number | undefined, string>();
+	return (name: string, number: number | undefined, path: DocumentPath): void => {
+		const owner = owners.get(number);
+		if (owner === undefined) {
+			owners.set(number, name);
+		} else if (number !== undefined) {
+			reportMistake(compilation, path, {
+				code,
+				message: `\`${owner}\` and \`${name}\` both have the ${what} ${number}.`,
+				remedy,
+			});
+		}
+	};
 }

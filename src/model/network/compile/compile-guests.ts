@@ -5,11 +5,13 @@ import type {FloatingAddressSpec, ServiceSpec} from '../../design/design.types.t
 import type {AddressHolder, FloatingAddress, Guest, StackEnd} from '../workload.types.ts';
 import {hostAddress} from './addresses.ts';
 import {
-	isKnown,
-	isAlreadyReported,
-	entryAt,
-	reportMistake,
 	type Compilation,
+	entryAt,
+	isAlreadyReported,
+	isKnown,
+	numberClaims,
+	reportKey,
+	reportMistake,
 } from './compilation.ts';
 import type {DraftDevices, DraftPort} from './draft.types.ts';
 import {resolveEnds, resolveServers} from './ends.ts';
@@ -19,6 +21,8 @@ import {replicationOf} from './replication.ts';
 import {guestUsers} from './guest-users.ts';
 import {storageName} from './storage-name.ts';
 import {compileGuestMachine} from './guest-machines.ts';
+import {portOn} from '../interface-choice.ts';
+import {draftServers, portNamed} from './drafts.ts';
 
 /** The defaults of priority and advert_int in keepalived.conf(5), and of --advskew and --advbase in ucarp(8). */
 const PRIORITY = 100;
@@ -29,21 +33,17 @@ export function compileFloatingAddresses(
 	compilation: Compilation,
 	devices: DraftDevices,
 ): readonly FloatingAddress[] {
-	const taken = new Map<number, string>();
+	const claimRouterId = numberClaims(compilation, {
+		code: 'duplicate-router-id',
+		what: 'group number',
+		remedy: 'Groups of one number hear each other: give each its own `routerId`.',
+	});
 	return Object.entries(compilation.spec.addresses ?? {}).flatMap(([name, spec], index) => {
 		const path = ['addresses', name];
 		const address = hostAddress(compilation, spec.address, [...path, 'address']);
 		checkIsFree(compilation, devices, {address: address?.address, path: [...path, 'address']});
 		const routerId = spec.routerId ?? index + 1;
-		const owner = taken.get(routerId);
-		if (owner !== undefined) {
-			reportMistake(compilation, [...path, spec.routerId === undefined ? 'address' : 'routerId'], {
-				code: 'duplicate-router-id',
-				message: `\`${owner}\` and \`${name}\` both have the group number ${routerId}.`,
-				remedy: 'Groups of one number hear each other: give each its own `routerId`.',
-			});
-		}
-		taken.set(routerId, name);
+		claimRouterId(name, routerId, [...path, spec.routerId === undefined ? 'address' : 'routerId']);
 		const holders = holdersOf(compilation, devices, {spec, path});
 		checkInterval(compilation, spec, path);
 		const intervalMs = parseDurationMs(spec.interval ?? INTERVAL) ?? 0;
@@ -95,17 +95,15 @@ function holdersOf(
 		});
 	}
 	checkHolderKeys(compilation, spec, path);
-	return resolveEnds(compilation, devices, {
-		names,
+	const servers = resolveServers(compilation, devices, {
+		names: spec.holders,
 		path: [...path, 'holders'],
-		form: 'keys',
-		over: spec.over,
-		overPath: [...path, 'over'],
-	}).map(end => {
+	});
+	return resolveEnds(compilation, servers, {over: spec.over, path: [...path, 'over']}).map(end => {
 		const {priority = PRIORITY, advskew = ADVSKEW} = entryAt(spec.holders, end.device) ?? {};
 		const tracked = trackedPorts(compilation, devices, {end, spec, path});
 		// The second tracked interface is the one under `track`.
-		const line = devices.get(end.device)?.ports.find(({name}) => name === tracked[1]);
+		const line = portNamed(devices.get(end.device), tracked[1]);
 		const probe = spec.probe === true ? probeOver(compilation, line, path) : null;
 		return {...end, priority, advskew, tracked, probe};
 	});
@@ -120,11 +118,10 @@ function probeOver(
 		return {port: line.name, address: line.gateway, intervalMs: 2000, count: 3};
 	}
 	if (!isAlreadyReported(compilation, path)) {
-		reportMistake(compilation, [...path, 'probe'], {
+		reportKey(compilation, [...path, 'probe'], {
 			code: 'holder-key',
 			message: '`probe` pings the gateway of the interface under `track`, and there is none.',
 			remedy: 'Under `track`, name each holder’s interface with the `gateway` of its line.',
-			part: 'key',
 		});
 	}
 	return null;
@@ -145,7 +142,7 @@ function trackedPorts(
 	devices: DraftDevices,
 	{end, spec: {track}, path}: Tracking,
 ): readonly string[] {
-	const name = typeof track === 'string' ? track : entryAt(track, end.device);
+	const name = portOn(track, end.device);
 	const candidates = devices.get(end.device)?.ports.map(port => port.name) ?? [];
 	const exists =
 		name !== undefined &&
@@ -169,21 +166,19 @@ function checkHolderKeys(
 		kind === 'ucarp' ? (['priority', 'advskew'] as const) : (['advskew', 'priority'] as const);
 	for (const key of kind === 'ucarp' ? (['unicast', 'track', 'probe'] as const) : []) {
 		if (spec[key] !== undefined) {
-			reportMistake(compilation, [...path, key], {
+			reportKey(compilation, [...path, key], {
 				code: 'holder-key',
 				message: `ucarp has no \`${key}\`.`,
 				remedy: 'Leave it out, or use keepalived.',
-				part: 'key',
 			});
 		}
 	}
 	for (const [name, holder] of Object.entries(holders)) {
 		if (holder[foreign] !== undefined) {
-			reportMistake(compilation, [...path, 'holders', name, foreign], {
+			reportKey(compilation, [...path, 'holders', name, foreign], {
 				code: 'holder-key',
 				message: `${kind} has no \`${foreign}\`.`,
 				remedy: `Write \`${right}\`.`,
-				part: 'key',
 			});
 		}
 	}
@@ -209,32 +204,30 @@ function checkInterval(
 }
 
 export function compileGuests(compilation: Compilation, devices: DraftDevices): readonly Guest[] {
-	const members = [...devices.values()]
-		.filter(device => device.kind === 'server' && device.role === 'member')
+	const members = draftServers(devices)
+		.filter(({role}) => role === 'member')
 		.map(({id}) => id);
 	// Without a cluster, the nodes that can restart a guest are sanlock's hosts.
 	const leaseHosts = [...devices.values()]
 		.map(({id}) => id)
 		.filter(id => Object.hasOwn(compilation.spec.stack.sanlock?.hosts ?? {}, id));
-	checkVmids(compilation);
+	const claimVmid = numberClaims(compilation, {
+		code: 'duplicate-vmid',
+		what: 'VMID',
+		remedy: 'Give each guest its own, as `qm list` and `pct list` show them.',
+	});
 	return Object.entries(compilation.spec.services ?? {}).flatMap(([name, spec]) => {
 		const path = ['services', name];
+		claimVmid(name, spec.vmid, [...path, 'vmid']);
 		const [server] = resolveServers(compilation, devices, {
-			names: [spec.server],
+			names: spec.server,
 			path: [...path, 'server'],
-			form: 'single',
 		});
 		const storage = storageName(compilation, spec.storage ?? 'local', [...path, 'storage']);
 		const replication = replicationOf(compilation, devices, {spec, path});
 		if (server === undefined) {
 			// The group is still resolved, so that its unknown names are reported in the same run.
-			const {group = []} = spec;
-			resolveServers(compilation, devices, {
-				path: [...path, 'group'],
-				...(Array.isArray(group)
-					? {names: group, form: 'list'}
-					: {names: Object.keys(group), form: 'keys'}),
-			});
+			resolveServers(compilation, devices, {names: spec.group ?? [], path: [...path, 'group']});
 			return [];
 		}
 		const places = placesOf(compilation, devices, {
@@ -276,19 +269,4 @@ function figures(
 		diskBytes: parseSizeBytes(spec.disk ?? '') ?? 0,
 		highlyAvailable: spec.highlyAvailable ?? false,
 	};
-}
-
-function checkVmids(compilation: Compilation): void {
-	const owners = new Map<number | undefined, string>();
-	for (const [name, {vmid}] of Object.entries(compilation.spec.services ?? {})) {
-		const owner = owners.get(vmid);
-		if (vmid !== undefined && owner !== undefined) {
-			reportMistake(compilation, ['services', name, 'vmid'], {
-				code: 'duplicate-vmid',
-				message: `\`${owner}\` and \`${name}\` both have the VMID ${vmid}.`,
-				remedy: 'Give each guest its own, as `qm list` and `pct list` show them.',
-			});
-		}
-		owners.set(vmid, name);
-	}
 }

@@ -6,13 +6,12 @@ import type {PortVlans} from '../layer2.types.ts';
 import type {Cable, PortRef} from '../network.types.ts';
 import {DEFAULT_PORT_VLANS, DEFAULT_VLAN} from '../vlan.ts';
 import type {DraftDevices, DraftPort} from './draft.types.ts';
+import {portNamed} from './drafts.ts';
 
 export function joinDefaultVlan(devices: DraftDevices, cables: readonly Cable[]): void {
 	const managedPort = ({device, port}: PortRef): DraftPort | undefined => {
 		const found = devices.get(device);
-		return found?.kind === 'switch' && found.managed
-			? found.ports.find(({name}) => name === port)
-			: undefined;
+		return found?.kind === 'switch' && found.managed ? portNamed(found, port) : undefined;
 	};
 	const ends = cables
 		.filter(({kind}) => kind === 'cable')

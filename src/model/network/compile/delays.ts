@@ -9,6 +9,7 @@ import {TUNNEL_DELAYS} from '../delays/table.ts';
 import type {Cable, Network, Overlay} from '../network.types.ts';
 import {entryAt, type Compilation} from './compilation.ts';
 import {cableParts, lengthMs, oneWayMsOf, uplinkParts} from './medium-delay.ts';
+import {roundTripMsOf} from './distances.ts';
 
 type Parts = Pick<Network, 'cables' | 'devices' | 'overlays' | 'guesses'>;
 
@@ -36,7 +37,7 @@ type Facts = {readonly serverCount: number; readonly isGuessed: boolean};
 function delayOf({spec}: Compilation, cable: Cable, {serverCount, isGuessed}: Facts): CableDelay {
 	const line = lineOf(spec, cable, serverCount);
 	const {aToB, bToA} = cable.impairment;
-	const roundTripMs = aToB.oneWayDelayMs + bToA.oneWayDelayMs;
+	const roundTripMs = roundTripMsOf(cable);
 	const jitter = jitterParts(aToB.jitterMs + bToA.jitterMs);
 	const written = {medium: line.medium, lengthMs: line.lengthMs};
 	if (line.isStated && !isGuessed) {

@@ -5,12 +5,13 @@ import {parseMemoryBytes, parseSizeBytes} from '../../../core/units.ts';
 import type {ProviderSpec, ServerSpec, SwitchSpec} from '../../design/design.types.ts';
 import {
 	PROVIDER_PRESETS,
+	providerKind,
 	type ProviderPreset,
 	providerScope,
 } from '../../design/presets/providers.ts';
 import type {Resources, Site, StormControl} from '../network.types.ts';
 import {interfacePort} from './addresses.ts';
-import {isKnown, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isKnown, reportKey} from './compilation.ts';
 import type {DraftDevice, DraftDevices} from './draft.types.ts';
 import {DEFAULT_BRIDGE_PRIORITY} from './stacks.ts';
 import {unionOf} from './switch-union.ts';
@@ -29,11 +30,10 @@ export function draftDevices(compilation: Compilation): DraftDevices {
 	const devices = new Map<string, DraftDevice>();
 	const add = (name: string, path: DocumentPath, make: () => DraftDevice): void => {
 		if (devices.has(name)) {
-			reportMistake(compilation, path, {
+			reportKey(compilation, path, {
 				code: 'duplicate-name',
 				message: `\`${name}\` is already the name of another server, switch or provider.`,
 				remedy: 'Give each of them a name of its own.',
-				part: 'key',
 			});
 			return;
 		}
@@ -62,11 +62,10 @@ function draftServer(compilation: Compilation, name: string, spec: ServerSpec): 
 	const role = spec.role ?? (compilation.spec.stack.preset === 'none' ? 'bystander' : 'member');
 	const isFirewall = role === 'firewall';
 	if (role !== 'member' && (spec.nodeid !== undefined || spec.votes !== undefined)) {
-		reportMistake(compilation, [...path, spec.nodeid === undefined ? 'votes' : 'nodeid'], {
+		reportKey(compilation, [...path, spec.nodeid === undefined ? 'votes' : 'nodeid'], {
 			code: 'not-a-member',
 			message: `\`${name}\` is not a cluster node (role \`${role}\`), yet it has a nodeid or votes.`,
 			remedy: 'Remove them, or set `role: member`.',
-			part: 'key',
 		});
 	}
 	return {
@@ -161,11 +160,10 @@ const MANAGED_KEYS = [
 function checkUnmanaged(compilation: Compilation, spec: SwitchSpec, path: DocumentPath): void {
 	for (const key of spec.kind === 'unmanaged' ? MANAGED_KEYS : []) {
 		if (spec[key] !== undefined && spec[key] !== false && spec[key] !== 'none') {
-			reportMistake(compilation, [...path, key], {
+			reportKey(compilation, [...path, key], {
 				code: 'unmanaged-switch',
 				message: `An unmanaged switch has no \`${key}\`.`,
 				remedy: 'Remove the key, or buy a managed switch: `kind: managed`.',
-				part: 'key',
 			});
 		}
 	}
@@ -210,10 +208,6 @@ function draftProvider(compilation: Compilation, name: string, spec: ProviderSpe
 		igmpQuerier: false,
 		mtuBytes: spec.mtu ?? preset.mtuBytes,
 	};
-}
-
-function providerKind(spec: ProviderSpec): 'routed' | 'switched' {
-	return spec.kind ?? PROVIDER_PRESETS[spec.preset].kind;
 }
 
 function siteOf(

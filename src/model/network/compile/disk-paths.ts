@@ -13,8 +13,19 @@ import {
 	type Compilation,
 } from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
-import {addressedEnds, resolveEnds, hbaEnd, type OverSpec, resolveServers} from './ends.ts';
+import {
+	addressedEnds,
+	hbaEnd,
+	listedNames,
+	type OverSpec,
+	portOver,
+	resolveEnds,
+	resolveServers,
+	type WrittenOver,
+} from './ends.ts';
 import {zoned} from './zoning.ts';
+import {portOn} from '../interface-choice.ts';
+import {draftPortAt} from './drafts.ts';
 
 type WrittenPaths = {
 	/** The path of the disk or share. */
@@ -32,7 +43,7 @@ type WrittenPaths = {
 };
 
 /** One entry of `over`. `isOnly` says that `over` is no list, so that this entry has to fit every host. */
-type Fabric = {readonly over: OverSpec; readonly overPath: DocumentPath; readonly isOnly: boolean};
+type Fabric = WrittenOver & {readonly isOnly: boolean};
 
 type Context = {
 	readonly compilation: Compilation;
@@ -52,13 +63,12 @@ export function compilePaths(
 	const hosts = resolveServers(compilation, devices, {
 		names: written.hosts,
 		path: [...path, written.hostsKey],
-		form: 'list',
 	});
 	const fabrics: readonly Fabric[] = Array.isArray(over)
-		? over.map((entry, index) => ({over: entry, overPath: [...path, 'over', index], isOnly: false}))
-		: [{over, overPath: [...path, 'over'], isOnly: true}];
+		? over.map((entry, index) => ({over: entry, path: [...path, 'over', index], isOnly: false}))
+		: [{over, path: [...path, 'over'], isOnly: true}];
 	const used = fabrics.map(fabric => {
-		const named = hosts.filter(({id}) => fabric.isOnly || nameOn(fabric.over, id) !== undefined);
+		const named = hosts.filter(({id}) => fabric.isOnly || portOn(fabric.over, id) !== undefined);
 		return {...fabric, hosts: endsOn(context, fabric, named)};
 	});
 	const paths = controllers.flatMap(controller =>
@@ -72,22 +82,17 @@ export function compilePaths(
 	return zoned(compilation, paths, written);
 }
 
-const nameOn = (over: OverSpec, server: string): string | undefined =>
-	typeof over === 'string' ? over : entryAt(over, server);
-
 function controllersOf({compilation, devices, written}: Context): readonly DraftServer[] {
 	const {spec} = compilation;
-	const names = [written.target].flat();
 	const path = [...written.path, written.targetKey];
-	const form = typeof written.target === 'string' ? 'single' : 'list';
+	const targets = {names: written.target, path};
 	if (spec.arrays === undefined) {
-		return resolveServers(compilation, devices, {names, path, form});
+		return resolveServers(compilation, devices, targets);
 	}
 	const candidates = [...Object.keys(spec.arrays), ...Object.keys(spec.servers)];
-	const known = names.filter((name, index) => {
-		const at = form === 'list' ? [...path, index] : path;
-		return isKnown(compilation, {name, path: at, what: 'an array or a server', candidates});
-	});
+	const known = listedNames(targets)
+		.filter(target => isKnown(compilation, {...target, what: 'an array or a server', candidates}))
+		.map(({name}) => name);
 	const machines = servingMachines(spec, known);
 	const arrays = uniq(machines.map(name => arrayWithController(spec, name) ?? ''));
 	const isPair = arrays.some(name => {
@@ -106,21 +111,13 @@ function controllersOf({compilation, devices, written}: Context): readonly Draft
 }
 
 function endsOn(
-	{compilation, devices, written}: Context,
-	{over, overPath}: Fabric,
+	{compilation, written}: Context,
+	fabric: Fabric,
 	machines: readonly DraftServer[],
 ): readonly StackEnd[] {
-	if (written.usesHbas) {
-		return machines.flatMap(machine => hbaEnd(compilation, machine, {over, overPath}) ?? []);
-	}
-	const names = machines.map(({id}) => String(id));
-	return resolveEnds(compilation, devices, {
-		names,
-		path: written.path,
-		form: 'single',
-		over,
-		overPath,
-	});
+	return written.usesHbas
+		? machines.flatMap(machine => hbaEnd(compilation, machine, fabric) ?? [])
+		: resolveEnds(compilation, machines, fabric);
 }
 
 /**
@@ -144,10 +141,7 @@ function pathsTo(
 			}))
 			.filter(({initiators}) => initiators.length > 0);
 	}
-	const wanted = nameOn(over, controller.id);
-	const hasNamedPort = controller.ports.some(
-		port => port.overlay === wanted || port.name === wanted,
-	);
+	const hasNamedPort = portOver(controller, portOn(over, controller.id)) !== undefined;
 	const [beside, ...others] = addressedEnds(controller).filter(target =>
 		hosts.every(host => sharesSubnet(devices, host, target)),
 	);
@@ -186,7 +180,7 @@ function endAt(
 }
 
 function sharesSubnet(devices: DraftDevices, host: StackEnd, target: StackEnd): boolean {
-	const port = devices.get(host.device)?.ports.find(({name}) => name === host.port);
+	const port = draftPortAt(devices, host);
 	const first = port?.fabricAddress ?? port?.addresses[0];
 	return first !== undefined && isInSubnet(target.address, subnetOf(first));
 }

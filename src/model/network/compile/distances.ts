@@ -30,7 +30,7 @@ type Spoke = {
 };
 
 export function withDistances(network: Network): Network {
-	if (network.sites.every(({location}) => location === null)) {
+	if (placedSites(network).size === 0) {
 		return network;
 	}
 	const addedMs = new Map([...directMs(network), ...hubsOf(network).flatMap(sharesMs(network))]);
@@ -106,7 +106,7 @@ function directMs(network: Network): readonly (readonly [Cable, number])[] {
 
 /** Lists the spokes from placed sites to each provider, and to the owner's own devices that have no site. */
 function hubsOf(network: Network): readonly (readonly Spoke[])[] {
-	const placed = new Set(network.sites.flatMap(({id, location}) => (location === null ? [] : id)));
+	const placed = placedSites(network);
 	const spokes = network.cables.flatMap((cable): readonly Spoke[] => {
 		const [a, b] = endsOf(network, cable);
 		const site = a.site ?? b.site;
@@ -178,16 +178,16 @@ type SiteRoute = {
 	readonly cables: readonly Cable[];
 };
 
-const roundTripMsOf = ({impairment: {aToB, bToA}}: Cable): number =>
+export const roundTripMsOf = ({impairment: {aToB, bToA}}: Cable): number =>
 	aToB.oneWayDelayMs + bToA.oneWayDelayMs;
 
 /** Finds the fastest routes between placed sites through devices without a place: one for each pair of a leaving and an entering cable. */
 function siteRoutes(network: Network): readonly SiteRoute[] {
-	const placed = new Set(network.sites.flatMap(({id, location}) => (location === null ? [] : id)));
+	const placed = placedSites(network);
 	const placeOf = ({site}: Device): SiteId | null =>
 		site !== null && placed.has(site) ? site : null;
 	const hops = network.cables.flatMap(cable => {
-		const [a, b] = [deviceOf(network, cable.a.device), deviceOf(network, cable.b.device)];
+		const [a, b] = endsOf(network, cable);
 		return [
 			{cable, from: a, to: b},
 			{cable, from: b, to: a},
@@ -215,3 +215,6 @@ function siteRoutes(network: Network): readonly SiteRoute[] {
 		return routes;
 	});
 }
+
+const placedSites = ({sites}: Network): ReadonlySet<SiteId> =>
+	new Set(sites.flatMap(({id, location}) => (location === null ? [] : id)));

@@ -9,7 +9,7 @@ import {routeOf, sourceAddress} from '../queries/routes.ts';
 import type {DrbdResource, EndPair, StackEnd} from '../workload.types.ts';
 import {reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
-import {resolveEnds} from './ends.ts';
+import {resolveEnds, resolveServers} from './ends.ts';
 
 type DrbdSpec = NonNullable<StackSpec['drbd']>[string];
 
@@ -26,17 +26,13 @@ export function compileDrbd(
 	return Object.entries(compilation.spec.stack.drbd ?? {}).map(([name, spec]) => {
 		const path = ['stack', 'drbd', name];
 		const {quorum = 'off', diskless = [], fencing = 'dont-care'} = spec;
-		const ends = {form: 'list', over: spec.over, overPath: [...path, 'over']} as const;
-		const withCopy = resolveEnds(compilation, devices, {
-			...ends,
-			names: spec.nodes,
-			path: [...path, 'nodes'],
-		});
-		const withoutCopy = resolveEnds(compilation, devices, {
-			...ends,
-			names: diskless,
-			path: [...path, 'diskless'],
-		});
+		const endsUnder = (key: string, names: readonly string[]) =>
+			resolveEnds(
+				compilation,
+				resolveServers(compilation, devices, {names, path: [...path, key]}),
+				{over: spec.over, path: [...path, 'over']},
+			);
+		const nodes = [...endsUnder('nodes', spec.nodes), ...endsUnder('diskless', diskless)];
 		const copies = spec.nodes.length;
 		for (const twice of intersection(diskless, spec.nodes)) {
 			reportMistake(compilation, [...path, 'diskless'], {
@@ -56,7 +52,7 @@ export function compileDrbd(
 		return {
 			name,
 			store: `drbd:${name}` as const,
-			nodes: [...withCopy, ...withoutCopy],
+			nodes,
 			sideConnections: [],
 			copies,
 			quorum: {off: 0, majority: Math.floor(copies / 2) + 1, all: copies}[quorum],

@@ -4,49 +4,66 @@ import {isHba} from '../queries/hbas.ts';
 import {pathAddresses} from '../queries/lookup.ts';
 import type {StackEnd} from '../workload.types.ts';
 import {
-	isKnown,
-	isAlreadyReported,
-	entryAt,
-	reportMistake,
 	type Compilation,
+	isAlreadyReported,
+	isKnown,
+	type Named,
+	reportMistake,
 } from './compilation.ts';
-import type {DraftDevices, DraftServer} from './draft.types.ts';
+import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
+import {isMapping} from '../../../core/ranges.ts';
+import {portOn} from '../interface-choice.ts';
+import {draftServers, portNamed} from './drafts.ts';
 
 export type OverSpec = string | Readonly<Record<string, string>>;
 
-export type EndsOf = {
-	readonly names: readonly string[];
-	/** The document path of the names, which may be a list, the keys of a mapping, or a single name. */
+/** Servers as a design names them at `path`: one name, a list, or the keys of a mapping. */
+export type WrittenServers = {
+	readonly names: string | readonly string[] | Readonly<Record<string, unknown>>;
 	readonly path: DocumentPath;
-	readonly form: 'list' | 'keys' | 'single';
-	readonly over: OverSpec;
-	readonly overPath: DocumentPath;
 };
 
+/** A key such as `over`, with its path. */
+export type WrittenOver = {readonly over: OverSpec; readonly path: DocumentPath};
+
+type ListedName = Pick<Named, 'name' | 'path' | 'part'>;
+
+export function listedNames({names, path}: WrittenServers): readonly ListedName[] {
+	if (typeof names === 'string') {
+		return [{name: names, path}];
+	}
+	return isMapping(names)
+		? Object.keys(names).map(name => ({name, path: [...path, name], part: 'key'}))
+		: names.map((name, index) => ({name, path: [...path, index]}));
+}
+
 /** Resolves names to servers without duplicates, and reports unknown names. */
-export function resolveServers(
+export const resolveServers = (
 	compilation: Compilation,
 	devices: DraftDevices,
-	{names, path, form}: Pick<EndsOf, 'names' | 'path' | 'form'>,
-): readonly DraftServer[] {
-	const candidates = [...devices.values()].filter(({kind}) => kind === 'server');
+	written: WrittenServers,
+): readonly DraftServer[] =>
+	resolveListed(compilation, devices, listedNames(written)).map(({server}) => server);
+
+/** Adds its server to each entry that names one for the first time, and reports the others. */
+export function resolveListed<Entry extends ListedName>(
+	compilation: Compilation,
+	devices: DraftDevices,
+	entries: readonly Entry[],
+): readonly (Entry & {readonly server: DraftServer})[] {
+	const candidates = draftServers(devices).map(({id}) => id);
 	const seen = new Set<string>();
-	return names.flatMap((name, index) => {
-		const at = {list: [...path, index], keys: [...path, name], single: path}[form];
-		const part = form === 'keys' ? 'key' : 'value';
-		const known = isKnown(compilation, {
-			name,
-			path: at,
-			what: 'a server',
-			part,
-			candidates: candidates.map(({id}) => String(id)),
-		});
+	return entries.flatMap(entry => {
+		const {name, path} = entry;
 		const server = devices.get(name);
-		if (!known || server?.kind !== 'server') {
+		if (
+			!isKnown(compilation, {...entry, what: 'a server', candidates}) ||
+			server?.kind !== 'server'
+		) {
 			return [];
 		}
 		if (seen.has(name)) {
-			reportMistake(compilation, at, {
+			reportMistake(compilation, path, {
 				code: 'duplicate-member',
 				message: `\`${name}\` is listed twice.`,
 				remedy: 'Name each server once.',
@@ -54,25 +71,24 @@ export function resolveServers(
 			return [];
 		}
 		seen.add(name);
-		return [server];
+		return {...entry, server};
 	});
 }
 
-export function resolveEnds(
+/** Returns each server's address on the network that `over` names, and reports those that have none. */
+export const resolveEnds = (
 	compilation: Compilation,
-	devices: DraftDevices,
-	wanted: EndsOf,
-): readonly StackEnd[] {
-	return resolveServers(compilation, devices, wanted).flatMap(
-		server => endOf(compilation, server, wanted) ?? [],
-	);
-}
+	servers: readonly DraftServer[],
+	over: WrittenOver,
+): readonly StackEnd[] => servers.flatMap(server => endOf(compilation, server, over) ?? []);
+
+/** Returns the server's port in the overlay of this name, or else its interface of this name. */
+export const portOver = (server: DraftServer, name: string | undefined): DraftPort | undefined =>
+	server.ports.find(({overlay}) => overlay === name) ?? portNamed(server, name);
 
 /** Returns the server's address on that overlay or interface, or `null` if it has none. */
 export function findEnd(server: DraftServer, over: OverSpec): StackEnd | null {
-	const name = typeof over === 'string' ? over : entryAt(over, server.id);
-	const port = server.ports.find(({overlay}) => overlay === name);
-	const found = port ?? server.ports.find(candidate => candidate.name === name);
+	const found = portOver(server, portOn(over, server.id));
 	const [address] = found?.addresses ?? [];
 	return found === undefined || address === undefined
 		? null
@@ -82,9 +98,9 @@ export function findEnd(server: DraftServer, over: OverSpec): StackEnd | null {
 function endOf(
 	compilation: Compilation,
 	server: DraftServer,
-	{over, overPath}: EndsOf,
+	{over, path: overPath}: WrittenOver,
 ): StackEnd | null {
-	const name = typeof over === 'string' ? over : entryAt(over, server.id);
+	const name = portOn(over, server.id);
 	const path = typeof over === 'string' || name === undefined ? overPath : [...overPath, server.id];
 	const end = findEnd(server, over);
 	if (end !== null) {
@@ -102,7 +118,7 @@ function endOf(
 					? `No interface is named for \`${server.id}\`.`
 					: `\`${server.id}\` has no address on \`${name}\`.`,
 			remedy:
-				`Name an overlay that \`${server.id}\` is part of, or one of its interfaces with an address: ${addressed(server)}. ` +
+				`Name an overlay that \`${server.id}\` is part of, or one of its interfaces with an address: ${portsText(addressedEnds(server))}. ` +
 				'If the names differ, give one for each server: `over: {pve1..3: vmbr0, nas: eth0}`.',
 		});
 	}
@@ -113,9 +129,9 @@ function endOf(
 export function hbaEnd(
 	compilation: Compilation,
 	server: DraftServer,
-	{over, overPath}: Pick<EndsOf, 'over' | 'overPath'>,
+	{over, path: overPath}: WrittenOver,
 ): StackEnd | null {
-	const name = typeof over === 'string' ? over : entryAt(over, server.id);
+	const name = portOn(over, server.id);
 	const hbas = addressedEnds(server, {hbas: true});
 	const end = hbas.find(({port}) => port === name);
 	if (
@@ -129,7 +145,7 @@ export function hbaEnd(
 				name === undefined
 					? `No HBA is named for \`${server.id}\`.`
 					: `\`${server.id}\` has no HBA \`${name}\`.`,
-			remedy: `Name one of its interfaces with \`kind: hba\`: ${hbas.map(({port}) => port).join(', ') || 'it has none'}.`,
+			remedy: `Name one of its interfaces with \`kind: hba\`: ${portsText(hbas)}.`,
 		});
 	}
 	return end ?? null;
@@ -146,7 +162,5 @@ export function addressedEnds({id, ports}: DraftServer, {hbas = false} = {}): re
 		);
 }
 
-function addressed(server: DraftServer): string {
-	const names = addressedEnds(server).map(({port}) => port);
-	return names.length === 0 ? 'it has none' : names.join(', ');
-}
+const portsText = (ends: readonly StackEnd[]): string =>
+	ends.map(({port}) => port).join(', ') || 'it has none';

@@ -17,7 +17,9 @@ import {reliabilityOf} from './reliability.ts';
 
 type Parts = Pick<Network, 'sites' | 'devices' | 'cables' | 'overlays' | 'power'>;
 
-type Draft = Omit<FailureDomain, 'reliability'>;
+type Members = 'devices' | 'cables' | 'overlays';
+
+type Draft = Omit<FailureDomain, 'reliability' | Members> & Partial<Pick<FailureDomain, Members>>;
 
 export function compileFailureDomains(
 	compilation: Compilation,
@@ -32,13 +34,19 @@ export function compileFailureDomains(
 			.map(device => providerDomain(device, cables)),
 		...sites
 			.map(site => siteDomain(site, devices, cables))
-			.filter(({devices: inside}) => inside.length > 0),
+			.filter(({devices: inside = []}) => inside.length > 0),
 		...overlays.flatMap(overlay => hubDomain(overlay)),
 		...stacks(devices),
 		...sharedRisks(compilation),
 		...power.map(feed => feedDomain(feed, power)),
 	];
-	return domains.map(domain => ({...domain, reliability: reliabilityOf(compilation, domain.id)}));
+	return domains.map(domain => ({
+		devices: [],
+		cables: [],
+		overlays: [],
+		...domain,
+		reliability: reliabilityOf(compilation, domain.id),
+	}));
 }
 
 function isProvider({spec}: Compilation, device: Device): boolean {
@@ -56,8 +64,6 @@ function deviceDomain(device: Device): Draft {
 		kind: 'device',
 		title: `${device.kind === 'server' && device.isFirewall ? 'firewall' : device.kind} ${device.id}`,
 		devices: [device.id],
-		cables: [],
-		overlays: [],
 	};
 }
 
@@ -66,9 +72,7 @@ function cableDomain(devices: readonly Device[], cable: Cable): Draft {
 		id: `${cable.kind}:${cable.id}`,
 		kind: 'cable',
 		title: `${cable.kind} ${cable.id}`,
-		devices: [],
 		cables: [cable.id, ...linesOnNic(devices, cable)],
-		overlays: [],
 	};
 }
 
@@ -79,7 +83,6 @@ function providerDomain(device: Device, cables: readonly Cable[]): Draft {
 		title: `the provider network ${device.id}`,
 		devices: [device.id],
 		cables: cablesAt(new Set([device.id]), cables),
-		overlays: [],
 	};
 }
 
@@ -91,7 +94,6 @@ function siteDomain(site: Site, devices: readonly Device[], cables: readonly Cab
 		title: `site ${site.id}`,
 		devices: inside,
 		cables: cablesAt(new Set(inside), cables),
-		overlays: [],
 	};
 }
 
@@ -106,8 +108,6 @@ function hubDomain(overlay: Overlay): readonly Draft[] {
 			id: `overlay-server:${overlay.id}`,
 			kind: 'overlay',
 			title: `${overlay.kind} server of ${overlay.id} on ${hub.device}`,
-			devices: [],
-			cables: [],
 			overlays: [overlay.id],
 		},
 	];
@@ -125,8 +125,6 @@ function stacks(devices: readonly Device[]): readonly Draft[] {
 		devices: members
 			.filter(({union}) => union?.kind === 'stack' && union.name === name)
 			.map(({id}) => id),
-		cables: [],
-		overlays: [],
 	}));
 }
 
@@ -136,8 +134,6 @@ function feedDomain({id, title, domain}: PowerFeed, power: readonly PowerFeed[])
 		kind: 'shared-risk',
 		title: title === id ? `power feed ${id}` : title,
 		devices: unpoweredBy({power}, [domain]),
-		cables: [],
-		overlays: [],
 	};
 }
 
@@ -166,7 +162,6 @@ function sharedRisks(compilation: Compilation): readonly Draft[] {
 			title: spec.title ?? name,
 			devices: failing,
 			cables: cut,
-			overlays: [],
 		};
 	});
 }

@@ -6,13 +6,16 @@ import {writtenDisks} from '../../design/storage.ts';
 import type {ClusterMember, Fencing} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-guests.ts';
 import {
-	isKnown,
-	isAlreadyReported,
-	entryAt,
-	reportMistake,
 	type Compilation,
+	entryAt,
+	isAlreadyReported,
+	isKnown,
+	reportKey,
+	reportMistake,
 } from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
+import {isMapping} from '../../../core/ranges.ts';
+import {listedNames} from './ends.ts';
 
 const PATH = ['stack', 'fencing'];
 
@@ -36,12 +39,11 @@ export function compileFencing(
 	checkStack(compilation, preset);
 	const isEnabled = spec['stonith-enabled'] !== false;
 	if (isEnabled && spec.agent === undefined) {
-		reportMistake(compilation, PATH, {
+		reportKey(compilation, PATH, {
 			code: 'fencing-without-device',
 			message:
 				'Pacemaker starts no guest while `stonith-enabled` is on and there is no fence device.',
 			remedy: 'Name an `agent`, or write `stonith-enabled: false`.',
-			part: 'key',
 		});
 	}
 	const agent = isEnabled ? (spec.agent ?? null) : null;
@@ -49,7 +51,12 @@ export function compileFencing(
 	const watchdogMs = ms(spec.SBD_WATCHDOG_TIMEOUT ?? WATCHDOG);
 	const assumed = spec['stonith-watchdog-timeout'];
 	const delay = spec.pcmk_delay_base;
-	checkMembers(compilation, delay, {key: 'pcmk_delay_base', members});
+	for (const node of listedNames({
+		names: isMapping(delay) ? delay : [],
+		path: [...PATH, 'pcmk_delay_base'],
+	})) {
+		isKnown(compilation, {...node, what: 'a node', candidates: members.map(({device}) => device)});
+	}
 	return {
 		agent,
 		devices: members.map(({device: member}) => {
@@ -77,19 +84,17 @@ function diskOf(compilation: Compilation, {agent, disk}: Spec): Fencing['disk'] 
 
 function checkStack(compilation: Compilation, preset: string): void {
 	if (hasHaManager(preset)) {
-		reportMistake(compilation, PATH, {
+		reportKey(compilation, PATH, {
 			code: 'fencing-of-another-stack',
 			message: 'Proxmox VE has no Pacemaker: its nodes are fenced by their own watchdogs.',
 			remedy: 'Leave `fencing` out.',
-			part: 'key',
 		});
 	}
 	if (compilation.spec.stack.haFencing !== undefined) {
-		reportMistake(compilation, ['stack', 'haFencing'], {
+		reportKey(compilation, ['stack', 'haFencing'], {
 			code: 'fencing-twice',
 			message: '`fencing` already defines how nodes are fenced.',
 			remedy: 'Leave `haFencing` out.',
-			part: 'key',
 		});
 	}
 }
@@ -152,20 +157,4 @@ function switchOf(
 		candidates: [...devices.keys()],
 	});
 	return name;
-}
-
-function checkMembers(
-	compilation: Compilation,
-	mapping: string | Readonly<Record<string, string>> | undefined,
-	{key, members}: {readonly key: string; readonly members: readonly ClusterMember[]},
-): void {
-	for (const name of typeof mapping === 'object' ? Object.keys(mapping) : []) {
-		isKnown(compilation, {
-			name,
-			path: [...PATH, key, name],
-			what: 'a node',
-			part: 'key',
-			candidates: members.map(({device}) => device),
-		});
-	}
 }

@@ -7,6 +7,7 @@ import {neighbourKinds} from './address-plan.ts';
 import {writtenSubnet} from './addresses.ts';
 import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
+import {draftServers} from './drafts.ts';
 
 type Owners = ReadonlyMap<string, DraftServer>;
 
@@ -15,7 +16,7 @@ export function compileGateways(
 	devices: DraftDevices,
 	segments: readonly Segment[],
 ): void {
-	const servers = [...devices.values()].filter(device => device.kind === 'server');
+	const servers = draftServers(devices);
 	const owners: Owners = new Map(
 		servers.flatMap(server => addressesOf(server).map(({address}) => [address, server] as const)),
 	);

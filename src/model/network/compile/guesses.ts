@@ -33,9 +33,7 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 	const cableIds = (isGuessed: (cable: Cable) => boolean) =>
 		cables.filter(isGuessed).map(({id}) => id);
 	const pairedWithout = (key: 'initDelay' | 'reloadTimer') =>
-		Object.entries(spec.switches ?? {})
-			.filter(([, written]) => written.mlag !== undefined && written[key] === undefined)
-			.map(([name]) => name);
+		namesWhere(spec.switches, written => written.mlag !== undefined && written[key] === undefined);
 	return {
 		stated: (spec.assumptions ?? []).filter(assumption => typeof assumption !== 'string'),
 		'switch-buffer': cableIds(cable => !states(cable, 'queue')),
@@ -43,27 +41,26 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 		'line-delay': cableIds(
 			cable => isLine(cable) && (isOpen('line-delay', cable) || !states(cable, 'oneWayDelay')),
 		),
-		'tunnel-delay': Object.entries(spec.overlays ?? {})
-			.filter(([, {addedRtt}]) => addedRtt === undefined)
-			.map(([name]) => name),
-		'tunnel-rate': Object.entries(spec.overlays ?? {})
-			.filter(([, {rate}]) => rate === undefined)
-			.map(([name]) => name),
-		'direct-path': Object.entries(spec.overlays ?? {})
-			.filter(([, overlay]) => !('relayDelay' in overlay))
-			.map(([name]) => name),
+		'tunnel-delay': namesWhere(spec.overlays, ({addedRtt}) => addedRtt === undefined),
+		'tunnel-rate': namesWhere(spec.overlays, ({rate}) => rate === undefined),
+		'direct-path': namesWhere(spec.overlays, overlay => !('relayDelay' in overlay)),
 		'mlag-init-delay': pairedWithout('initDelay'),
 		'mlag-reload-timer': pairedWithout('reloadTimer'),
 		'cable-rate': cableIds(
 			cable =>
 				isOpen('cable-rate', cable) || (!states(cable, 'rate') && isUnverified(cable, 'rateBps')),
 		),
-		takeover: Object.entries(spec.arrays ?? {})
-			.filter(
-				([, {takeover, mirror, controllers}]) =>
-					(takeover === undefined && Object.keys(controllers).length > 1) ||
-					(mirror !== undefined && mirror.takeover === undefined),
-			)
-			.map(([name]) => name),
+		takeover: namesWhere(
+			spec.arrays,
+			({takeover, mirror, controllers}) =>
+				(takeover === undefined && Object.keys(controllers).length > 1) ||
+				(mirror !== undefined && mirror.takeover === undefined),
+		),
 	};
 }
+
+const namesWhere = <Entry>(
+	entries: Readonly<Record<string, Entry>> | undefined,
+	holds: (entry: Entry) => boolean,
+): readonly string[] =>
+	Object.entries(entries ?? {}).flatMap(([name, entry]) => (holds(entry) ? name : []));

@@ -32,9 +32,7 @@ export function compileGuestMachine(
 			remedy: '`server` names the host, and `machine` the guest’s own entry under `servers`.',
 		});
 	}
-	return (
-		resolveServers(compilation, devices, {names: [machine], path, form: 'single'})[0]?.id ?? null
-	);
+	return resolveServers(compilation, devices, {names: machine, path})[0]?.id ?? null;
 }
 
 /** The server, and all that it runs inside. */

@@ -6,8 +6,10 @@ import {parseDurationMs} from '../../../core/units.ts';
 import type {ServiceSpec} from '../../design/design.types.ts';
 import type {PortRef} from '../network.types.ts';
 import type {GuestGateway, GuestUsers} from '../workload.types.ts';
-import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isKnown, reportMistake} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
+import {portOn} from '../interface-choice.ts';
+import {draftServers} from './drafts.ts';
 
 type Written = {
 	readonly spec: ServiceSpec;
@@ -56,12 +58,7 @@ function portAt(
 		return null;
 	}
 	const {network} = spec;
-	const name =
-		network === undefined
-			? ownNetworkOf(server)
-			: typeof network === 'string'
-				? network
-				: entryAt(network, host);
+	const name = network === undefined ? ownNetworkOf(server) : portOn(network, host);
 	const port = server.ports.find(port => port.name === name || port.overlay === name);
 	if (port !== undefined) {
 		return {device: host, port: port.name};
@@ -94,7 +91,7 @@ function gatewayOf(
 		return null;
 	}
 	const addresses = Object.keys(compilation.spec.addresses ?? {});
-	const servers = [...devices.values()].filter(({kind}) => kind === 'server').map(({id}) => id);
+	const servers = draftServers(devices).map(({id}) => id);
 	const server = servers.find(id => id === gateway);
 	if (server !== undefined) {
 		return {kind: 'server', device: server};

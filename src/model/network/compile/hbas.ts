@@ -2,7 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {PortRef, Segment} from '../network.types.ts';
 import {portKey} from '../queries/lookup.ts';
-import {entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, reportKey} from './compilation.ts';
 import type {DraftDevices, DraftPort} from './draft.types.ts';
 
 const IP_KEYS = ['address', 'moreAddresses', 'gateway', 'mtu'] as const;
@@ -43,20 +43,18 @@ const interfacesOf = ({spec}: Compilation, device: string) =>
 function checkKeys(compilation: Compilation, {ref, port}: Hba): void {
 	const interfaces = interfacesOf(compilation, ref.device);
 	for (const key of IP_KEYS.filter(ipKey => interfaces[ref.port]?.[ipKey] !== undefined)) {
-		reportMistake(compilation, [...port.path, key], {
+		reportKey(compilation, [...port.path, key], {
 			code: 'key-out-of-place',
 			message: `An HBA carries no IP, so it has no \`${key}\`.`,
 			remedy: 'Remove it. For iSCSI or NVMe/TCP, remove `kind: hba` instead.',
-			part: 'key',
 		});
 	}
 	for (const [name, {kind, ports = [], of}] of Object.entries(interfaces)) {
 		if (of === ref.port || ports.includes(ref.port)) {
-			reportMistake(compilation, [...port.path.slice(0, -1), name], {
+			reportKey(compilation, [...port.path.slice(0, -1), name], {
 				code: 'hba-in-interface',
 				message: `The HBA \`${ref.port}\` cannot be part of the ${kind ?? 'interface'} \`${name}\`.`,
 				remedy: 'List each HBA under the disk’s `over`: multipath joins them.',
-				part: 'key',
 			});
 		}
 	}
@@ -72,11 +70,10 @@ function checkFabric(
 		return written !== undefined && written.kind !== 'hba';
 	});
 	if (nic !== undefined) {
-		reportMistake(compilation, port.path, {
+		reportKey(compilation, port.path, {
 			code: 'hba-on-ethernet',
 			message: `The HBA \`${portKey(ref)}\` is connected to the Ethernet interface \`${portKey(nic)}\`.`,
 			remedy: 'Cable HBAs only to each other, directly or through switches of their own.',
-			part: 'key',
 		});
 	}
 }

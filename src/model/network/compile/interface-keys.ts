@@ -4,7 +4,7 @@
  */
 import type {DocumentPath} from '../../../core/places.ts';
 import type {InterfaceSpec} from '../../design/design.types.ts';
-import {reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, reportKey} from './compilation.ts';
 
 type Kind = NonNullable<InterfaceSpec['kind']>;
 type Key = keyof InterfaceSpec;
@@ -47,21 +47,19 @@ export function checkInterfaceKeys(
 	);
 	for (const key of stray) {
 		const kinds = KIND_NAMES.filter(other => ownKeys(other).includes(key));
-		reportMistake(compilation, [...path, key], {
+		reportKey(compilation, [...path, key], {
 			code: 'key-out-of-place',
 			message: `A ${kind} has no \`${key}\`.`,
 			remedy: `Remove it, or set ${kinds.map(other => `\`kind: ${other}\``).join(' or ')}.`,
-			part: 'key',
 		});
 	}
 	const missing = KINDS[kind].required.filter(key => spec[key] === undefined);
 	for (const key of missing) {
-		reportMistake(compilation, path, {
+		reportKey(compilation, path, {
 			code: 'missing-key',
 			message: `The ${kind} \`${String(path.at(-1))}\` lacks \`${key}\`.`,
 			remedy: `Add \`${key}\`.`,
 			word: key,
-			part: 'key',
 		});
 	}
 	return stray.length === 0 && missing.length === 0;

@@ -8,11 +8,12 @@ import {ASSUMPTIONS} from '../assumptions.ts';
 import type {PortVlans} from '../layer2.types.ts';
 import type {Cable, Impairment, PortRef} from '../network.types.ts';
 import {isServerQueue} from '../queries/server-queue.ts';
-import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, isKnown, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevice, DraftDevices, DraftPort} from './draft.types.ts';
 import {compilePortVlans} from './stacks.ts';
 import {checkImpairment, checkQueue, defaultImpairment, withWritten} from './impairment.ts';
 import {cableParts, lengthMs, oneWayMsOf, uplinkParts} from './medium-delay.ts';
+import {isInterfaceOf, newPort, portNamed} from './drafts.ts';
 
 type End = {readonly device: DraftDevice; readonly port: DraftPort};
 
@@ -75,11 +76,10 @@ function compileUplink({compilation, devices}: Plug, name: string, spec: UplinkS
 	const providers = compilation.spec.providers ?? {};
 	const id = cableId(name);
 	if (entryAt(compilation.spec.cables, name) !== undefined) {
-		reportMistake(compilation, path, {
+		reportKey(compilation, path, {
 			code: 'duplicate-name',
 			message: `\`${name}\` is already the name of a cable.`,
 			remedy: 'Give the uplink a name of its own.',
-			part: 'key',
 		});
 	}
 	const a = plugIn(compilation, devices, {
@@ -185,7 +185,7 @@ function plugIn(
 	const deviceName = dot === -1 ? end : end.slice(0, dot);
 	const candidates = [...devices.values()]
 		.filter(({kind}) => kind !== 'router')
-		.map(device => String(device.id));
+		.map(device => device.id);
 	const what = 'a server or switch';
 	const device = devices.get(deviceName);
 	if (!isKnown(compilation, {name: deviceName, path, what, candidates}) || device === undefined) {
@@ -217,17 +217,9 @@ function plugIn(
 		return null;
 	}
 	const name = end.slice(dot + 1);
-	if (
-		!isKnown(compilation, {
-			name,
-			path,
-			what: `an interface of \`${deviceName}\``,
-			candidates: interfaces,
-		})
-	) {
-		return null;
-	}
-	return serverEnd(compilation, device, {name, path, id});
+	return isInterfaceOf(compilation, device, {name, path})
+		? serverEnd(compilation, device, {name, path, id})
+		: null;
 }
 
 function serverEnd(
@@ -235,7 +227,7 @@ function serverEnd(
 	device: DraftDevice,
 	{name, path, id}: {name: string; path: DocumentPath; id: CableId},
 ): End | null {
-	const port = device.ports.find(candidate => candidate.name === name);
+	const port = portNamed(device, name);
 	if (port === undefined) {
 		return null;
 	}
@@ -278,17 +270,7 @@ type NewPort = {
 };
 
 function addPort(device: DraftDevice, mtuBytes: number, {path, id, vlans}: NewPort): DraftPort {
-	const port: DraftPort = {
-		name: `p${device.ports.length + 1}`,
-		mtuBytes,
-		addresses: [],
-		gateway: null,
-		cable: id,
-		overlay: null,
-		over: null,
-		vlans,
-		path,
-	};
+	const port = newPort({name: `p${device.ports.length + 1}`, mtuBytes, cable: id, vlans, path});
 	device.ports.push(port);
 	return port;
 }

@@ -4,15 +4,16 @@ import type {ResolvedName} from '../network.types.ts';
 import {parseAddress} from '../subnet.ts';
 import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
+import {draftServers} from './drafts.ts';
 
 export function compileNames(
 	compilation: Compilation,
 	devices: DraftDevices,
 ): readonly ResolvedName[] {
-	const servers = [...devices.values()].filter(({kind}) => kind === 'server').map(({id}) => id);
-	const candidates = servers.map(String);
+	const servers = draftServers(devices).map(({id}) => id);
+
 	const isServer = (name: string, path: DocumentPath): boolean =>
-		isKnown(compilation, {name, path, what: 'a server', candidates, part: 'key'});
+		isKnown(compilation, {name, path, what: 'a server', candidates: servers, part: 'key'});
 	return Object.entries(compilation.spec.hosts ?? {}).flatMap(([name, {address, except = {}}]) => {
 		const path = ['hosts', name];
 		const everywhere = canonical(compilation, address, [...path, 'address']);

@@ -4,17 +4,16 @@
  */
 import {groupBy} from '../../../core/group-by.ts';
 import {PROVIDER_PRESETS, type ProviderPreset} from '../../design/presets/providers.ts';
-import type {Cable, PortRef} from '../network.types.ts';
+import type {Cable} from '../network.types.ts';
 import type {Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
+import {draftPortAt} from './drafts.ts';
 
 export function separateOddTags(
 	{spec}: Compilation,
 	devices: DraftDevices,
 	cables: readonly Cable[],
 ): void {
-	const portAt = ({device, port}: PortRef) =>
-		devices.get(device)?.ports.find(({name}) => name === port);
 	for (const [name, provider] of Object.entries(spec.providers ?? {})) {
 		const preset: ProviderPreset = PROVIDER_PRESETS[provider.preset];
 		if (devices.get(name)?.kind !== 'switch' || preset.hasTagPerServer === true) {
@@ -23,7 +22,7 @@ export function separateOddTags(
 		const tagged = cables
 			.filter(({b}) => b.device === name)
 			.flatMap(({a, b}) => {
-				const [over, port] = [portAt(a)?.over, portAt(b)];
+				const [over, port] = [draftPortAt(devices, a)?.over, draftPortAt(devices, b)];
 				return over?.kind === 'vlan' && port ? {server: a.device, tag: over.tag, port} : [];
 			});
 		const usual = usualTags(tagged);

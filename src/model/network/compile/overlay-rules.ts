@@ -1,9 +1,10 @@
 /** Checks what a tunnel kind demands of its section and of its place in the servers. */
 import type {DocumentPath} from '../../../core/places.ts';
-import type {OverlaySpec} from '../../design/design.types.ts';
+import type {DesignSpec, OverlaySpec} from '../../design/design.types.ts';
 import type {AnyKind} from '../../overlays/index.ts';
 import type {OverlayMember} from '../network.types.ts';
-import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, isKnown, reportKey, reportMistake} from './compilation.ts';
+import {listedNames} from './ends.ts';
 
 export type RuledOverlay = {
 	readonly spec: OverlaySpec;
@@ -17,13 +18,13 @@ export function checkReferences(
 	{spec, rules, path}: RuledOverlay,
 	members: readonly string[],
 ): void {
-	for (const {name, path: inner, part} of rules.references?.(spec) ?? []) {
+	const addressed = listedNames({names: spec.addresses ?? {}, path: ['addresses']});
+	for (const named of [...addressed, ...(rules.references?.(spec) ?? [])]) {
 		isKnown(compilation, {
-			name,
-			path: [...path, ...inner],
+			...named,
+			path: [...path, ...named.path],
 			what: 'a member of this overlay',
 			candidates: members,
-			part,
 		});
 	}
 }
@@ -35,10 +36,7 @@ export function checkBridges(
 	members: readonly OverlayMember[],
 ): void {
 	for (const {device, port} of members) {
-		const interfaces = Object.entries(entryAt(compilation.spec.servers, device)?.interfaces ?? {});
-		const bridge = interfaces.find(
-			([, {kind, ports}]) => kind === 'bridge' && ports?.includes(port) === true,
-		);
+		const bridge = bridgeAbove(compilation.spec, device, port);
 		const software = bridge?.[1].implementation ?? 'linux-bridge';
 		if (rules.bridge === 'never' && bridge !== undefined) {
 			reportMistake(compilation, ['servers', device, 'interfaces', bridge[0], 'ports'], {
@@ -78,14 +76,19 @@ export function checkListening(
 		),
 	);
 	if (port !== null && clash !== undefined) {
-		reportMistake(compilation, path, {
+		reportKey(compilation, path, {
 			code: 'port-taken',
 			message: `Another overlay of \`${clash.device}\` already listens on ${clash.underlayAddress}, port ${port}.`,
 			remedy: `Give one of them another \`port\`${identifier !== null && takenAt(clash.underlayAddress).includes(identifier) ? ' or `vni`' : ''}.`,
-			part: 'key',
 		});
 	}
 	for (const {underlayAddress} of members) {
 		taken.set(`${underlayAddress} ${port}`, [...takenAt(underlayAddress), identifier]);
 	}
 }
+
+/** Returns the name and the keys of the server's bridge that has this port. */
+export const bridgeAbove = ({servers}: DesignSpec, server: string, port: string) =>
+	Object.entries(entryAt(servers, server)?.interfaces ?? {}).find(
+		([, {kind, ports}]) => kind === 'bridge' && ports?.includes(port) === true,
+	);

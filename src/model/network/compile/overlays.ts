@@ -11,15 +11,24 @@ import type {InterfaceAddress, Overlay, OverlayMember} from '../network.types.ts
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {hostAddress, writtenSubnet} from './addresses.ts';
 import {
-	isKnown,
-	isAlreadyReported,
-	entryAt,
-	reportMistake,
 	type Compilation,
+	entryAt,
+	isAlreadyReported,
+	reportKey,
+	reportMistake,
 } from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {checkRate} from './impairment.ts';
-import {checkBridges, checkListening, checkReferences, type TakenPorts} from './overlay-rules.ts';
+import {
+	bridgeAbove,
+	checkBridges,
+	checkListening,
+	checkReferences,
+	type TakenPorts,
+} from './overlay-rules.ts';
+import {portOn} from '../interface-choice.ts';
+import {isInterfaceOf, newPort, portNamed} from './drafts.ts';
+import {resolveListed} from './ends.ts';
 
 /** Adds one port to each member. An overlay may run over one that stands before it in the file. */
 export function compileOverlays(
@@ -60,22 +69,24 @@ function compileOverlay(
 ): Overlay | null {
 	const path = ['overlays', name];
 	const rules = overlayKindOf(spec);
-	const servers = memberServers(compilation, devices, {named: rules.members(spec), path});
+	const servers = resolveListed(
+		compilation,
+		devices,
+		rules.members(spec).map(member => ({...member, path: [...path, ...member.path]})),
+	);
 	if (!checkSubnet(compilation, spec, path)) {
 		return null;
 	}
 	const ruled = {spec, rules, path};
-	checkStrayAddresses(compilation, spec, {path, members: servers});
+
 	checkReferences(
 		compilation,
 		ruled,
-		servers.map(({server}) => String(server.id)),
+		servers.map(({server}) => server.id),
 	);
 	const portName = spec.device ?? freePortName(rules.portPrefix, servers);
 	const mtuBytes = spec.mtu ?? defaultMtuBytes(spec, servers);
-	const underlays = servers.flatMap(
-		({server}) => portNamed(server, underlayName(spec, server)) ?? [],
-	);
+	const underlays = servers.flatMap(({server}) => underlayOf(spec, server) ?? []);
 	const members = servers.flatMap(
 		server =>
 			joinMember(compilation, server, {name, spec, taken, path, portName, mtuBytes, underlays}) ??
@@ -111,26 +122,24 @@ function compileOverlay(
 function defaultMtuBytes(spec: OverlaySpec, members: readonly MemberServer[]): number {
 	const {innerMtuBytesDefault, innerMtuBytesOverIpv6 = innerMtuBytesDefault} = overlayKindOf(spec);
 	const isOverIpv6 = members.some(
-		({server}) => portNamed(server, underlayName(spec, server))?.addresses[0]?.family === 6,
+		({server}) => underlayOf(spec, server)?.addresses[0]?.family === 6,
 	);
 	return isOverIpv6 ? innerMtuBytesOverIpv6 : innerMtuBytesDefault;
 }
 
-const underlayName = ({underlay}: OverlaySpec, {id}: DraftServer): string | undefined =>
-	typeof underlay === 'string' ? underlay : entryAt(underlay, id);
-
-const portNamed = (server: DraftServer, named: string | undefined): DraftPort | undefined =>
-	named === undefined ? publicPort(server) : server.ports.find(({name}) => name === named);
+const underlayOf = ({underlay}: OverlaySpec, server: DraftServer): DraftPort | undefined => {
+	const name = portOn(underlay, server.id);
+	return name === undefined ? publicPort(server) : portNamed(server, name);
+};
 
 function checkSubnet(compilation: Compilation, spec: OverlaySpec, path: DocumentPath): boolean {
 	if (spec.subnet === undefined) {
 		const isNumbered = Object.keys(spec.addresses ?? {}).length > 0;
 		if (isNumbered) {
-			reportMistake(compilation, [...path, 'addresses'], {
+			reportKey(compilation, [...path, 'addresses'], {
 				code: 'subnet-missing',
 				message: 'The overlay has addresses, but no subnet.',
 				remedy: 'Add `subnet`, such as `10.1.0.0/24`.',
-				part: 'key',
 			});
 		}
 		return !isNumbered;
@@ -139,51 +148,6 @@ function checkSubnet(compilation: Compilation, spec: OverlaySpec, path: Document
 }
 
 type MemberServer = {readonly server: DraftServer; readonly role: NamedMember['role']};
-
-function memberServers(
-	compilation: Compilation,
-	devices: DraftDevices,
-	{named, path}: {named: readonly NamedMember[]; path: DocumentPath},
-): readonly MemberServer[] {
-	const candidates = [...devices.values()]
-		.filter(device => device.kind === 'server')
-		.map(device => String(device.id));
-	const seen = new Set<string>();
-	return named.flatMap(({name, role, path: inner}) => {
-		const where = [...path, ...inner];
-		if (!isKnown(compilation, {name, path: where, what: 'a server', candidates})) {
-			return [];
-		}
-		if (seen.has(name)) {
-			reportMistake(compilation, where, {
-				code: 'duplicate-member',
-				message: `\`${name}\` is named twice.`,
-				remedy: 'A server is one end of an overlay once.',
-			});
-			return [];
-		}
-		seen.add(name);
-		const server = devices.get(name);
-		return server?.kind === 'server' ? [{server, role}] : [];
-	});
-}
-
-function checkStrayAddresses(
-	compilation: Compilation,
-	spec: OverlaySpec,
-	{path, members}: {path: DocumentPath; members: readonly MemberServer[]},
-): void {
-	const names = members.map(({server}) => String(server.id));
-	for (const name of Object.keys(spec.addresses ?? {})) {
-		isKnown(compilation, {
-			name,
-			path: [...path, 'addresses', name],
-			what: 'a member of this overlay',
-			candidates: names,
-			part: 'key',
-		});
-	}
-}
 
 type Joining = Named & {
 	readonly path: DocumentPath;
@@ -246,37 +210,31 @@ function tunnelPort(
 	address: InterfaceAddress | null,
 	{name, path, portName, mtuBytes}: Joining,
 ): DraftPort {
-	return {
+	return newPort({
 		name: portName,
 		mtuBytes,
 		addresses: address === null ? [] : [address],
-		gateway: null,
-		cable: null,
 		overlay: overlayId(name),
-		over: null,
-		vlans: null,
 		path: [...path, 'addresses', device],
-	};
+	});
 }
 
 /** Whether a tunnel's port has no address because it is in a bridge. */
 function isUnnumbered({spec}: Compilation, device: DeviceId, joining: Joining): boolean {
-	const interfaces = Object.values(entryAt(spec.servers, device)?.interfaces ?? {});
-	const isBridged = interfaces.some(
-		({kind, ports}) => kind === 'bridge' && ports?.includes(joining.portName) === true,
+	return (
+		bridgeAbove(spec, device, joining.portName) !== undefined &&
+		entryAt(joining.spec.addresses, device) === undefined
 	);
-	return isBridged && entryAt(joining.spec.addresses, device) === undefined;
 }
 
 function innerAddress(compilation: Compilation, device: DeviceId, {spec, path}: Joining) {
 	const written = entryAt(spec.addresses, device);
 	if (written === undefined || spec.subnet === undefined) {
 		const part = spec.addresses === undefined ? [] : ['addresses'];
-		reportMistake(compilation, [...path, ...part], {
+		reportKey(compilation, [...path, ...part], {
 			code: 'address-missing',
 			message: `\`${device}\` has no address in the overlay.`,
 			remedy: `Add \`${device}\` to \`addresses\`${spec.subnet === undefined ? '' : ` with an address of ${spec.subnet}`}, or put its interface into a bridge.`,
-			part: 'key',
 		});
 		return null;
 	}
@@ -299,20 +257,12 @@ function underlayPort(
 	server: DraftServer,
 	{spec, path}: Joining,
 ): DraftPort | null {
-	const named = underlayName(spec, server);
-	const where = [
-		...path,
-		'underlay',
-		...(typeof spec.underlay === 'object' ? [String(server.id)] : []),
-	];
-	if (named !== undefined) {
-		const candidates = server.ports.map(port => port.name);
-		const what = `an interface of \`${server.id}\``;
-		if (!isKnown(compilation, {name: named, path: where, what, candidates})) {
-			return null;
-		}
+	const named = portOn(spec.underlay, server.id);
+	const where = [...path, 'underlay', ...(typeof spec.underlay === 'object' ? [server.id] : [])];
+	if (named !== undefined && !isInterfaceOf(compilation, server, {name: named, path: where})) {
+		return null;
 	}
-	const port = portNamed(server, named);
+	const port = underlayOf(spec, server);
 	if (port?.addresses[0] === undefined) {
 		if (isAlreadyReported(compilation, ['servers', server.id, 'interfaces'])) {
 			return null;

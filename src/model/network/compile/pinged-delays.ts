@@ -6,6 +6,7 @@ import {fittedDelaysMs} from '../delays/fit.ts';
 import type {Cable, Impairment, Network} from '../network.types.ts';
 import {overlaysOn} from '../queries/figures.ts';
 import type {Path} from '../queries/path.types.ts';
+import {roundTripMsOf} from './distances.ts';
 
 export type PingedPaths = {readonly ping: Ping; readonly paths: readonly Path[]};
 
@@ -52,9 +53,7 @@ const crossedBy = (network: Network, path: Path): readonly string[] => [
 /** Returns the network with its delays fitted to these pings. `settled` has the parts that earlier pings fitted, which change only as a last resort. */
 function fitted(network: Network, pings: readonly PingedPaths[], settled: ReadonlySet<string>) {
 	const roundTripsMs = new Map<string, number>([
-		...network.cables.map(
-			({id, impairment: {aToB, bToA}}) => [id, aToB.oneWayDelayMs + bToA.oneWayDelayMs] as const,
-		),
+		...network.cables.map(cable => [cable.id, roundTripMsOf(cable)] as const),
 		...network.overlays.map(
 			({id, addedRttMs, relayDelayMs}) => [tunnelName(id), addedRttMs + 2 * relayDelayMs] as const,
 		),

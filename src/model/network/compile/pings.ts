@@ -9,7 +9,7 @@ import type {Ping, PingSetAside} from '../delays/delays.types.ts';
 import {crossedBy, pathsBetween, pingedPath, serversIn} from '../delays/ping-paths.ts';
 import {makeUpOf, peculiaritiesOf, pingOn} from '../delays/pinged.ts';
 import type {Network, PortRef} from '../network.types.ts';
-import {portOf, serversOf} from '../queries/lookup.ts';
+import {hasPort, portOf, serversOf} from '../queries/lookup.ts';
 import type {Path} from '../queries/path.types.ts';
 import {subnetOf} from '../subnet.ts';
 import {isKnown, reportMistake, type Compilation} from './compilation.ts';
@@ -181,9 +181,7 @@ function moveOf(
 /** Whether two servers' ports serve the same corosync link. Other ports have to share their name or their subnet. */
 function areOnOneNetwork(network: Network, port: PortRef, other: PortRef): boolean {
 	const [ring, otherRing] = [port, other].map(ref =>
-		network.cluster?.rings.find(({addresses}) =>
-			addresses.some(({device, port}) => device === ref.device && port === ref.port),
-		),
+		network.cluster?.rings.find(({addresses}) => hasPort(addresses, ref)),
 	);
 	if (ring !== undefined && otherRing !== undefined) {
 		return ring === otherRing;
@@ -197,7 +195,7 @@ const namesOf = ({between: [first = '', second = '']}: PingSpec) => [first, seco
 /** Returns the path that the ping took, or reports why there is none. */
 function reportedPath(compilation: Compilation, network: Network, {spec, path}: Entry) {
 	const servers = serversOf(network);
-	const candidates = [...servers, ...network.sites].map(({id}) => String(id));
+	const candidates = [...servers, ...network.sites].map(({id}) => id);
 	const areKnown = spec.between.map((name, index) =>
 		isKnown(compilation, {
 			name,

@@ -26,7 +26,12 @@ export function placesOf(
 	const {spec, path, server, members} = placed;
 	const priorities = Array.isArray(spec.group) ? undefined : spec.group;
 	const {failback = priorities !== undefined} = spec;
-	const ruleNodes = spec.group === undefined ? members : namedIn(compilation, devices, placed);
+	const ruleNodes =
+		spec.group === undefined
+			? members
+			: resolveServers(compilation, devices, {names: spec.group, path: [...path, 'group']}).map(
+					({id}) => id,
+				);
 	const group = groupOf(placed, ruleNodes);
 	// In a list without priorities, a guest that returns prefers its own server to the others.
 	const home = priorities === undefined && failback ? server : null;
@@ -55,19 +60,6 @@ function nodeRuleOf(
 		return 'ranked';
 	}
 	return isSubset(ruleNodes, members) ? 'none' : 'flat';
-}
-
-function namedIn(
-	compilation: Compilation,
-	devices: DraftDevices,
-	{spec: {group = []}, path}: Placed,
-): readonly DeviceId[] {
-	const isList = Array.isArray(group);
-	return resolveServers(compilation, devices, {
-		names: isList ? group : Object.keys(group),
-		path: [...path, 'group'],
-		form: isList ? 'list' : 'keys',
-	}).map(({id}) => id);
 }
 
 /** Returns the nodes that may run a guest. Its own server is always among them. */

@@ -4,19 +4,19 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import type {Network, PowerFeed} from '../network.types.ts';
 import {feedsOf} from '../queries/power.ts';
-import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, isKnown, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevice, DraftDevices} from './draft.types.ts';
+import {listedNames} from './ends.ts';
 
 export function compilePower(compilation: Compilation, drafts: DraftDevices): readonly PowerFeed[] {
 	const devices = [...drafts.values()];
 	const supplies = new Map(devices.map(device => [device, suppliesOf(compilation, device)]));
 	return Object.entries(compilation.spec.power ?? {}).map(([name, feed]) => {
 		if (entryAt(compilation.spec.sharedRisks, name) !== undefined) {
-			reportMistake(compilation, ['power', name], {
+			reportKey(compilation, ['power', name], {
 				code: 'duplicate-name',
 				message: `\`${name}\` is already the name of a shared risk.`,
 				remedy: 'A power feed is a shared risk by itself: remove the entry under `sharedRisks`.',
-				part: 'key',
 			});
 		}
 		const plugged = devices.filter(device => supplies.get(device)?.includes(name) === true);
@@ -46,14 +46,9 @@ function suppliesOf(compilation: Compilation, device: DraftDevice): readonly str
 		});
 		return [];
 	}
-	return names.filter((name, index) =>
-		isKnown(compilation, {
-			name,
-			path: typeof written === 'string' ? path : [...path, index],
-			what: 'a power feed',
-			candidates,
-		}),
-	);
+	return listedNames({names: written, path})
+		.filter(feed => isKnown(compilation, {...feed, what: 'a power feed', candidates}))
+		.map(({name}) => name);
 }
 
 /** A device that was forgotten would silently survive the loss of every feed. Sites without any feed are left out on purpose. */

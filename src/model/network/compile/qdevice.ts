@@ -6,6 +6,7 @@ import {isKnown, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {isOn} from './flag.ts';
 import {publicPort} from './overlays.ts';
+import {draftServers} from './drafts.ts';
 
 type QuorumSpec = NonNullable<NonNullable<StackSpec['corosync']>['quorum']>;
 type DeviceSpec = NonNullable<QuorumSpec['device']>;
@@ -55,17 +56,14 @@ function arbiter(
 	devices: DraftDevices,
 	name: string,
 ): DraftServer | null {
-	const arbiters = [...devices.values()].filter(
-		device => device.kind === 'server' && device.role === 'arbiter',
-	);
-	const known = isKnown(compilation, {
+	const arbiters = draftServers(devices).filter(({role}) => role === 'arbiter');
+	isKnown(compilation, {
 		name,
 		path: [...PATH, 'net', 'host'],
 		what: 'an arbiter (a server with `role: arbiter`)',
-		candidates: arbiters.map(device => String(device.id)),
+		candidates: arbiters.map(({id}) => id),
 	});
-	const host = devices.get(name);
-	return known && host?.kind === 'server' ? host : null;
+	return arbiters.find(({id}) => id === name) ?? null;
 }
 
 function arbiterAddress(

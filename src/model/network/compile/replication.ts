@@ -3,7 +3,7 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import type {ServiceSpec} from '../../design/design.types.ts';
 import type {Replication} from '../workload.types.ts';
-import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isAlreadyReported, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 import {resolveServers} from './ends.ts';
 
@@ -22,14 +22,13 @@ export function replicationOf(
 	}
 	const replicationPath = [...path, 'replication'];
 	if (storage !== 'local' && !isAlreadyReported(compilation, [...path, 'storage'])) {
-		reportMistake(compilation, replicationPath, {
+		reportKey(compilation, replicationPath, {
 			code: 'replicated-shared-disk',
 			message:
 				storage === 'none'
 					? 'The guest has no disk to replicate.'
 					: `The disk lies on \`${storage}\`, which other servers reach without a replica.`,
 			remedy: 'Leave `replication` out, or write `storage: local`.',
-			part: 'key',
 		});
 	}
 	// A range of guests shares one list, so it may name a guest's own server beside others.
@@ -51,7 +50,6 @@ export function replicationOf(
 	const targets = resolveServers(compilation, devices, {
 		names: replication.to,
 		path: [...replicationPath, 'to'],
-		form: 'list',
 	});
 	return {devices: targets.map(({id}) => id).filter(id => id !== server), everyMs};
 }

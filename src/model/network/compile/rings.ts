@@ -6,15 +6,11 @@ import type {DocumentPath} from '../../../core/places.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import type {ClusterMember, Ring} from '../cluster.types.ts';
 import {parseAddress} from '../subnet.ts';
-import {
-	isKnown,
-	isAlreadyReported,
-	entryAt,
-	reportMistake,
-	type Compilation,
-} from './compilation.ts';
+import {type Compilation, isAlreadyReported, isKnown, reportMistake} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {publicPort} from './overlays.ts';
+import {portOn} from '../interface-choice.ts';
+import {portOver} from './ends.ts';
 
 type LinkSpec = NonNullable<NonNullable<StackSpec['corosync']>['links']>[number];
 type RingAddress = Ring['addresses'][number];
@@ -60,9 +56,9 @@ function defaultRing(compilation: Compilation, servers: readonly DraftServer[]):
 		}
 		return addressOf(server.id, port);
 	});
-	const over = uniq(addresses.map(({port}) => port)).join('/');
+
 	checkFamilies(compilation, addresses, path);
-	return ring(compilation, {link: {over}, linkNumber: 0, path, addresses});
+	return ring(compilation, {link: {over: {}}, linkNumber: 0, path, addresses});
 }
 
 type WrittenRing = {
@@ -73,13 +69,13 @@ type WrittenRing = {
 };
 
 function ring(compilation: Compilation, parts: WrittenRing): Ring {
-	const {link, linkNumber, path, addresses} = parts;
+	const {link, linkNumber, addresses} = parts;
 	return {
 		linkNumber,
 		over:
 			typeof link.over === 'string' ? link.over : uniq(addresses.map(({port}) => port)).join('/'),
 		addresses,
-		multicastAddress: multicastAddress(compilation, {link, linkNumber, path, addresses}),
+		multicastAddress: multicastAddress(compilation, parts),
 		// corosync.conf(5): 5405, and one more for each further link.
 		udpPort: link.mcastport ?? 5405 + linkNumber,
 		// exec/totemconfig.c: the default is 1, and 0 counts as unset.
@@ -98,8 +94,8 @@ function ringAddress(
 	server: DraftServer,
 	{link, path}: {link: LinkSpec; path: DocumentPath},
 ): RingAddress | null {
-	const where = [...path, 'over', ...(typeof link.over === 'string' ? [] : [String(server.id)])];
-	const name = typeof link.over === 'string' ? link.over : entryAt(link.over, server.id);
+	const where = [...path, 'over', ...(typeof link.over === 'string' ? [] : [server.id])];
+	const name = portOn(link.over, server.id);
 	if (name === undefined) {
 		reportMistake(compilation, [...path, 'over'], {
 			code: 'ring-without-member',
@@ -109,9 +105,7 @@ function ringAddress(
 		return null;
 	}
 	const overlays = Object.keys(compilation.spec.overlays ?? {});
-	const port =
-		server.ports.find(candidate => candidate.overlay === name) ??
-		server.ports.find(candidate => candidate.name === name);
+	const port = portOver(server, name);
 	if (port === undefined) {
 		if (overlays.includes(name)) {
 			reportNoMember(compilation, where, {name, server});

@@ -1,7 +1,7 @@
 /** Makes the stand-in cables of a router VM fail with the cables of its node. */
 import type {FailureDomain, Network} from '../network.types.ts';
 import {plugsBelow} from '../queries/guest-network.ts';
-import {lookupOf, portKey} from '../queries/lookup.ts';
+import {masterOf} from '../queries/lookup.ts';
 import {restartsWithout, routerStandIns, type StandIn} from '../queries/stand-in-cables.ts';
 
 export function withRouterCables(network: Network): Network {
@@ -23,7 +23,7 @@ function isLostWith(network: Network, {guest, real}: StandIn, {cables}: FailureD
 	const bonded = real
 		.flatMap(({a, b}) => (a.device === guest.server ? a : b))
 		.flatMap(nic => {
-			const master = lookupOf(network).masters.get(portKey(nic));
+			const master = masterOf(network, nic);
 			return master?.over?.kind === 'bond' ? plugsBelow(network, {...nic, port: master.name}) : [];
 		})
 		.map(({cable}) => cable);

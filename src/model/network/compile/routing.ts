@@ -6,9 +6,10 @@ import {parseDurationMs} from '../../../core/units.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import {LOOPBACK, type Routing, type RoutingServer} from '../routing.types.ts';
 import {hostAddress} from './addresses.ts';
-import {isKnown, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isKnown, reportKey} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {resolveServers} from './ends.ts';
+import {newPort} from './drafts.ts';
 
 type RoutingSpec = NonNullable<StackSpec['routing']>;
 
@@ -30,9 +31,8 @@ export function compileRouting(compilation: Compilation, devices: DraftDevices):
 	}
 	checkTimers(compilation, spec);
 	const servers = resolveServers(compilation, devices, {
-		names: Object.keys(spec.addresses),
+		names: spec.addresses,
 		path: [...PATH, 'addresses'],
-		form: 'keys',
 	});
 	checkInterfaces(compilation, spec, servers);
 	return {
@@ -61,11 +61,10 @@ function checkTimers(compilation: Compilation, {protocol, ...spec}: RoutingSpec)
 	} as const;
 	for (const key of foreign[protocol]) {
 		if (spec[key] !== undefined) {
-			reportMistake(compilation, [...PATH, key], {
+			reportKey(compilation, [...PATH, key], {
 				code: 'key-out-of-place',
 				message: `\`${key}\` means nothing with \`protocol: ${protocol}\`.`,
 				remedy: 'Remove it, or choose the protocol that has it.',
-				part: 'key',
 			});
 		}
 	}
@@ -96,25 +95,21 @@ function joinServer(
 		return null;
 	}
 	if (nics.length === 0) {
-		reportMistake(compilation, path, {
+		reportKey(compilation, path, {
 			code: 'no-interface-for-routing',
 			message: `\`${server.id}\` has none of the interfaces that lead to the others.`,
 			remedy: 'Add one of its interfaces to `over`.',
-			part: 'key',
 		});
 		return null;
 	}
-	server.ports.push({
-		name: LOOPBACK,
-		// What leaves by a NIC has to fit there.
-		mtuBytes: Math.min(...nics.map(({mtuBytes}) => mtuBytes)),
-		addresses: [address],
-		gateway: null,
-		cable: null,
-		overlay: null,
-		over: null,
-		vlans: null,
-		path,
-	});
+	server.ports.push(
+		newPort({
+			name: LOOPBACK,
+			// What leaves by a NIC has to fit there.
+			mtuBytes: Math.min(...nics.map(({mtuBytes}) => mtuBytes)),
+			addresses: [address],
+			path,
+		}),
+	);
 	return {device: server.id, address: address.address, ports: nics.map(({name}) => name)};
 }

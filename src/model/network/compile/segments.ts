@@ -15,6 +15,7 @@ import {subnetOf} from '../subnet.ts';
 import {tagOutside} from '../vlan.ts';
 import type {DraftDevice, DraftPort, DraftSwitch} from './draft.types.ts';
 import {createUnion, type Union} from './union.ts';
+import {portNamed} from './drafts.ts';
 
 /** A finished device, or one that is still being compiled. */
 type AnyDevice = Device | DraftDevice;
@@ -114,7 +115,7 @@ function joinBridge(
 	tag: number,
 ): void {
 	for (const name of names) {
-		const port = device.ports.find(candidate => candidate.name === name);
+		const port = portNamed<AnyPort>(device, name);
 		const outside = port === undefined ? null : tagOutside(port.vlans, tag);
 		if (outside !== null && !hasVlanInterface(device, name, outside)) {
 			union.join(key, portPoint(device.id, name, outside));
@@ -213,10 +214,7 @@ function segmentId({ports, switches, cables, overlays}: Group): string {
 function subnetsOf(devices: Devices, ports: readonly PortRef[]): readonly string[] {
 	const subnets = ports.flatMap(
 		({device, port}) =>
-			devices
-				.get(device)
-				?.ports.find(({name}) => name === port)
-				?.addresses.map(subnetOf) ?? [],
+			portNamed<AnyPort>(devices.get(device), port)?.addresses.map(subnetOf) ?? [],
 	);
 	return uniq(subnets);
 }

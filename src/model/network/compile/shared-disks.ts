@@ -11,7 +11,7 @@ import {
 	writtenDisks,
 } from '../../design/storage.ts';
 import type {DiskPath, SharedDisk, StackEnd} from '../workload.types.ts';
-import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isAlreadyReported, reportKey, reportMistake} from './compilation.ts';
 import {compilePaths} from './disk-paths.ts';
 import type {DraftDevices} from './draft.types.ts';
 
@@ -98,11 +98,10 @@ function sessionOf(compilation: Compilation, kind: DiskKind, written: Written): 
 		return {initiator, ...multipathSession(compilation, written)};
 	}
 	if (spec.multipath !== undefined && paths.length === 1 && !isAlreadyReported(compilation, path)) {
-		reportMistake(compilation, [...path, 'multipath'], {
+		reportKey(compilation, [...path, 'multipath'], {
 			code: 'multipath-without-paths',
 			message: 'The disk has one path, which `multipath` has no use for.',
 			remedy: 'List the paths under `over`, or the controllers under `target`.',
-			part: 'key',
 		});
 	}
 	const replacementTimeoutMs =
@@ -134,11 +133,10 @@ function multipathSession(
 		});
 	}
 	if (spec.replacement_timeout !== undefined) {
-		reportMistake(compilation, [...path, 'replacement_timeout'], {
+		reportKey(compilation, [...path, 'replacement_timeout'], {
 			code: 'no-replacement-timeout',
 			message: 'With several paths multipathd overrides `replacement_timeout`.',
 			remedy: 'Write `multipath: {fast_io_fail_tmo: …}` instead.',
-			part: 'key',
 		});
 	}
 	const {
@@ -163,11 +161,10 @@ function replacementTimeout(compilation: Compilation, {spec, path}: Written): nu
 		return 1000 * (written ?? REPLACEMENT_TIMEOUT_S);
 	}
 	if (written !== undefined) {
-		reportMistake(compilation, [...path, 'replacement_timeout'], {
+		reportKey(compilation, [...path, 'replacement_timeout'], {
 			code: 'no-replacement-timeout',
 			message: 'libiscsi has no `replacement_timeout`: its requests wait forever.',
 			remedy: 'Leave it out, or let the initiator be `open-iscsi`.',
-			part: 'key',
 		});
 	}
 	return null;

@@ -5,9 +5,10 @@ import type {InterfaceSettings} from '../copied/settings.ts';
 import type {BondPort, PortStack, PortVlans} from '../layer2.types.ts';
 import {namesBelow} from '../queries/lookup.ts';
 import {DEFAULT_VLAN} from '../vlan.ts';
-import {isKnown, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, isKnown, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {checkInterfaceKeys} from './interface-keys.ts';
+import {draftServers, isInterfaceOf, portNamed} from './drafts.ts';
 
 /** IEEE 802.1D, 9.2.5 and table 17-2. */
 export const DEFAULT_BRIDGE_PRIORITY = 32_768;
@@ -22,11 +23,7 @@ type Part = {
 };
 
 export function compileStacks(compilation: Compilation, devices: DraftDevices): void {
-	for (const server of devices.values()) {
-		if (server.kind === 'server') {
-			stackServer(compilation, server);
-		}
-	}
+	draftServers(devices).forEach(server => stackServer(compilation, server));
 }
 
 /** `null`: every frame passes as it is. */
@@ -39,7 +36,7 @@ export function compilePortVlans(
 function stackServer(compilation: Compilation, server: DraftServer): void {
 	const parts = Object.entries(compilation.spec.servers[server.id]?.interfaces ?? {}).flatMap(
 		([name, spec]): Part[] => {
-			const port = server.ports.find(candidate => candidate.name === name);
+			const port = portNamed(server, name);
 			const path = ['servers', server.id, 'interfaces', name];
 			return port === undefined ? [] : [{server, port, spec, path}];
 		},
@@ -121,19 +118,14 @@ function isPort(
 	{server, path}: Part,
 	{name, at}: {name: string; at: DocumentPath},
 ): boolean {
-	return isKnown(compilation, {
-		name,
-		path: [...path, ...at],
-		what: `an interface of \`${server.id}\``,
-		candidates: server.ports.map(candidate => candidate.name),
-	});
+	return isInterfaceOf(compilation, server, {name, path: [...path, ...at]});
 }
 
 /** A port belongs to one bond or bridge, and has no address then. */
 function claimPorts(compilation: Compilation, part: Part, owners: Map<string, string>): void {
 	const {server, port, spec, path} = part;
 	for (const [index, name] of (spec.ports ?? []).entries()) {
-		const below = server.ports.find(candidate => candidate.name === name);
+		const below = portNamed(server, name);
 		const owner = owners.get(name);
 		if (owner !== undefined) {
 			reportMistake(compilation, [...path, 'ports', index], {
@@ -160,7 +152,7 @@ function nameVlans(compilation: Compilation, {server, port, spec, path}: Part): 
 			({of, tag}) => of === port.name && tag === DEFAULT_VLAN,
 		);
 	for (const [name, vlans] of Object.entries(spec.vlans ?? {})) {
-		const below = server.ports.find(candidate => candidate.name === name);
+		const below = portNamed(server, name);
 		const known = isKnown(compilation, {
 			name,
 			path: [...path, 'vlans', name],
@@ -181,17 +173,16 @@ function nameVlans(compilation: Compilation, {server, port, spec, path}: Part): 
 function checkLoop(compilation: Compilation, {server, port, path}: Part): void {
 	const seen = new Set(namesBelow(port.over));
 	for (const name of seen) {
-		const below = server.ports.find(candidate => candidate.name === name);
-		for (const next of below === undefined ? [] : namesBelow(below.over)) {
+		const below = portNamed(server, name);
+		for (const next of namesBelow(below?.over)) {
 			seen.add(next);
 		}
 	}
 	if (seen.has(port.name)) {
-		reportMistake(compilation, path, {
+		reportKey(compilation, path, {
 			code: 'interface-in-itself',
 			message: `\`${server.id}.${port.name}\` is made of itself.`,
 			remedy: 'Name the interfaces below it.',
-			part: 'key',
 		});
 	}
 }
@@ -207,7 +198,7 @@ function mtuOf({server, port, spec}: Part, parts: readonly Part[], seen: Set<str
 		.map(name => {
 			const part = parts.find(candidate => candidate.port.name === name);
 			// A tunnel's port is no part of the server's section; its MTU is the overlay's.
-			const mtuBytes = server.ports.find(candidate => candidate.name === name)?.mtuBytes;
+			const mtuBytes = portNamed(server, name)?.mtuBytes;
 			return part === undefined ? (mtuBytes ?? port.mtuBytes) : mtuOf(part, parts, seen);
 		});
 	return below.length === 0 ? port.mtuBytes : Math.min(...below);

@@ -3,7 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import type {StackSpec} from '../../design/design.types.ts';
 import {writtenDisks} from '../../design/storage.ts';
 import type {GlusterQuorum, GlusterVolume, Sanlock, StorageName} from '../workload.types.ts';
-import {reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, numberClaims, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 import {resolveEnds, findEnd, resolveServers} from './ends.ts';
 import {storageName} from './storage-name.ts';
@@ -23,7 +23,13 @@ export function compileGluster(
 	const spec = compilation.spec.stack.gluster;
 	return Object.entries(spec?.volumes ?? {}).map(([name, volume]) => {
 		const path = ['stack', 'gluster', 'volumes', name];
-		const ends = {over: spec?.over ?? '', overPath: ['stack', 'gluster', 'over']};
+		const over = spec?.over ?? '';
+		const endsUnder = (key: string, names: readonly string[]) =>
+			resolveEnds(
+				compilation,
+				resolveServers(compilation, devices, {names, path: [...path, key]}),
+				{over, path: ['stack', 'gluster', 'over']},
+			);
 		const {bricks, arbiter = false, options = {}} = volume;
 		const withData = arbiter ? bricks.slice(0, -1) : bricks;
 		const withGuests = Object.values(compilation.spec.services ?? {})
@@ -31,24 +37,14 @@ export function compileGluster(
 			.map(({server}) => server)
 			.filter(server => {
 				const device = devices.get(server);
-				return device?.kind === 'server' && findEnd(device, ends.over) !== null;
+				return device?.kind === 'server' && findEnd(device, over) !== null;
 			});
 		checkArbiter(compilation, volume, path);
 		return {
 			name,
-			bricks: resolveEnds(compilation, devices, {
-				names: bricks,
-				path: [...path, 'bricks'],
-				form: 'list',
-				...ends,
-			}),
+			bricks: endsUnder('bricks', bricks),
 			arbiter,
-			clients: resolveEnds(compilation, devices, {
-				names: volume.clients ?? uniq([...withData, ...withGuests]),
-				path: [...path, 'clients'],
-				form: 'list',
-				...ends,
-			}),
+			clients: endsUnder('clients', volume.clients ?? uniq([...withData, ...withGuests])),
 			pingTimeoutMs: 1000 * (options['network.ping-timeout'] ?? PING_TIMEOUT_S),
 			frameTimeoutMs: 1000 * (options['network.frame-timeout'] ?? FRAME_TIMEOUT_S),
 			quorum: quorumOf(compilation, volume, path),
@@ -99,34 +95,24 @@ export function compileSanlock(compilation: Compilation, devices: DraftDevices):
 		return null;
 	}
 	const path = ['stack', 'sanlock'];
-	checkHostIds(compilation, spec.hosts);
+	const claimHostId = numberClaims(compilation, {
+		code: 'duplicate-host-id',
+		what: 'host_id',
+		remedy: 'Two hosts with one host_id share every lease: give each its own.',
+	});
+	Object.entries(spec.hosts).forEach(([name, id]) =>
+		claimHostId(name, id, [...path, 'hosts', name]),
+	);
 	checkHostsSeeDisk(compilation, spec);
 	return {
-		hosts: resolveServers(compilation, devices, {
-			names: Object.keys(spec.hosts),
-			path: [...path, 'hosts'],
-			form: 'keys',
-		}).map(({id}) => ({device: id, hostId: spec.hosts[id] ?? 0})),
+		hosts: resolveServers(compilation, devices, {names: spec.hosts, path: [...path, 'hosts']}).map(
+			({id}) => ({device: id, hostId: spec.hosts[id] ?? 0}),
+		),
 		storage: sharedStorage(compilation, spec.storage),
 		ioTimeoutMs: 1000 * (spec.io_timeout ?? IO_TIMEOUT_S),
 		watchdog: spec.watchdog ?? true,
 		...(spec.fixedHostNames === true && {hasFixedHostNames: true}),
 	};
-}
-
-function checkHostIds(compilation: Compilation, hosts: Readonly<Record<string, number>>): void {
-	const owners = new Map<number, string>();
-	for (const [name, hostId] of Object.entries(hosts)) {
-		const owner = owners.get(hostId);
-		if (owner !== undefined) {
-			reportMistake(compilation, ['stack', 'sanlock', 'hosts', name], {
-				code: 'duplicate-host-id',
-				message: `\`${owner}\` and \`${name}\` both have the host_id ${hostId}.`,
-				remedy: 'Two hosts with one host_id share every lease: give each its own.',
-			});
-		}
-		owners.set(hostId, name);
-	}
 }
 
 /** sanlock opens its lockspace by a path, which only an initiator of the disk has. */
@@ -139,11 +125,10 @@ function checkHostsSeeDisk(
 	)?.disk;
 	for (const name of disk === undefined ? [] : Object.keys(hosts)) {
 		if (disk?.initiators.includes(name) === false) {
-			reportMistake(compilation, ['stack', 'sanlock', 'hosts', name], {
+			reportKey(compilation, ['stack', 'sanlock', 'hosts', name], {
 				code: 'host-without-disk',
 				message: `\`${name}\` takes leases on \`${storage}\` without being one of its initiators.`,
 				remedy: 'Name it under `initiators`, or take it out here.',
-				part: 'key',
 			});
 		}
 	}

@@ -15,7 +15,8 @@ import type {Device, Network, SurvivalDemands} from '../network.types.ts';
 import {fenceAgentOf} from '../queries/fencing.ts';
 import {memberIds} from '../queries/lookup.ts';
 import {parseRequirement} from '../requirement-line.ts';
-import {entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, reportKey} from './compilation.ts';
+import {hasHaGuests} from './cluster.ts';
 
 type Parts = Pick<Network, 'devices' | 'cables' | 'overlays' | 'cluster' | 'failureDomains'>;
 
@@ -115,11 +116,12 @@ function purposeOf(
 }
 
 /** Pacemaker moves its guests even where it fences nobody. */
-function isHaManaged({services = {}}: Compilation['spec'], cluster: Cluster | null): boolean {
-	const hasHaGuests = Object.values(services).some(({highlyAvailable}) => highlyAvailable === true);
+function isHaManaged(spec: Compilation['spec'], cluster: Cluster | null): boolean {
 	const isPacemaker = (cluster?.fencing ?? null) !== null;
 	return (
-		cluster?.haFencing === true || fenceAgentOf(cluster) !== null || (isPacemaker && hasHaGuests)
+		cluster?.haFencing === true ||
+		fenceAgentOf(cluster) !== null ||
+		(isPacemaker && hasHaGuests(spec))
 	);
 }
 
@@ -130,11 +132,10 @@ function checkAccepted(compilation: Compilation, known: readonly string[]): void
 	for (const id of Object.keys(compilation.spec.requirements?.accept ?? {})) {
 		// The ids of checks are validated in `judge`, which has their registry.
 		if (!known.includes(id) && !id.startsWith('check:')) {
-			reportMistake(compilation, ['requirements', 'accept', id], {
+			reportKey(compilation, ['requirements', 'accept', id], {
 				code: 'unknown-name',
 				message: `There is no failure \`${id}\` in this design.`,
 				remedy: suggest(id, known, 'Valid'),
-				part: 'key',
 			});
 		}
 	}

@@ -3,7 +3,7 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import type {SwitchSpec} from '../../design/design.types.ts';
 import type {SwitchUnion} from '../network.types.ts';
-import {reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, reportKey} from './compilation.ts';
 import {ASSUMPTIONS} from '../assumptions.ts';
 
 const MLAG_KEYS = ['initDelay', 'reloadTimer', 'lacpIdFallback'] as const;
@@ -15,20 +15,18 @@ export function unionOf(
 ): SwitchUnion | null {
 	const {stack, mlag, keepalive = false} = spec;
 	if (stack !== undefined && mlag !== undefined) {
-		reportMistake(compilation, [...path, 'mlag'], {
+		reportKey(compilation, [...path, 'mlag'], {
 			code: 'stack-and-mlag',
 			message: 'A switch of a stack is in no MLAG pair of its own.',
 			remedy: 'Keep `stack` if both restart together, and `mlag` if they do not.',
-			part: 'key',
 		});
 	}
 	const name = stack ?? mlag;
 	if (name === undefined && keepalive) {
-		reportMistake(compilation, [...path, 'keepalive'], {
+		reportKey(compilation, [...path, 'keepalive'], {
 			code: 'keepalive-without-peer',
 			message: 'A switch that stands alone has no peer to send keepalives to.',
 			remedy: 'Give both switches the same `mlag` or `stack`, or remove the key.',
-			part: 'key',
 		});
 	}
 	checkMlagKeys(compilation, spec, path);
@@ -49,11 +47,10 @@ const pairSettings = ({initDelay = '', reloadTimer = '', lacpIdFallback = false}
 function checkMlagKeys(compilation: Compilation, spec: SwitchSpec, path: DocumentPath): void {
 	if (spec.mlag === undefined) {
 		for (const key of MLAG_KEYS.filter(mlagKey => spec[mlagKey] !== undefined)) {
-			reportMistake(compilation, [...path, key], {
+			reportKey(compilation, [...path, key], {
 				code: 'mlag-key-without-pair',
 				message: `Only a switch of an MLAG pair has \`${key}\`.`,
 				remedy: 'Give both switches the same `mlag`, or remove the key.',
-				part: 'key',
 			});
 		}
 		return;
@@ -62,11 +59,10 @@ function checkMlagKeys(compilation: Compilation, spec: SwitchSpec, path: Documen
 		({mlag, keepalive}) => mlag === spec.mlag && keepalive === true,
 	);
 	if (spec.lacpIdFallback === true && !hasKeepalive) {
-		reportMistake(compilation, [...path, 'lacpIdFallback'], {
+		reportKey(compilation, [...path, 'lacpIdFallback'], {
 			code: 'fallback-without-keepalive',
 			message: 'A secondary needs a keepalive to tell a dead primary from a dead peer link.',
 			remedy: 'Add `keepalive: true`: Cumulus Linux requires a backup address.',
-			part: 'key',
 		});
 	}
 }

@@ -10,7 +10,7 @@ import {
 	type TransferSettings,
 } from '../traffic.types.ts';
 import {memberIds} from '../queries/lookup.ts';
-import {entryAt, reportMistake, type Compilation} from './compilation.ts';
+import {type Compilation, entryAt, reportKey, reportMistake} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 import {resolveEnds, findEnd, resolveServers} from './ends.ts';
 
@@ -28,21 +28,16 @@ export function compileTraffic(
 		cluster === null
 			? uniq(Object.values(services).map(({server}) => server))
 			: memberIds({cluster});
+	const servers = nodes.map(name => devices.get(name)).filter(device => device?.kind === 'server');
 	const settingsOf = (kind: 'migration' | 'replication'): TransferSettings => {
 		const {over, limit} = traffic[kind] ?? {};
 		const path = ['traffic', kind];
-		const names = nodes.filter(name => devices.has(name));
+
 		return {
 			ends:
 				over === undefined
 					? null
-					: resolveEnds(compilation, devices, {
-							names,
-							path,
-							form: 'single',
-							over,
-							overPath: [...path, 'over'],
-						}),
+					: resolveEnds(compilation, servers, {over, path: [...path, 'over']}),
 			limitBps: limitOf(compilation, limit, path),
 		};
 	};
@@ -66,17 +61,11 @@ function backupOf(compilation: Compilation, devices: DraftDevices): Backup | nul
 		return null;
 	}
 	const path = ['traffic', 'backup'];
-	const wanted = {names: [spec.to], path: [...path, 'to'], form: 'single'} as const;
+	const servers = resolveServers(compilation, devices, {names: spec.to, path: [...path, 'to']});
 	const ends =
 		spec.over === undefined
-			? resolveServers(compilation, devices, wanted).flatMap(server =>
-					server.ports.flatMap(({name}) => findEnd(server, name) ?? []),
-				)
-			: resolveEnds(compilation, devices, {
-					...wanted,
-					over: spec.over,
-					overPath: [...path, 'over'],
-				});
+			? servers.flatMap(server => server.ports.flatMap(({name}) => findEnd(server, name) ?? []))
+			: resolveEnds(compilation, servers, {over: spec.over, path: [...path, 'over']});
 	const everyMs = parseDurationMs(spec.every ?? '1d') ?? 0;
 	if (everyMs < BACKUP_EVERY_MS_MIN) {
 		reportMistake(compilation, [...path, 'every'], {
@@ -126,11 +115,10 @@ function changedPerDay(compilation: Compilation): number | null {
 function canPrioritise(compilation: Compilation, name: string): boolean {
 	const isUnmanaged = entryAt(compilation.spec.switches, name)?.kind === 'unmanaged';
 	if (isUnmanaged) {
-		reportMistake(compilation, ['switches', name, 'corosyncPriority'], {
+		reportKey(compilation, ['switches', name, 'corosyncPriority'], {
 			code: 'unmanaged-switch',
 			message: `\`${name}\` is unmanaged, so no priority queue can be set up on it.`,
 			remedy: 'Remove `corosyncPriority`, or use a managed switch.',
-			part: 'key',
 		});
 	}
 	return !isUnmanaged;

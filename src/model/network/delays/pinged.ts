@@ -1,5 +1,5 @@
 /** Finds the ping that stands for a path, and says what it shows. */
-import {memoize} from '../../../core/memoize.ts';
+import {memoize, memoizePair} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {SLOW_REPLY_MS} from '../../design/schema/pings.ts';
 import type {Cable, Network} from '../network.types.ts';
@@ -61,16 +61,12 @@ export function pingsAlong(network: Network, path: Path, pings: readonly Ping[])
  * Describes what a path is made of: its tunnels, who carries it, and each medium, long cable or stated delay. A ping says
  * nothing about a path through another provider, or about a node on Wi-Fi.
  */
-export const makeUpOf = (network: Network, path: Path): string => knownMakeUps(network)(path);
-
-const knownMakeUps = memoize((network: Network) =>
-	memoize((path: Path) =>
-		JSON.stringify([
-			overlaysOn(network, path).map(({id}) => id),
-			carriersOf(network, path).sort(),
-			peculiaritiesOf(network, hopsOf(network, path)),
-		]),
-	),
+export const makeUpOf = memoizePair((network: Network, path: Path): string =>
+	JSON.stringify([
+		overlaysOn(network, path).map(({id}) => id),
+		carriersOf(network, path).sort(),
+		peculiaritiesOf(network, hopsOf(network, path)),
+	]),
 );
 
 /** Names the providers and the lines between sites. Without any, it names the switches, or else the cables. */

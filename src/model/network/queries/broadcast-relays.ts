@@ -4,7 +4,6 @@ import type {Network, Overlay, PortRef} from '../network.types.ts';
 import {stepsToArrival} from './arrival.ts';
 import {portKey} from './lookup.ts';
 import {hearersOf} from './path.ts';
-import {NOTHING_REMOVED} from './removal.ts';
 
 export type BroadcastRelays = {
 	readonly overlay: Overlay;
@@ -35,7 +34,7 @@ export function broadcastRelays(
 
 /** The members at which multicast from one port to the other enters and leaves the overlay, or none if it goes another way. */
 function endsIn(network: Network, {id}: Overlay, [from, to]: readonly [PortRef, PortRef]) {
-	const hearers = hearersOf(network, from, {removal: NOTHING_REMOVED, multicast: true});
+	const hearers = hearersOf(network, from, {multicast: true});
 	const arrival = hearers.get(portKey(to));
 	const hops = (arrival === undefined ? [] : stepsToArrival(arrival))
 		.filter(step => step.kind === 'tunnel')

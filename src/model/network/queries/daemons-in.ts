@@ -1,4 +1,4 @@
-import {overlayKindOf, OVERLAYS} from '../../overlays/index.ts';
+import {overlayKindOf, TUNNEL_LOGS} from '../../overlays/index.ts';
 import type {Network} from '../network.types.ts';
 import type {FloatingAddress} from '../workload.types.ts';
 
@@ -8,7 +8,7 @@ export function daemonsIn({
 	overlays,
 	workload,
 }: Network): Readonly<Record<string, boolean>> {
-	const tunnels = OVERLAYS.flatMap(({log}) => log ?? []).map(
+	const tunnels = TUNNEL_LOGS.map(
 		log =>
 			[
 				log.title.toLowerCase(),

@@ -1,7 +1,16 @@
 /** Finds interfaces that lead nowhere on one node, while the same interface of another node does. If none does, that may be intended. */
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
-import {cableOf, deviceOf, memberIds, namesBelow, portKey, portOf, portRefsOf} from './lookup.ts';
+import {
+	cableOf,
+	deviceOf,
+	hasPort,
+	memberIds,
+	namesBelow,
+	portKey,
+	portOf,
+	portRefsOf,
+} from './lookup.ts';
 
 type DeadEnd = {
 	/** Where the frames end: at a bridge without ports, or at a VLAN that is in none of the hoster's networks. */
@@ -34,11 +43,9 @@ function counterpartAmong(
 	port: PortRef,
 	candidates: readonly PortRef[],
 ): PortRef | undefined {
-	const isAmong = (ports: readonly PortRef[], wanted: PortRef): boolean =>
-		ports.some(other => other.device === wanted.device && other.port === wanted.port);
-	const guest = workload.services.find(({users}) => isAmong(users?.ports ?? [], port));
+	const guest = workload.services.find(({users}) => hasPort(users?.ports ?? [], port));
 	return candidates.find(
-		candidate => candidate.port === port.port || isAmong(guest?.users?.ports ?? [], candidate),
+		candidate => candidate.port === port.port || hasPort(guest?.users?.ports ?? [], candidate),
 	);
 }
 

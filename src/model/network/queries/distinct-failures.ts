@@ -3,6 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {FailureDomain, Network} from '../network.types.ts';
 import {groupInterchangeable} from './interchangeable.ts';
+import {groupBy} from '../../../core/group-by.ts';
 
 /** The network's failure domains, in groups of interchangeable ones. */
 export const interchangeableDomains = memoize((network: Network) =>
@@ -11,19 +12,10 @@ export const interchangeableDomains = memoize((network: Network) =>
 
 /** The first of each group in the design's order, with the size of its group. */
 export const distinctFailures = memoize((network: Network): ReadonlyMap<FailureDomain, number> => {
-	const groupOf = new Map(
-		interchangeableDomains(network).flatMap(group => group.map(domain => [domain, group] as const)),
-	);
-	const groups = new Set<unknown>();
-	const distinct = new Map<FailureDomain, number>();
-	for (const failure of network.failureDomains) {
-		const group = groupOf.get(failure);
-		if (!groups.has(group)) {
-			groups.add(group);
-			distinct.set(failure, group?.length ?? 1);
-		}
-	}
-	return distinct;
+	const groups = interchangeableDomains(network);
+	const groupOf = new Map(groups.flatMap(group => group.map(domain => [domain, group] as const)));
+	const inOrder = groupBy(network.failureDomains, domain => groupOf.get(domain));
+	return new Map([...inOrder.values()].map(group => [group[0], group.length]));
 });
 
 /** These servers without those that an earlier one stands for. */

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster, FenceDevice, Fencing} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
 import {timeMs} from '../times.ts';
-import {portKey} from './lookup.ts';
+import {portKey, portRefsOf} from './lookup.ts';
 import {hearersOf} from './path.ts';
 import type {Removal} from './removal.ts';
 
@@ -136,17 +136,12 @@ function reaches(
 	{member, at}: {readonly member: DeviceId; readonly at: DeviceId},
 	removal: Removal,
 ): boolean {
-	const portsOf = (id: DeviceId) =>
-		(network.devices.find(device => device.id === id)?.ports ?? []).map(({name}) => ({
-			device: id,
-			port: name,
-		}));
 	return (
 		at === member ||
 		(!removal.devices.has(at) &&
-			portsOf(at).some(start => {
-				const hearers = hearersOf(network, start, {removal, multicast: false});
-				return portsOf(member).some(port => hearers.has(portKey(port)));
+			portRefsOf(network, at).some(start => {
+				const hearers = hearersOf(network, start, {removal});
+				return portRefsOf(network, member).some(port => hearers.has(portKey(port)));
 			}))
 	);
 }

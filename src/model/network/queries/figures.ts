@@ -1,7 +1,7 @@
 /** Calculates what a path does to packets: delay, jitter, loss, rate and MTU, from the settings of every cable that it crosses. */
 import type {CableId} from '../../../core/ids.ts';
 import {minOf} from '../../../core/lists.ts';
-import {memoize} from '../../../core/memoize.ts';
+import {memoizePair} from '../../../core/memoize.ts';
 import type {Impairment, Network, Overlay, PortRef} from '../network.types.ts';
 import {pieceBytesMax, carriedBytesMax} from '../../overlays/index.ts';
 import {paddingOf, unfragmentedBytesMax} from '../padding.ts';
@@ -21,13 +21,7 @@ export type PathFigures = {
 	readonly mtuBytes: number;
 };
 
-export function pathFigures(network: Network, path: Path): PathFigures {
-	return knownFigures(network)(path);
-}
-
-const knownFigures = memoize((network: Network) =>
-	memoize((path: Path) => figuresOf(network, path)),
-);
+export const pathFigures = memoizePair(figuresOf);
 
 function figuresOf(network: Network, path: Path): PathFigures {
 	const lines = impairmentsOn(network, path);

@@ -58,14 +58,14 @@ export function findPath(view: View, question: PathQuestion): Path | null {
 export function findHearers(
 	view: View,
 	start: PortRef,
-	options: {readonly multicast: boolean},
+	multicast = false,
 ): ReadonlyMap<string, Arrival> {
-	const key = options.multicast ? `${portKey(start)} multicast` : portKey(start);
+	const key = multicast ? `${portKey(start)} multicast` : portKey(start);
 	const known = view.floods.get(key);
 	if (known !== undefined) {
 		return known;
 	}
-	const heard = floodFrom(view, start, options);
+	const heard = floodFrom(view, start, {multicast});
 	view.floods.set(key, heard);
 	return heard;
 }
@@ -74,15 +74,13 @@ export function findHearers(
 export const holdersIn = (view: View, address: FloatingAddress): readonly AddressHolder[] =>
 	activeHolders(view.network, address, {
 		removal: view.removal,
-		isHeard: (from, to, multicast) => findHearers(view, from, {multicast}).has(portKey(to)),
+		isHeard: (from, to, multicast) => findHearers(view, from, multicast).has(portKey(to)),
 	});
 
 const heardHolder =
 	(view: View): HolderOf =>
 	(address, asking) =>
-		holdersIn(view, address).find(holder =>
-			findHearers(view, holder, {multicast: false}).has(portKey(asking)),
-		);
+		holdersIn(view, address).find(holder => findHearers(view, holder).has(portKey(asking)));
 
 function byRoutes(view: View, from: DeviceId, course: Course): Path | null {
 	const [only] = course.legs;
@@ -125,14 +123,14 @@ function arrivalAt(view: View, start: PortRef, target: PortRef): Arrival | undef
 	view.searchedFrom.add(startKey);
 	const hearers = isFirst
 		? floodFrom(view, start, {multicast: false, towards: target.device})
-		: findHearers(view, start, {multicast: false});
+		: findHearers(view, start);
 	return hearers.get(portKey(target));
 }
 
 /** Returns the path through a routed mesh, once its routing protocol has noticed the failures. */
 function acrossServers(view: View, ends: RoutedEnds): Path | null {
 	const heard = ({from, to}: RoutedHop): Arrival | undefined =>
-		findHearers(view, from, {multicast: false}).get(portKey(to));
+		findHearers(view, from).get(portKey(to));
 	// Two servers are neighbours only while each hears the other's hellos.
 	const isNeighbour = (hop: RoutedHop): boolean =>
 		heard(hop) !== undefined && heard({from: hop.to, to: hop.from}) !== undefined;
@@ -163,7 +161,7 @@ function throughRouter(view: View, journey: Journey): Path | null {
 	if (!hasRouters(network)) {
 		return null;
 	}
-	for (const arrival of findHearers(view, fromPort, {multicast: false}).values()) {
+	for (const arrival of findHearers(view, fromPort).values()) {
 		const router = deviceOf(network, arrival.port.device);
 		const port = router.kind === 'router' ? lookup.ports.get(portKey(arrival.port)) : undefined;
 		if (port === undefined) {
@@ -192,9 +190,7 @@ function behindRouter(
 		const isPeer = device !== entry.device;
 		for (const {name: port} of deviceOf(view.network, device).ports) {
 			const isUsable = isPeer ? !view.removal.devices.has(device) : port !== entry.port;
-			const arrival = isUsable
-				? findHearers(view, {device, port}, {multicast: false}).get(portKey(target))
-				: undefined;
+			const arrival = isUsable ? findHearers(view, {device, port}).get(portKey(target)) : undefined;
 			if (arrival !== undefined) {
 				const devices = [...(isPeer ? [device] : []), ...devicesToArrival(arrival)];
 				return {steps: stepsToArrival(arrival), devices};

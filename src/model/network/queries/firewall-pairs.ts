@@ -2,7 +2,7 @@
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import type {FloatingAddress} from '../workload.types.ts';
-import {deviceOf, portKey} from './lookup.ts';
+import {deviceOf, hasPort} from './lookup.ts';
 import {accessOf, differentlyAttached} from './users.ts';
 
 export type FirewallPair = {
@@ -32,15 +32,13 @@ function pairOf(network: Network, inside: FloatingAddress): FirewallPair {
 			.slice(0, 1)
 			.map(({name}) => ({device, port: name})),
 	);
-	const keys = outside.map(portKey);
+
 	return {
 		inside,
 		outside,
-		sharesOneLine: network.segments.some(({ports}) =>
-			keys.every(key => ports.some(port => portKey(port) === key)),
-		),
+		sharesOneLine: network.segments.some(({ports}) => outside.every(port => hasPort(ports, port))),
 		outsideAddress: network.workload.addresses.find(({holders}) =>
-			holders.every(holder => keys.includes(portKey(holder))),
+			holders.every(holder => hasPort(outside, holder)),
 		),
 	};
 }

@@ -1,6 +1,6 @@
 /** Whether a guest's address still works on another node. A guest keeps its address when it moves. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {memoize} from '../../../core/memoize.ts';
+import {memoize, memoizeByKey} from '../../../core/memoize.ts';
 import {intersects} from '../../../core/lists.ts';
 import {broadcastDomains} from '../compile/segments.ts';
 import type {Network, PortRef} from '../network.types.ts';
@@ -26,20 +26,8 @@ export type AddressTie =
 	  };
 
 /** Returns what ties the guest's address to its own node if it runs on `server`, or `null` if the address works there. */
-export function addressTieAt(network: Network, guest: Guest, server: DeviceId): AddressTie | null {
-	const known = knownTies(network)(guest);
-	let tie = known.get(server);
-	if (tie === undefined) {
-		tie =
-			server === guest.server
-				? null
-				: (providerTie(network, guest) ??
-					nodeTie(network, guest) ??
-					subnetTie(network, guest, server));
-		known.set(server, tie);
-	}
-	return tie;
-}
+export const addressTieAt = (network: Network, guest: Guest, server: DeviceId): AddressTie | null =>
+	knownTies(network)(guest)(server);
 
 /** Like `addressTieAt`, but `null` also if the design says that the address is rerouted (`addressMovesIn`). */
 export function lastingTieAt(network: Network, guest: Guest, server: DeviceId): AddressTie | null {
@@ -70,14 +58,16 @@ export function sharesNodeAddress(network: Network, guest: Guest): boolean {
 }
 
 /** The guests of one server that have the same users share their answers. */
-const knownTies = memoize<Network, (guest: Guest) => Map<DeviceId, AddressTie | null>>(() => {
-	const byKind = new Map<string, Map<DeviceId, AddressTie | null>>();
-	return memoize((guest: Guest) => {
-		const kind = JSON.stringify([guest.server, guest.users]);
-		const ties = byKind.get(kind) ?? new Map<DeviceId, AddressTie | null>();
-		byKind.set(kind, ties);
-		return ties;
-	});
+const knownTies = memoize((network: Network) => {
+	const tiesOf = (guest: Guest) =>
+		memoizeByKey((server: DeviceId) =>
+			server === guest.server
+				? null
+				: (providerTie(network, guest) ??
+					nodeTie(network, guest) ??
+					subnetTie(network, guest, server)),
+		);
+	return memoize(memoizeByKey(tiesOf, ({server, users}) => JSON.stringify([server, users])));
 });
 
 function providerTie(network: Network, guest: Guest): AddressTie | null {

@@ -4,12 +4,12 @@
  */
 import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
-import {memoize} from '../../../core/memoize.ts';
+import {memoize, memoizeByKey} from '../../../core/memoize.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import type {GuestGateway} from '../workload.types.ts';
 import {deadEndAt} from './dead-ends.ts';
 import {switchesReachedFrom} from './flood.ts';
-import {deviceOf, lookupOf, type Plug, portKey, portOf, namesBelow} from './lookup.ts';
+import {deviceOf, masterOf, namesBelow, type Plug, plugAt, portKey, portOf} from './lookup.ts';
 import {isNic} from './nics.ts';
 import {hearersOf} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
@@ -65,13 +65,12 @@ export function isBridged(network: Network, ref: PortRef): boolean {
 /** Guesses the guests' ports by the rules below, in their order. The first rule that any port meets decides. */
 const cabledGuestPorts = memoize((network: Network) =>
 	memoize(({id: server, ports}: Device): GuestPorts => {
-		const {masters} = lookupOf(network);
 		const refOf = ({name}: Port): PortRef => ({device: server, port: name});
 		const leadsTo = (port: Port) =>
 			plugsBelow(network, refOf(port)).map(({to}) => deviceOf(network, to.device));
 		const outward = ports.filter(
 			port =>
-				!masters.has(portKey(refOf(port))) &&
+				masterOf(network, refOf(port)) === undefined &&
 				leadsTo(port).some(device => device.kind !== 'server' || device.forwards),
 		);
 		const vlansOn = ({name}: Port) =>
@@ -108,7 +107,7 @@ const hasGateway = ({gateway}: Port): boolean => gateway !== null;
 
 /** The cables beneath a port, through its bridges, bonds and VLANs. */
 export function plugsBelow(network: Network, {device, port}: PortRef): readonly Plug[] {
-	const plug = lookupOf(network).plugs.get(portKey({device, port}));
+	const plug = plugAt(network, {device, port});
 	if (plug !== undefined) {
 		return [plug];
 	}
@@ -118,14 +117,12 @@ export function plugsBelow(network: Network, {device, port}: PortRef): readonly 
 }
 
 /** Follows a port to the port's default gateway or, in a bridge without one, to the only router there; and on to that router's providers. */
-export function attachmentAt(network: Network, port: PortRef): Attachment {
-	const known = attachments(network);
-	const found = known.get(portKey(port)) ?? guessAttachment(network, port);
-	known.set(portKey(port), found);
-	return found;
-}
+export const attachmentAt = (network: Network, port: PortRef): Attachment =>
+	attachments(network)(port);
 
-const attachments = memoize<Network, Map<string, Attachment>>(() => new Map());
+const attachments = memoize((network: Network) =>
+	memoizeByKey((port: PortRef) => guessAttachment(network, port), portKey),
+);
 
 function guessAttachment(network: Network, port: PortRef): Attachment {
 	const [gateway, ...others] = gatewaysAt(network, port);
@@ -148,7 +145,7 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 		return [];
 	}
 	const {gateway: named} = portOf(network, ref);
-	const heard = hearersOf(network, ref, {removal: NOTHING_REMOVED, multicast: false});
+	const heard = hearersOf(network, ref);
 	const moving = network.workload.addresses.filter(
 		({address, holders}) =>
 			holders.some(holder => heard.has(portKey(holder))) &&
@@ -187,7 +184,7 @@ function providersAt(network: Network, ref: PortRef): readonly DeviceId[] {
 	if (!hasProvider(network) || !hasGateway(portOf(network, ref))) {
 		return [];
 	}
-	const heard = hearersOf(network, ref, {removal: NOTHING_REMOVED, multicast: false});
+	const heard = hearersOf(network, ref);
 	const devices = new Set([...heard.values()].map(({port}) => port.device));
 	return [...devices].filter(id => deviceOf(network, id).kind === 'router');
 }
@@ -259,7 +256,7 @@ export function sidesOf(network: Network, port: PortRef, removal: Removal) {
 			isLinked(network, peer, removal) &&
 			!isSilenced(network, peer, removal),
 	);
-	const heard = hearersOf(network, port, {removal, multicast: false});
+	const heard = hearersOf(network, port, {removal});
 	return {
 		side: linked.filter(peer => heard.has(portKey(peer))),
 		apart: linked.filter(peer => !heard.has(portKey(peer))),
@@ -299,7 +296,7 @@ const majorities = memoize<Network, (removal: Removal) => Map<string, boolean>>(
 
 /** The guest ports of other servers that hear this one while nothing is broken. */
 function hostPortsBeside(network: Network, port: PortRef): readonly PortRef[] {
-	const heard = hearersOf(network, port, {removal: NOTHING_REMOVED, multicast: false});
+	const heard = hearersOf(network, port);
 	return guestHostsOf(network)
 		.filter(host => host !== port.device)
 		.flatMap(

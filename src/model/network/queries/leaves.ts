@@ -7,7 +7,7 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Device, Network} from '../network.types.ts';
 import {virtualGateways} from './address-holders.ts';
 import {passesFramesOn} from './flooded-ports.ts';
-import {deviceOf, lookupOf, portKey} from './lookup.ts';
+import {deviceOf, masterOf, plugAt} from './lookup.ts';
 import type {Removal} from './removal.ts';
 
 export const leavesOf = memoize((network: Network) =>
@@ -53,14 +53,14 @@ function isLeaf(network: Network, device: Device): boolean {
 	if (device.kind !== 'server' || device.forwards || passesFramesOn(device)) {
 		return false;
 	}
-	const {plugs, masters} = lookupOf(network);
+
 	return (
-		(network.routing ?? null) === null &&
+		network.routing === null &&
 		device.ports.every(({name, over}) => {
-			const far = plugs.get(portKey({device: device.id, port: name}))?.to;
+			const far = plugAt(network, {device: device.id, port: name})?.to;
 			const endsAtSwitch =
 				far === undefined ||
-				(deviceOf(network, far.device).kind !== 'server' && !masters.has(portKey(far)));
+				(deviceOf(network, far.device).kind !== 'server' && masterOf(network, far) === undefined);
 			const speaksStp = over?.kind === 'bridge' && over.spanningTree !== 'none';
 			const isQuerier = over?.kind === 'bridge' && over.igmpQuerier;
 			return endsAtSwitch && !speaksStp && !isQuerier;

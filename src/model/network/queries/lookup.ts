@@ -83,6 +83,17 @@ export function portOf(network: Network, ref: PortRef): Port {
 	return found(lookupOf(network).ports.get(portKey(ref)), portKey(ref));
 }
 
+/** Returns what is plugged into a port. */
+export const plugAt = (network: Network, port: PortRef): Plug | undefined =>
+	lookupOf(network).plugs.get(portKey(port));
+
+/** Returns the bond or bridge that a port belongs to. */
+export const masterOf = (network: Network, port: PortRef): Port | undefined =>
+	lookupOf(network).masters.get(portKey(port));
+
+export const hasPort = (ports: readonly PortRef[], wanted: PortRef): boolean =>
+	ports.some(({device, port}) => device === wanted.device && port === wanted.port);
+
 const dotted = keyJoiner('.');
 
 /** Returns the broadcast domain of a port. A port that belongs to a bond or bridge has none of its own. */

@@ -1,11 +1,11 @@
 /** What a server's port is part of, and the spanning tree that decides its use. */
 import {difference} from 'es-toolkit/array';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
-import {deviceOf, lookupOf, portKey, portOf} from './lookup.ts';
+import {deviceOf, masterOf, portOf} from './lookup.ts';
 
 /** The bonds and bridges that a server's port is part of, from below. */
 export function mastersOf(network: Network, {device, port}: PortRef): readonly Port[] {
-	const master = lookupOf(network).masters.get(portKey({device, port}));
+	const master = masterOf(network, {device, port});
 	return master === undefined ? [] : [master, ...mastersOf(network, {device, port: master.name})];
 }
 

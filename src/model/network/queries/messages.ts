@@ -12,6 +12,8 @@ import {type PathNeed, needsOfPath} from './path-needs.ts';
 /** One member of a ring, with its address on it. */
 export type RingEnd = Ring['addresses'][number];
 
+type Conditions = {readonly removal: Removal; readonly transport: Cluster['transport']};
+
 export type RingEndPair = {readonly from: RingEnd; readonly to: RingEnd};
 
 /** `path` is that of unicast. `group` says how multicast arrives, and is `null` if the transport sends none. */
@@ -21,7 +23,7 @@ export type MessageRoute = {readonly path: Path; readonly group: Arrival | null}
 export function messageRoute(
 	network: Network,
 	{from, to}: RingEndPair,
-	{removal, transport}: {readonly removal: Removal; readonly transport: Cluster['transport']},
+	{removal, transport}: Conditions,
 ): MessageRoute | null {
 	const path = pathTo(network, {from: from.device, address: to.address}, removal);
 	if (path === null || transport !== 'udp') {
@@ -47,3 +49,14 @@ export function needsOfMessages(
 				...needsOfPath(network, {devices: devicesToArrival(group), steps: stepsToArrival(group)}),
 			];
 }
+
+/** Whether messages pass both ways between two members. A member that is not on the ring has no end. */
+export const areExchanging = (
+	network: Network,
+	[from, to]: readonly (RingEnd | undefined)[],
+	conditions: Conditions,
+): boolean =>
+	from !== undefined &&
+	to !== undefined &&
+	messageRoute(network, {from, to}, conditions) !== null &&
+	messageRoute(network, {from: to, to: from}, conditions) !== null;

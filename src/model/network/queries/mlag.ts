@@ -12,7 +12,7 @@ import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {BondPort} from '../layer2.types.ts';
 import type {Device, Network, PortRef, Switch, SwitchUnion} from '../network.types.ts';
-import {cableOf, deviceOf, lookupOf, portKey, switchesOf} from './lookup.ts';
+import {cableOf, deviceOf, lookupOf, masterOf, portKey, switchesOf} from './lookup.ts';
 
 export type SwitchGroup = Omit<SwitchUnion, 'initDelayMs' | 'reloadTimerMs'> & {
 	/** The switches, in the design's order; the first is the primary. */
@@ -36,7 +36,7 @@ export const isAggregated = ({mode, lacpRate}: BondPort): boolean =>
 	lacpRate !== null || mode === 'balance-rr' || mode === 'balance-xor';
 
 /** The same for all members of a group: what a bond takes for its partner. */
-export function logicalSwitch(device: Device): string {
+export function logicalSwitch(device: Device | Pick<Switch, 'id' | 'kind' | 'union'>): string {
 	const union = device.kind === 'switch' ? device.union : null;
 	return union === null ? device.id : `${union.kind} ${union.name}`;
 }
@@ -103,7 +103,7 @@ function linksOf(network: Network, {id: device, ports}: Switch): readonly Link[]
 
 /** Returns the aggregating bond that a NIC belongs to, as `device.port`. */
 export function bondAt(network: Network, nic: PortRef): string | null {
-	const master = lookupOf(network).masters.get(portKey(nic));
+	const master = masterOf(network, nic);
 	return master?.over?.kind === 'bond' && isAggregated(master.over)
 		? portKey({device: nic.device, port: master.name})
 		: null;

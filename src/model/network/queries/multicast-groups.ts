@@ -1,11 +1,11 @@
 /** Bridges that look into multicast and forget who listens. */
 import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
-import {memoize} from '../../../core/memoize.ts';
+import {memoize, memoizeByKey} from '../../../core/memoize.ts';
 import type {Ring} from '../cluster.types.ts';
 import type {Device, Network, PortRef, Segment} from '../network.types.ts';
 import {floodBy} from './flood.ts';
-import {deviceOf, portKey, portOf} from './lookup.ts';
+import {deviceOf, hasPort, portKey, portOf} from './lookup.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {viewOf} from './view.ts';
 import type {View} from './view.types.ts';
@@ -44,19 +44,14 @@ export function hasLostQuerier(network: Network, port: PortRef, removal: Removal
 	return (
 		removal !== NOTHING_REMOVED &&
 		canLoseQuerier(network) &&
-		isForgotten(viewOf(network, removal), port) &&
-		!isForgotten(viewOf(network, NOTHING_REMOVED), port)
+		forgottenIn(viewOf(network, removal))(port) &&
+		!forgottenIn(viewOf(network, NOTHING_REMOVED))(port)
 	);
 }
 
-function isForgotten(view: View, port: PortRef): boolean {
-	const known = forgottenIn(view);
-	const answer = known.get(portKey(port)) ?? lacksQuerier(view, port);
-	known.set(portKey(port), answer);
-	return answer;
-}
-
-const forgottenIn = memoize<View, Map<string, boolean>>(() => new Map());
+const forgottenIn = memoize((view: View) =>
+	memoizeByKey((port: PortRef) => lacksQuerier(view, port), portKey),
+);
 
 function lacksQuerier(view: View, port: PortRef): boolean {
 	const met = {forgets: false, asks: false};
@@ -74,7 +69,7 @@ function lacksQuerier(view: View, port: PortRef): boolean {
 /** Returns the bridges in the ring's broadcast domains that forget multicast listeners. There are none if a querier runs. */
 export function forgetfulBridges(network: Network, ring: Ring): readonly DeviceId[] {
 	const forgetful = network.segments
-		.filter(({ports}) => ring.addresses.some(end => includes(ports, end)))
+		.filter(({ports}) => ring.addresses.some(end => hasPort(ports, end)))
 		.flatMap(segment => {
 			const bridges = bridgesOf(network, segment);
 			return bridges.some(({settings}) => settings.igmpQuerier) ? [] : bridges;
@@ -100,8 +95,4 @@ function bridgesOf(
 		return device.kind === 'switch' ? [{device: id, settings: device}] : [];
 	});
 	return [...inSwitches, ...inServers];
-}
-
-function includes(ports: readonly PortRef[], wanted: PortRef): boolean {
-	return ports.some(port => portKey(port) === portKey(wanted));
 }

@@ -1,7 +1,7 @@
 /** Decides whether a removal only breaks paths and opens no new ones. If so, every path that avoids the removed parts stays as it is. */
 import type {Network, PortRef} from '../network.types.ts';
 import {passesFramesOn} from './flooded-ports.ts';
-import {deviceOf, lookupOf, portKey} from './lookup.ts';
+import {deviceOf, lookupOf, masterOf, plugAt} from './lookup.ts';
 import {isAggregated} from './mlag.ts';
 import {broadcastLoops} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
@@ -40,29 +40,27 @@ const hasLoops = memoize(
 
 /** The NICs of bonds that lose their link. */
 function bondsHit(network: Network, {cables, oneWayCuts, devices}: Removal): readonly PortRef[] {
-	const {plugs, masters} = lookupOf(network);
-	const cut = [...cables, ...oneWayCuts.keys()].flatMap(id => {
-		const cable = lookupOf(network).cables.get(id);
-		return cable === undefined ? [] : [cable.a, cable.b];
-	});
-	const unplugged = [...devices].flatMap(id =>
-		(lookupOf(network).devices.get(id)?.ports ?? []).flatMap(({name}) => {
-			const plug = plugs.get(portKey({device: id, port: name}));
-			return plug === undefined ? [] : [plug.to];
-		}),
+	const lookup = lookupOf(network);
+	const cut = [...cables, ...oneWayCuts.keys()]
+		.flatMap(id => lookup.cables.get(id) ?? [])
+		.flatMap(({a, b}) => [a, b]);
+	const unplugged = [...devices].flatMap(device =>
+		(lookup.devices.get(device)?.ports ?? []).flatMap(
+			({name: port}) => plugAt(network, {device, port})?.to ?? [],
+		),
 	);
-	return [...cut, ...unplugged].filter(nic => masters.get(portKey(nic))?.over?.kind === 'bond');
+	return [...cut, ...unplugged].filter(nic => masterOf(network, nic)?.over?.kind === 'bond');
 }
 
 /** Such a bond goes on sending through a silent cable, even if no path of the intact network has it. */
 function isStaticAggregate(network: Network, nic: PortRef): boolean {
-	const over = lookupOf(network).masters.get(portKey(nic))?.over;
+	const over = masterOf(network, nic)?.over;
 	return over?.kind === 'bond' && over.lacpRate === null && isAggregated(over);
 }
 
 /** Whether a NIC's failure may move other traffic. A bond of three or more NICs may leave a working one for a larger aggregator. */
 function mayMoveOthers(network: Network, nic: PortRef): boolean {
-	const over = lookupOf(network).masters.get(portKey(nic))?.over;
+	const over = masterOf(network, nic)?.over;
 	return (
 		passesFramesOn(deviceOf(network, nic.device)) ||
 		(over?.kind === 'bond' && over.ports.length > 2)

@@ -22,9 +22,12 @@ export function pathTo(
 export function hearersOf(
 	network: Network,
 	start: PortRef,
-	{removal, multicast}: {readonly removal: Removal; readonly multicast: boolean},
+	{
+		removal = NOTHING_REMOVED,
+		multicast = false,
+	}: {readonly removal?: Removal; readonly multicast?: boolean} = {},
 ): ReadonlyMap<string, Arrival> {
-	return findHearers(viewOf(network, removal), start, {multicast});
+	return findHearers(viewOf(network, removal), start, multicast);
 }
 
 /** Switches and servers with bridges at which frames go round, because nothing keeps a loop of cables open. */

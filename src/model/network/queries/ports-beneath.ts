@@ -1,7 +1,7 @@
 /** The interfaces that the traffic of an interface passes on its own server. */
 import type {Network, Port, PortRef} from '../network.types.ts';
 import {LOOPBACK} from '../routing.types.ts';
-import {deviceOf, namesBelow, lookupOf, type Plug, portKey} from './lookup.ts';
+import {deviceOf, namesBelow, type Plug, plugAt} from './lookup.ts';
 import type {Ring} from '../cluster.types.ts';
 
 /** Returns the interface and all beneath it, through VLANs, bridges, bonds, tunnels and a routed mesh. Upper ones come first. */
@@ -22,9 +22,7 @@ export function portsBeneath(network: Network, {device, port}: PortRef): readonl
 }
 
 export const plugsBeneath = (network: Network, end: PortRef): readonly Plug[] =>
-	portsBeneath(network, end).flatMap(
-		({name}) => lookupOf(network).plugs.get(portKey({...end, port: name})) ?? [],
-	);
+	portsBeneath(network, end).flatMap(({name}) => plugAt(network, {...end, port: name}) ?? []);
 
 /** The cables through which these corosync links leave their nodes. */
 export const cablesBeneathLinks = (network: Network, links: readonly Ring[]): ReadonlySet<string> =>

@@ -1,6 +1,6 @@
 import type {Network, PortRef} from '../network.types.ts';
 import type {AddressHolder} from '../workload.types.ts';
-import {portOf} from './lookup.ts';
+import {hasPort, portOf} from './lookup.ts';
 
 /** The holder's interface, and the port that answers its pings there; `null`: it pings nothing that the design has. */
 export function probedPorts(
@@ -11,7 +11,7 @@ export function probedPorts(
 		return null;
 	}
 	const gateway = network.segments
-		.find(({ports}) => ports.some(end => end.device === device && end.port === probe.port))
+		.find(({ports}) => hasPort(ports, {device, port: probe.port}))
 		?.ports.find(end =>
 			portOf(network, end).addresses.some(held => held.address === probe.address),
 		);

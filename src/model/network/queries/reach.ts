@@ -4,7 +4,7 @@ import {unorderedPairs} from '../../../core/lists.ts';
 import type {Ring} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
 import {portKey} from './lookup.ts';
-import {messageRoute, type RingEnd} from './messages.ts';
+import {areExchanging, type RingEnd} from './messages.ts';
 import {hearersOf, pathTo} from './path.ts';
 import type {Path} from './path.types.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
@@ -69,13 +69,11 @@ export function canExchangeMessages(
 	removal: Removal,
 ): boolean {
 	const {rings = [], transport = 'knet'} = network.cluster ?? {};
-	return rings.some(({addresses}) => {
-		const [from, to] = pair.map(id => addresses.find(({device}) => device === id));
-		return (
-			from !== undefined &&
-			to !== undefined &&
-			messageRoute(network, {from, to}, {removal, transport}) !== null &&
-			messageRoute(network, {from: to, to: from}, {removal, transport}) !== null
-		);
-	});
+	return rings.some(({addresses}) =>
+		areExchanging(
+			network,
+			pair.map(id => addresses.find(({device}) => device === id)),
+			{removal, transport},
+		),
+	);
 }

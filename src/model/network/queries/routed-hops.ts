@@ -7,6 +7,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Device, Network, PortRef} from '../network.types.ts';
 import type {Routing, RoutingServer} from '../routing.types.ts';
 import type {PathQuestion} from './path.types.ts';
+import {hasPort} from './lookup.ts';
 
 export type RoutedHop = {readonly from: PortRef; readonly to: PortRef};
 
@@ -55,9 +56,7 @@ export function neighbourHops(
 		routing?.servers.some(server => server.device === id && server.ports.includes(port)) === true;
 	const routedPorts = routing?.servers.find(server => server.device === device)?.ports ?? [];
 	return routedPorts.flatMap(port => {
-		const segment = segments.find(({ports}) =>
-			ports.some(end => end.device === device && end.port === port),
-		);
+		const segment = segments.find(({ports}) => hasPort(ports, {device, port}));
 		return (segment?.ports ?? [])
 			.filter(end => end.device !== device && isRouting(end))
 			.map(to => ({from: {device, port}, to}));

@@ -43,7 +43,7 @@ function portsOfUsers(network: Network, {place, removal}: Question): readonly Po
 	if (kind !== 'switch') {
 		return kind === 'server' ? placePorts : [];
 	}
-	const heard = placePorts.map(start => hearersOf(network, start, {removal, multicast: false}));
+	const heard = placePorts.map(start => hearersOf(network, start, {removal}));
 	return network.devices
 		.filter(device => device.kind === 'server' && device.forwards)
 		.flatMap(({id}) => portRefsOf(network, id))

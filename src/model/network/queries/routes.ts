@@ -2,7 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import {familyOf} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {memoize} from '../../../core/memoize.ts';
+import {memoize, memoizeByKey} from '../../../core/memoize.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {deviceOf, pathAddresses, portKey} from './lookup.ts';
@@ -20,7 +20,7 @@ type TableEntry = {readonly subnet: string; readonly route: Route};
 export function routeOf(network: Network, from: DeviceId, address: string): Route | null {
 	const device = deviceOf(network, from);
 	const fits = subnetTests(network);
-	const entry = tableOf(device).find(({subnet}) => fits(subnet, address));
+	const entry = tableOf(device).find(({subnet}) => fits(subnet)(address));
 	if (entry !== undefined) {
 		return entry.route;
 	}
@@ -51,18 +51,9 @@ const tableOf = memoize((device: Device): readonly TableEntry[] => {
 });
 
 /** A cached `isInSubnet`, because all servers ask about the same few subnets and addresses. */
-const subnetTests = memoize<Network, (subnet: string, address: string) => boolean>(() => {
-	const known = new Map<string, Map<string, boolean>>();
-	return (subnet, address) => {
-		const answers = known.get(subnet) ?? new Map<string, boolean>();
-		let answer = answers.get(address);
-		if (answer === undefined) {
-			answer = isInSubnet(address, subnet);
-			known.set(subnet, answers.set(address, answer));
-		}
-		return answer;
-	};
-});
+const subnetTests = memoize<Network, (subnet: string) => (address: string) => boolean>(() =>
+	memoizeByKey((subnet: string) => memoizeByKey((address: string) => isInSubnet(address, subnet))),
+);
 
 /**
  * Returns the question for packets from this port's address. An array with several ports in one subnet answers on the port that was

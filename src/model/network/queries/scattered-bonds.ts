@@ -3,7 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {BondPort} from '../layer2.types.ts';
 import type {Device, Network} from '../network.types.ts';
-import {cableOf, deviceOf, lookupOf, portKey} from './lookup.ts';
+import {cableOf, deviceOf, plugAt} from './lookup.ts';
 import {isAggregated, logicalSwitch, switchGroups} from './mlag.ts';
 
 export const scatteredBonds = (network: Network) =>
@@ -16,14 +16,11 @@ export const scatteredBonds = (network: Network) =>
 
 /** Lists the balance-tlb and balance-alb bonds that span several switches. They need no LAG, but send through all their NICs. */
 export function spreadBondsOf(network: Network, {id, ports}: Device) {
-	const {plugs} = lookupOf(network);
 	return ports.flatMap(({name, over}) => {
 		if (over?.kind !== 'bond' || !['balance-tlb', 'balance-alb'].includes(over.mode)) {
 			return [];
 		}
-		const switches = new Set(
-			over.ports.flatMap(port => plugs.get(portKey({device: id, port}))?.to.device ?? []),
-		);
+		const switches = new Set(farEndsOf(network, id, over));
 		return switches.size > 1 ? [{id: `${id}.${name}`, switches: [...switches]}] : [];
 	});
 }
@@ -36,18 +33,14 @@ export type Aggregate = {
 };
 
 export function aggregatesOf(network: Network, {id, ports}: Device): readonly Aggregate[] {
-	const {plugs} = lookupOf(network);
 	return ports.flatMap(({name, over}) => {
 		if (over?.kind !== 'bond' || !isAggregated(over)) {
 			return [];
 		}
-		const far = over.ports.flatMap((port): readonly DeviceId[] => {
-			const plug = plugs.get(portKey({device: id, port}));
-			return plug === undefined ? [] : [plug.to.device];
-		});
-		const devices = uniq([...far, ...listFarEndsOfLag(network, id, over)]).map(device =>
-			deviceOf(network, device),
-		);
+		const devices = uniq([
+			...farEndsOf(network, id, over),
+			...listFarEndsOfLag(network, id, over),
+		]).map(device => deviceOf(network, device));
 		return [{id: `${id}.${name}`, over, far: devices}];
 	});
 }
@@ -68,3 +61,6 @@ export const isManaged = (device: Device): boolean => device.kind !== 'switch' |
 
 export const isScattered = ({far}: Aggregate): boolean =>
 	new Set(far.map(logicalSwitch)).size > 1 || !far.every(isManaged);
+
+const farEndsOf = (network: Network, device: DeviceId, {ports}: BondPort): readonly DeviceId[] =>
+	ports.flatMap(port => plugAt(network, {device, port})?.to.device ?? []);

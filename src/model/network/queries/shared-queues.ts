@@ -7,7 +7,7 @@
 import type {CableId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Cable, Device, Network, Port} from '../network.types.ts';
-import {lookupOf, portKey} from './lookup.ts';
+import {plugAt} from './lookup.ts';
 import type {CableDirection} from './removal.ts';
 
 type DirectedCable = {readonly cable: Cable; readonly direction: CableDirection};
@@ -60,8 +60,7 @@ const sentBy = (
 	network: Network,
 	{id}: Device,
 	ports: readonly string[],
-): readonly DirectedCable[] =>
-	ports.flatMap(port => lookupOf(network).plugs.get(portKey({device: id, port})) ?? []);
+): readonly DirectedCable[] => ports.flatMap(port => plugAt(network, {device: id, port}) ?? []);
 
 const fastestFirst = (a: DirectedCable, b: DirectedCable): number => rateOf(b) - rateOf(a);
 

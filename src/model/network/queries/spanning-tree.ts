@@ -9,7 +9,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, PortRef, Switch} from '../network.types.ts';
 import {floodBy} from './flood.ts';
 import {passesFramesOn} from './flooded-ports.ts';
-import {deviceOf, lookupOf, portKey, portOf} from './lookup.ts';
+import {deviceOf, plugAt, portKey, portOf} from './lookup.ts';
 import {bridgedPorts, isOutsideTree, treeAt} from './masters.ts';
 import {bondAt, switchGroups} from './mlag.ts';
 import type {View} from './view.types.ts';
@@ -131,7 +131,7 @@ function switchBridge(network: Network, device: Switch): readonly SpeakingBridge
 
 /** Returns the aggregate at the other end of a switch's port, if a loop or a spanning tree can lead through it. Its cables are one port of the tree. */
 export function bridgedBondBehind(network: Network, port: PortRef): string | null {
-	const far = lookupOf(network).plugs.get(portKey(port))?.to;
+	const far = plugAt(network, port)?.to;
 	return far !== undefined &&
 		(passesFramesOn(deviceOf(network, far.device)) || treeAt(network, far) !== null)
 		? bondAt(network, far)
@@ -155,7 +155,7 @@ function speaking(
 function pathCost(network: Network, ref: PortRef): number {
 	const {over} = portOf(network, ref);
 	const nic = over?.kind === 'bond' ? (over.ports[0] ?? ref.port) : ref.port;
-	const plug = lookupOf(network).plugs.get(portKey({device: ref.device, port: nic}));
+	const plug = plugAt(network, {device: ref.device, port: nic});
 	return portCost(plug?.cable.impairment.aToB.rateBps);
 }
 

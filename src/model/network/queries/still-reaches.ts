@@ -1,8 +1,8 @@
 /** Whether packets get through, for many pairs under one removal. Only paths that need what is removed are looked for again. */
-import {memoize} from '../../../core/memoize.ts';
+import {memoize, memoizeByKey} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
 import {virtualGateways} from './address-holders.ts';
-import {courseOf, type Course} from './legs.ts';
+import {courseOf} from './legs.ts';
 import {pathTo} from './path.ts';
 import type {PathQuestion} from './path.types.ts';
 import type {Removal} from './removal.ts';
@@ -31,16 +31,12 @@ const mayChangeGateway = (network: Network, question: PathQuestion): boolean =>
 	(network.overlays.length > 0 || courseOf(network, question).legs.length > 1);
 
 /** What a path needs while nothing is broken; `null`: there is none. */
-const intactNeeds = memoize((network: Network) => {
-	const known = new Map<Course, readonly PathNeed[] | null>();
-	return (question: PathQuestion): readonly PathNeed[] | null => {
-		const course = courseOf(network, question);
-		let needs = known.get(course);
-		if (needs === undefined) {
+const intactNeeds = memoize((network: Network) =>
+	memoizeByKey(
+		(question: PathQuestion): readonly PathNeed[] | null => {
 			const path = pathTo(network, question);
-			needs = path && needsOfPath(network, path);
-			known.set(course, needs);
-		}
-		return needs;
-	};
-});
+			return path && needsOfPath(network, path);
+		},
+		question => courseOf(network, question),
+	),
+);

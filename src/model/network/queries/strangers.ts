@@ -9,13 +9,14 @@ import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
-import {messageRoute, needsOfMessages, type RingEnd} from './messages.ts';
+import {areExchanging, messageRoute, needsOfMessages, type RingEnd} from './messages.ts';
 import {canLoseQuerier} from './multicast-groups.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {opensNoNewPaths} from './no-new-paths.ts';
 import {hitBy, type PathNeed} from './path-needs.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {memberIds} from './lookup.ts';
+import {unorderedPairs} from '../../../core/lists.ts';
 
 /** For every running member the others that it does not exchange messages with; itself is not among them. */
 export type Strangers = ReadonlyMap<DeviceId, ReadonlySet<DeviceId>>;
@@ -95,13 +96,7 @@ function findDisconnectedPairs(
 	const joins = ({a, b}: Pair, ends: ReadonlyMap<DeviceId, RingEnd>): boolean => {
 		// The search starts at the member that is in more of the pairs. If that one is cut off, one cached search answers them all.
 		const [first, second] = (counts.get(a) ?? 0) < (counts.get(b) ?? 0) ? [b, a] : [a, b];
-		const [from, to] = [ends.get(first), ends.get(second)];
-		return (
-			from !== undefined &&
-			to !== undefined &&
-			messageRoute(network, {from, to}, options) !== null &&
-			messageRoute(network, {from: to, to: from}, options) !== null
-		);
+		return areExchanging(network, [ends.get(first), ends.get(second)], options);
 	};
 	return inDoubt.filter(pair => {
 		const hasUntouchedRoute = pair.needs.some(
@@ -124,11 +119,11 @@ function findHealthyPairs(network: Network, cluster: Cluster): HealthyPairs {
 		const back = from && to && there ? messageRoute(network, {from: to, to: from}, options) : null;
 		return there && back && [...needsOfMessages(network, there), ...needsOfMessages(network, back)];
 	};
-	const pairs = members.flatMap(({device: a}, index) =>
-		members.slice(index + 1).map(({device: b}): Pair => {
-			return {a, b, needs: ends.map(ring => needsOn(ring.get(a), ring.get(b)))};
-		}),
-	);
+	const pairs = unorderedPairs(members).map(([{device: a}, {device: b}]): Pair => ({
+		a,
+		b,
+		needs: ends.map(ring => needsOn(ring.get(a), ring.get(b))),
+	}));
 	const needing = new Map<PathNeed, Pair[]>();
 	for (const pair of pairs) {
 		for (const needs of pair.needs) {

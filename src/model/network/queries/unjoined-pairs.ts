@@ -4,22 +4,20 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Ring} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
 import {ringPath} from './reach.ts';
+import {unorderedPairs} from '../../../core/lists.ts';
 
 export type NodePair = readonly [DeviceId, DeviceId];
 
 /** A link connects two nodes only if packets pass in both directions. */
 export const unjoinedPairs = memoize((network: Network) =>
 	memoize(({addresses}: Ring): readonly NodePair[] =>
-		addresses.flatMap((from, index) =>
-			addresses
-				.slice(index + 1)
-				.filter(
-					to =>
-						ringPath(network, {from, to}) === null ||
-						ringPath(network, {from: to, to: from}) === null,
-				)
-				.map(to => [from.device, to.device] as const),
-		),
+		unorderedPairs(addresses)
+			.filter(
+				([from, to]) =>
+					ringPath(network, {from, to}) === null ||
+					ringPath(network, {from: to, to: from}) === null,
+			)
+			.map(([from, to]) => [from.device, to.device] as const),
 	),
 );
 

@@ -12,7 +12,6 @@ import type {Network, PortRef} from '../network.types.ts';
 import type {Guest} from '../workload.types.ts';
 import {portKey, portOf, portRefsOf} from './lookup.ts';
 import {hearersOf} from './path.ts';
-import {NOTHING_REMOVED} from './removal.ts';
 import {attachmentOf, hasVlans} from './users.ts';
 
 export type UserRoute = {
@@ -128,9 +127,7 @@ function routerTo(network: Network, usersDevice: DeviceId, inside: PortRef): Use
 
 /** Returns the first interface of a device whose frames arrive at the target while nothing is broken. */
 function interfaceThatReaches(network: Network, device: DeviceId, target: PortRef): PortRef | null {
-	const healthy = {removal: NOTHING_REMOVED, multicast: false};
-	const reachesTarget = (port: PortRef): boolean =>
-		hearersOf(network, port, healthy).has(portKey(target));
+	const reachesTarget = (port: PortRef): boolean => hearersOf(network, port).has(portKey(target));
 	return portRefsOf(network, device).find(reachesTarget) ?? null;
 }
 

@@ -18,7 +18,7 @@ import {
 	reachesSwitch,
 	sidesOf,
 } from './guest-network.ts';
-import {deviceOf, lookupOf, portKey, portRefsOf} from './lookup.ts';
+import {deviceOf, masterOf, portKey, portRefsOf} from './lookup.ts';
 import {hearersOf} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {wayOutOf} from './routed-bridge.ts';
@@ -238,9 +238,7 @@ type At = Pick<Call, 'port' | 'removal'>;
 const isRoutedBy = (network: Network, router: DeviceId, {from, port, removal}: Call): boolean =>
 	network.overlays.length > 0 &&
 	portRefsOf(network, router)
-		.filter(routerPort =>
-			hearersOf(network, port, {removal, multicast: false}).has(portKey(routerPort)),
-		)
+		.filter(routerPort => hearersOf(network, port, {removal}).has(portKey(routerPort)))
 		.some(inside => isRoutedThroughTunnel(network, {place: from, inside, removal}));
 
 const missedFrom = (network: Network, places: readonly DeviceId[], at: At): Unreached | null =>
@@ -366,8 +364,7 @@ type Call = {readonly from: DeviceId; readonly port: PortRef; readonly removal: 
 const listOwnPorts = (network: Network, device: DeviceId): readonly PortRef[] =>
 	portRefsOf(network, device).filter(
 		port =>
-			deviceOf(network, device).kind !== 'server' ||
-			lookupOf(network).masters.get(portKey(port))?.over?.kind !== 'bond',
+			deviceOf(network, device).kind !== 'server' || masterOf(network, port)?.over?.kind !== 'bond',
 	);
 
 /** Whether a frame from any port of a device gets to this port. */
@@ -379,7 +376,7 @@ const hears = (network: Network, call: Call): boolean =>
 
 const hearsUntagged = (network: Network, {from, port, removal}: Call): boolean =>
 	listOwnPorts(network, from).some(start =>
-		hearersOf(network, start, {removal, multicast: false}).has(portKey(port)),
+		hearersOf(network, start, {removal}).has(portKey(port)),
 	);
 
 /**

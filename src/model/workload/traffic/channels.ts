@@ -145,7 +145,7 @@ function stepsBetween(view: View, {from, to, address}: FlowEnds): readonly PathS
 	if (address !== null) {
 		return findPath(view, {from: from.device, address})?.steps;
 	}
-	const arrival = findHearers(view, from, {multicast: false}).get(portKey(to));
+	const arrival = findHearers(view, from).get(portKey(to));
 	return arrival && stepsToArrival(arrival);
 }
 

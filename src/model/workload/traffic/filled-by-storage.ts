@@ -7,7 +7,7 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {cablesBeneath} from '../../network/queries/cables-beneath.ts';
 import {overlaysOn} from '../../network/queries/figures.ts';
-import {cableOf, lookupOf, portKey} from '../../network/queries/lookup.ts';
+import {cableOf, masterOf} from '../../network/queries/lookup.ts';
 import type {Path, PathStep} from '../../network/queries/path.types.ts';
 import {cablesOf} from '../../network/queries/storage-paths.ts';
 import {storagePaths} from '../storage-paths.ts';
@@ -48,7 +48,7 @@ const cableStepsOf = ({steps}: Path): readonly Extract<PathStep, {kind: 'cable'}
 function rateRangeOf(network: Network, id: CableId) {
 	const {a, b} = cableOf(network, id);
 	const [bond] = [a, b].flatMap(end => {
-		const {name = '', over} = lookupOf(network).masters.get(portKey(end)) ?? {};
+		const {name = '', over} = masterOf(network, end) ?? {};
 		return over?.kind === 'bond' ? {over, cables: cablesBeneath(network, end.device, name)} : [];
 	});
 	const ratesBps = (bond?.cables ?? [id]).map(member =>

@@ -1,4 +1,5 @@
 /** Calculates the data and flows of Ceph's rebuild after the loss of a host. Guests' disks count as full. */
+import {sumBy} from 'es-toolkit/math';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
@@ -40,15 +41,12 @@ export function cephRebuild(network: Network, lost: DeviceId): Rebuild | null {
 		return null;
 	}
 	const hosts = hostsOf(group.places);
-	const dataBytes = guestsOn(network.workload, 'ceph').reduce(
-		(sum, {diskBytes}) => sum + diskBytes,
-		0,
-	);
+	const dataBytes = sumBy(guestsOn(network.workload, 'ceph'), ({diskBytes}) => diskBytes);
 	const disks = new Map(hosts.map(host => [host, diskBytesOf(network, host)]));
 	const isSized = [...disks.values()].every(bytes => bytes > 0);
 	const weightOf = (host: DeviceId): number =>
 		(isSized ? disks.get(host) : ceph.osdHosts.find(({device}) => device === host)?.osds) ?? 0;
-	const share = weightOf(lost) / hosts.reduce((sum, host) => sum + weightOf(host), 0);
+	const share = weightOf(lost) / sumBy(hosts, weightOf);
 	const {copiesMax = 1} =
 		group.places.flatMap(place => place.hosts).find(({host}) => host === lost) ?? {};
 	const copies = Math.min(group.copies * share, copiesMax);

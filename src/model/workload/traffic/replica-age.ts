@@ -7,7 +7,7 @@ import {sum} from 'es-toolkit/math';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {maxOf} from '../../../core/lists.ts';
-import {memoize} from '../../../core/memoize.ts';
+import {memoize, memoizeByKey} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
 import type {Guest} from '../../network/workload.types.ts';
@@ -113,7 +113,7 @@ const loadsOf = memoize((network: Network) => {
 	const lanes = lanesOf(network, NOTHING_REMOVED).map(lane =>
 		transfers.map(({flow}) => lane(flow)?.channels ?? []),
 	);
-	const known = new Map<DeviceId, readonly Load[]>();
+
 	const loadsAt = (node: DeviceId): readonly Load[] => {
 		const isOwn = (index: number): boolean => transfers[index]?.flow.from.device === node;
 		const used = new Set(lanes.flatMap(routes => routes.filter((_, index) => isOwn(index)).flat()));
@@ -127,9 +127,5 @@ const loadsOf = memoize((network: Network) => {
 			([everyMs, group]) => ({everyMs, fullMs: sum(group.map(({fullMs}) => fullMs))}),
 		);
 	};
-	return (node: DeviceId): readonly Load[] => {
-		const loads = known.get(node) ?? loadsAt(node);
-		known.set(node, loads);
-		return loads;
-	};
+	return memoizeByKey(loadsAt);
 });
