@@ -4,7 +4,6 @@
  */
 import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
-import {applyEditToSpec} from '../../judge/advice/_edited.ts';
 import {type ProblemToRepair, listProblemsOfFinding} from '../../judge/advice/_problems.ts';
 import {refitProposal} from '../../judge/advice/_proposal.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
@@ -19,6 +18,8 @@ import {costTierOfSet, weightOfSet} from './effort.ts';
 import {firstLook} from './first-look.ts';
 import {listRemainingFindings, listSideEffects} from './repair-outcome.ts';
 import {ringBudgets} from '../../judge/checks/latency/_round-trips.ts';
+import {memoize, memoizePair} from '../../core/memoize.ts';
+import type {DesignSpec} from '../../model/design/design.types.ts';
 
 /** A candidate design: the changes (`proposals`) that lead to it from the user's design, and its judgement. */
 export type Variant = {
@@ -141,6 +142,9 @@ const promisingFirst =
 		scoreGain(a.parent.judgement, b.parent.judgement) ||
 		cheaperFirst(base, goal)(a, b);
 
+/** Several searches make the same attempt. */
+const knownLook = memoizePair(firstLook);
+
 /** Forecasts the changed design, unless a quick check (`firstLook`) shows that the attempt does not solve its problem. */
 function variantAfter(search: RepairSearch, attempt: Attempt): Variant | 'useless' | 'partial' {
 	const design = designAfter(search, attempt.parent.design, attempt.proposal);
@@ -148,7 +152,7 @@ function variantAfter(search: RepairSearch, attempt: Attempt): Variant | 'useles
 		return 'useless';
 	}
 	const isKnown = search.variants.has(design);
-	const look = isKnown || attempt.isPartial ? 'solved' : firstLook(attempt, design);
+	const look = isKnown || attempt.isPartial ? 'solved' : knownLook(attempt, design);
 	return look === 'solved' ? forecastOf(search, design, attempt.proposals) : look;
 }
 
@@ -199,18 +203,19 @@ export function applyChanges(
 	return {design, proposals: made};
 }
 
-/** Returns `null` if the change does not fit the design, leaves it as it is, or leads to one that cannot be proven. */
+const jsonOf = memoize((spec: DesignSpec) => JSON.stringify(spec));
+
+/** Returns `null` if the change, which was derived for `parent`, leaves it as it is, or leads to a design that is invalid or cannot be proven. */
 function designAfter(
 	{designs}: RepairSearch,
 	parent: DesignAsWritten,
-	proposal: Proposal,
+	{edited}: Proposal,
 ): DesignAsWritten | null {
-	const draft = applyEditToSpec(parent, proposal);
-	const key = JSON.stringify(draft);
-	if (draft === null || key === JSON.stringify(parent.spec)) {
+	const key = jsonOf(edited);
+	if (key === jsonOf(parent.spec)) {
 		return null;
 	}
-	const design = (designs.has(key) ? designs.get(key) : compiledEdit(parent, draft)) ?? null;
+	const design = (designs.has(key) ? designs.get(key) : compiledEdit(parent, edited)) ?? null;
 	designs.set(key, design);
 	return design === null || escapesProof(parent.network, design.network) ? null : design;
 }
@@ -253,21 +258,22 @@ function listFurtherAttempts(
 		: [];
 }
 
-function listAttempts(parent: Variant, findings: readonly Finding[]): Attempt[] {
+const listAttempts = (parent: Variant, findings: readonly Finding[]): Attempt[] =>
+	findings.flatMap(finding => attemptsAt(parent, finding));
+
+const attemptsAt = memoizePair((parent: Variant, finding: Finding): readonly Attempt[] => {
 	const {design, judgement} = parent;
-	return findings.flatMap(finding =>
-		listProblemsOfFinding(design.network, judgement, finding).flatMap(problem =>
-			repairsFor(design, problem).map(proposal => ({
-				parent,
-				proposal,
-				proposals: [...parent.proposals, proposal],
-				problem,
-				isRequired: finding.state === 'blocks',
-				isPartial: proposal.sparesGuests === true,
-			})),
-		),
+	return listProblemsOfFinding(design.network, judgement, finding).flatMap(problem =>
+		repairsFor(design, problem).map(proposal => ({
+			parent,
+			proposal,
+			proposals: [...parent.proposals, proposal],
+			problem,
+			isRequired: finding.state === 'blocks',
+			isPartial: proposal.sparesGuests === true,
+		})),
 	);
-}
+});
 
 /**
  * Whether a change would look good only because less is known afterwards: the simulator can no longer run the design, or corosync moves to an unmeasured

@@ -69,8 +69,9 @@ export type AnyRepair = Omit<Repair, 'title' | 'listLeaner'> & {
 export type Proposal = Omit<AnyRepair, 'title' | 'costs'> & {
 	readonly title: string;
 	readonly repair: AnyRepair;
-	/** The design from which its title and parts were derived. */
+	/** The design from which its title and parts were derived, and the same after its edit. */
 	readonly madeFor: DesignSpec;
+	readonly edited: DesignSpec;
 	readonly parts: readonly PartToBuy[];
 	/** The counts of `parts`. */
 	readonly purchase: Purchase;

@@ -8,7 +8,7 @@ import type {DesignAsWritten, Proposal} from './_change.ts';
 
 type Edit = Pick<Proposal, 'change'>;
 
-export const applyEditToSpec = ({spec}: DesignAsWritten, {change}: Edit): DesignSpec | null =>
+const applyEditToSpec = ({spec}: DesignAsWritten, {change}: Edit): DesignSpec | null =>
 	unlessRefused(() => {
 		const draft = copyOf(spec);
 		change(draft);

@@ -14,62 +14,65 @@ import {withRunbookSettings} from './_runbook-settings.ts';
 import {describeSparePorts} from './_spare-ports.ts';
 import {powerNewDevices} from './shared-risks/_supplies.ts';
 import {describeRemovedOptions} from './votes/_removed-options.ts';
+import {memoizePair} from '../../core/memoize.ts';
 
 /**
  * Returns `null` if the edit does not fit the design. The proposal's `change` does more than the repair's: it also plugs new devices into a power feed,
  * and settles the speed of new cables and the prices.
  */
-export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Proposal | null {
-	const newNetworkRate = repair.suffices === 'small-switch' ? GIGABIT : undefined;
-	const edit = (draft: DesignSpec) => {
-		let settingTexts: readonly string[] = [];
-		const change = (): void => {
-			settingTexts = withRunbookSettings(draft, () =>
-				withNewCablesAtSpeed(draft, () => repair.change(draft), newNetworkRate),
-			);
+export const deriveProposal = memoizePair(
+	(design: DesignAsWritten, repair: AnyRepair): Proposal | null => {
+		const newNetworkRate = repair.suffices === 'small-switch' ? GIGABIT : undefined;
+		const edit = (draft: DesignSpec, before: DesignSpec) => {
+			let settingTexts: readonly string[] = [];
+			const change = (): void => {
+				settingTexts = withRunbookSettings(draft, () =>
+					withNewCablesAtSpeed(draft, () => repair.change(draft), newNetworkRate),
+				);
+			};
+			const powerText = powerNewDevices(draft, change);
+			settlePrices(before, draft, asUnpriced(repair.outsideDesign));
+			return {powerText, settingTexts};
 		};
-		const before = copyOf(draft);
-		const powerText = powerNewDevices(draft, change);
-		settlePrices(before, draft, asUnpriced(repair.outsideDesign));
-		return {powerText, settingTexts};
-	};
-	return unlessRefused(() => {
-		const after = copyOf(design.spec);
-		const {powerText, settingTexts} = edit(after);
-		const optionsText = describeRemovedOptions(design.spec, after, repair.namedOptions);
-		const pingsText = describeRemovedPings(design.spec, after);
-		const parts = [
-			...listNewParts(design, after, repair.suffices),
-			...listAsParts(repair.outsideDesign),
-		].sort(inListOrder);
-		const purchase = countParts(parts);
-		const rents = parts.flatMap(({monthlyEur}) => monthlyEur ?? []);
-		const portsText = describeSparePorts(design, after, repair.namedPort);
-		return {
-			...repair,
-			repair,
-			madeFor: design.spec,
-			title: [
-				titleOf(repair, after, design.spec),
-				...settingTexts,
-				portsText,
-				powerText,
-				optionsText,
-				pingsText,
-			]
-				.filter(Boolean)
-				.join(' '),
-			parts,
-			purchase,
-			costs:
-				parts.length > 0
-					? `${joined(shoppingList(purchase))}.`
-					: (repair.costs ?? 'Nothing to buy.'),
-			monthlyEur: rents.length === parts.length ? sum(rents) : null,
-			change: draft => void edit(draft),
-		};
-	});
-}
+		return unlessRefused(() => {
+			const after = copyOf(design.spec);
+			const {powerText, settingTexts} = edit(after, design.spec);
+			const optionsText = describeRemovedOptions(design.spec, after, repair.namedOptions);
+			const pingsText = describeRemovedPings(design.spec, after);
+			const parts = [
+				...listNewParts(design, after, repair.suffices),
+				...listAsParts(repair.outsideDesign),
+			].sort(inListOrder);
+			const purchase = countParts(parts);
+			const rents = parts.flatMap(({monthlyEur}) => monthlyEur ?? []);
+			const portsText = describeSparePorts(design, after, repair.namedPort);
+			return {
+				...repair,
+				repair,
+				madeFor: design.spec,
+				edited: after,
+				title: [
+					titleOf(repair, after, design.spec),
+					...settingTexts,
+					portsText,
+					powerText,
+					optionsText,
+					pingsText,
+				]
+					.filter(Boolean)
+					.join(' '),
+				parts,
+				purchase,
+				costs:
+					parts.length > 0
+						? `${joined(shoppingList(purchase))}.`
+						: (repair.costs ?? 'Nothing to buy.'),
+				monthlyEur: rents.length === parts.length ? sum(rents) : null,
+				change: draft => void edit(draft, copyOf(draft)),
+			};
+		});
+	},
+);
 
 function describeRemovedPings(before: DesignSpec, after: DesignSpec): string | null {
 	const pings = removedPings(before, after).map(

@@ -21,8 +21,8 @@ import {installedGiB, orderableGiB} from './_modules.ts';
 
 const GIB = 2 ** 30;
 
-/** Nobody migrates more guests than this on one piece of advice, or adds modules more often. */
-const CHANGES_MAX = 40;
+/** Nobody migrates more guests than this on one piece of advice, or gives them rules. */
+export const GUESTS_CHANGED_MAX = 40;
 
 /** The nodes that fail together. */
 export type Lost = readonly DeviceId[];
@@ -140,7 +140,7 @@ function findRoomiest(tiers: Item['tiers'], rooms: readonly Room[]): DeviceId | 
 export function findLayout(packer: Packer): Layout | null {
 	const lackOf = (layout: Layout): number => pack(packer, layout).lackingBytes;
 	let layout: Layout | undefined = AS_WRITTEN;
-	for (let changes = 0; layout !== undefined && changes <= 2 * CHANGES_MAX; changes++) {
+	for (let changes = 0; layout !== undefined && changes <= 2 * GUESTS_CHANGED_MAX; changes++) {
 		const lackingBytes = lackOf(layout);
 		if (lackingBytes === 0) {
 			return withoutNeedless(layout, other => lackOf(other) === 0);
@@ -151,7 +151,7 @@ export function findLayout(packer: Packer): Layout | null {
 				.filter(({gain}) => gain > 0)
 				.sort((a, b) => b.gain - a.gain)[0]?.next;
 		const moves: readonly Option[] =
-			layout.moves.size < CHANGES_MAX ? listMoves(packer, layout) : [];
+			layout.moves.size < GUESTS_CHANGED_MAX ? listMoves(packer, layout) : [];
 		layout = bestOf(moves) ?? bestOf(listRaises(packer, layout));
 	}
 	return null;

@@ -17,16 +17,20 @@ import {listRestartLosses} from '../../impact/memory-left.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {type CausedLoss, findCausedLosses} from '../_caused-losses.ts';
 import {hostMemoryMargins} from './_few-replicas.ts';
-import {createPacker, findLayout, type Layout, type Lost, pack} from './_packing.ts';
+import {
+	createPacker,
+	findLayout,
+	GUESTS_CHANGED_MAX,
+	type Layout,
+	type Lost,
+	pack,
+} from './_packing.ts';
 
 export type Arrangement = Layout & {
 	readonly isStatic: boolean;
 	/** The guests that get a node rule, as they are with it. */
 	readonly ruled: readonly Guest[];
 };
-
-/** With more rules than this, it is simpler to write the guests' numbers, which settle the order of their recovery. */
-const SAFE_RULES_MAX = 40;
 
 const knownArrangements = memoize<Network, Map<string, readonly Arrangement[]>>(() => new Map());
 
@@ -85,8 +89,9 @@ function arrange(design: Network, losses: readonly Lost[]): readonly Arrangement
 				ruled: network.workload.services.filter(
 					guest => !laidOut.workload.services.includes(guest),
 				),
-			}));
-	const safe = listBy(fitsSafely).filter(({ruled}) => ruled.length <= SAFE_RULES_MAX);
+			}))
+			.filter(({moves, ruled}) => moves.size + ruled.length <= GUESTS_CHANGED_MAX);
+	const safe = listBy(fitsSafely);
 	return safe.length > 0 ? safe : listBy(fits);
 }
 
@@ -147,7 +152,7 @@ function addRules(laidOut: Network, {losses, targets, test}: Goal): Network | nu
 		const waiting = laidOut.workload.services
 			.filter(({name, server}) => lost.includes(server) && targets.has(name))
 			.sort(largestFirst);
-		// Each round adds more rules, so that hundreds of guests take few rounds.
+		// Each round adds more rules, so that many guests take few rounds.
 		for (let round = 0; waiting.length > 0 && !test(network, lost); round++) {
 			const next = waiting.splice(0, Math.max(1, round - 1));
 			const services = network.workload.services.map(guest =>

@@ -79,3 +79,10 @@ test('a design without a blocker says what the fullest node has left', t => {
 	t.regex(shownSteps(result).closing.join(' '), /n[12] has 12 GiB of RAM left/);
 	t.notRegex(shownSteps(check(cluster([[40], [40], [40], [40]])).result).closing.join(' '), /left/);
 });
+
+test('memory is bought where node rules would be needed for 60 guests', t => {
+	const small = Array.from({length: 20}, () => 1);
+	t.like(memorySteps(cluster([[31, 30], small, small, small])), [
+		{change: 'more-memory:96GiB', isFree: false},
+	]);
+});
