@@ -1,15 +1,20 @@
 /** Forecasts a design after its owner has accepted the latency that misses the default limit, so that the offer can say where it ends. */
 import {parse} from 'yaml';
 import {compileSpecIfValid} from '../../judge/advice/_edited.ts';
-import {type Finding, listOpenFindings, mainText} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	isBlocker,
+	listBlockers,
+	listRisksToDecide,
+	mainText,
+} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {RepairPlan} from './plan-repairs.ts';
-import {listRemainingFindings} from './repair-outcome.ts';
+import {listLiftedBlockers} from './repair-outcome.ts';
 import {searchFrom, type Variant, withChanges} from './search.ts';
-
-const blocks = ({state}: Finding): boolean => state === 'blocks';
+import {hasId} from '../../core/named-items.ts';
 
 const isOfLatency = ({id}: Finding): boolean => id === 'ring-latency';
 
@@ -20,28 +25,23 @@ export function tryAcceptingLatency(
 	{needed, recommended}: RepairPlan,
 ): Pick<Result, 'afterAcceptingLatency'> {
 	const {findings, nextSteps} = judgement;
-	const accepted = withAcceptance(base, findings.filter(blocks).find(isOfLatency));
+	const accepted = withAcceptance(base, findings.filter(isBlocker).find(isOfLatency));
 	if (accepted === undefined) {
 		return {};
 	}
 	const stepsOf = (repairs: typeof needed) =>
-		nextSteps.filter(({change}) =>
-			repairs.some(({proposals}) => proposals.some(({id}) => id === change)),
-		);
+		nextSteps.filter(({change}) => repairs.some(({proposals}) => hasId(proposals, change)));
 	const kept = needed.filter(({finding}) => !isOfLatency(finding));
 	const replacesStep = nextSteps.some(
 		step => step.need === 'needed' && !stepsOf(kept).includes(step),
 	);
 	// No forecast can show that a blocker is gone which only a run has found.
-	const unseen = listOpenFindings(judgement).find(
-		finding => blocks(finding) && !listRemainingFindings(finding, base.judgement).some(blocks),
-	);
+	const [unseen] = listLiftedBlockers(judgement, base.judgement);
 	const describe = ({judgement: after}: Variant, steps: typeof nextSteps) => {
-		const left = listOpenFindings(after);
-		const blocker = left.find(blocks);
+		const [blocker] = listBlockers(after);
 		return {
 			blocker: blocker ? mainText(blocker, after) : unseen ? mainText(unseen, judgement) : null,
-			risks: left.filter(({state}) => state === 'to-decide').length,
+			risks: listRisksToDecide(after).length,
 			keepsSteps: steps.map(step => nextSteps.indexOf(step) + 1),
 		};
 	};
@@ -53,11 +53,8 @@ export function tryAcceptingLatency(
 		);
 	const withKept = alone.blocker !== null && replacesStep ? apply(kept) : undefined;
 	// The replaced step may have lifted another block too. A step that was only recommended for it is needed then.
-	const left = withKept?.judgement.findings.filter(blocks) ?? [];
-	const all = [
-		...kept,
-		...recommended.filter(({finding}) => left.some(({id}) => id === finding.id)),
-	];
+	const left = withKept?.judgement.findings.filter(isBlocker) ?? [];
+	const all = [...kept, ...recommended.filter(({finding}) => hasId(left, finding.id))];
 	const withSteps = all.length > kept.length ? apply(all) : withKept;
 	const combined = withSteps && describe(withSteps, stepsOf(all));
 	return {afterAcceptingLatency: combined?.blocker === null ? combined : alone};

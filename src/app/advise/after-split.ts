@@ -19,7 +19,7 @@ import {asksForSplit} from './needed-steps.ts';
 import {planRepairs, type RepairPlan} from './plan-repairs.ts';
 import {resolvesFinding} from './planned-repair.ts';
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
-import {type RepairStep, makeRepairStep} from './repair-steps.ts';
+import {endOf, makeRepairStep, type RepairStep} from './repair-steps.ts';
 import {designedRttMsMax} from '../../judge/checks/latency/_round-trips.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 
@@ -83,13 +83,13 @@ export function planAroundSplit(judgement: Judgement, search: RepairSearch): Rep
 	const recommended = [split, ...rest.recommended].filter(
 		step => step.after.proposals.length <= RECOMMENDED_MAX,
 	);
-	return {needed: [], recommended, unblocked: base, final: recommended.at(-1)?.after ?? base};
+	return {needed: [], recommended, unblocked: base, final: endOf(search, recommended)};
 }
 
 /** Repairs only what could let both sites write to the same data. If the round trip exceeds the platform's own limit, at most small parts are bought. */
 function planUntilSplit(search: RepairSearch): RepairPlan {
 	const steps: RepairStep[] = [];
-	const current = (): Variant => steps.at(-1)?.after ?? search.base;
+	const current = (): Variant => endOf(search, steps);
 	const tierMax = isWithinPlatform(search.base.design.network)
 		? COST_TIERS.lastResort
 		: COST_TIERS.smallParts;

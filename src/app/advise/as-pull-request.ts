@@ -9,6 +9,7 @@ import type {TriedSet} from './advice.types.ts';
 import type {Candidate} from './prove-repairs.ts';
 import {describeTriedSet} from './tried-set.ts';
 import {type DesignChange, listChanges} from '../../judge/compare/changes.ts';
+import {joinSentences} from '../../judge/checks/_sentences.ts';
 
 /**
  * Describes a set of changes, and adds the drawbacks that the impact table does not show and the keys for `acceptRegressions`. These are left out if the
@@ -43,7 +44,7 @@ export async function judgeAsPullRequest(
 		: listChanges(earlier, proof, {kinds: ['silent'], direction: 'worse'});
 	const ofSilent =
 		silent && `A failure with its links up then costs more: ${describeChange(silent)}.`;
-	const harm = [set.harm, ...others, ofSilent].filter(Boolean).join(' ');
+	const harm = joinSentences(set.harm, ...others, ofSilent);
 	return {
 		...set,
 		...(lostFailover !== undefined && {lostFailover}),

@@ -1,12 +1,6 @@
 /** Weighs what a repair gains beside its price, by the forecast of the yearly downtime. */
-import {type RepairKind, isHome, type Proposal} from '../../judge/advice/_change.ts';
+import {isHome, type Proposal} from '../../judge/advice/_change.ts';
 import {COST_TIERS, sumPurchases} from '../../judge/advice/_purchase.ts';
-import {moveCables} from '../../judge/advice/cabling/move-cables.ts';
-import {secondSwitch} from '../../judge/advice/cabling/second-switch.ts';
-import {secondTrunk} from '../../judge/advice/cabling/second-trunk.ts';
-import {secondSupply} from '../../judge/advice/shared-risks/second-supply.ts';
-import {separateRisk} from '../../judge/advice/shared-risks/separate-risk.ts';
-import {witness} from '../../judge/advice/votes/witness.ts';
 import {type Finding, isOfCheck, titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {comparedDowntime} from '../../report/summary/downtime.ts';
@@ -68,17 +62,17 @@ export const isBadBuy = ({finding, before, after}: Repair): boolean =>
 
 /** The changes that can save guests too, where another corosync link saves only quorum. */
 const GUEST_SAVING_CHANGES = [
-	witness,
-	moveCables,
-	secondTrunk,
-	secondSwitch,
-	secondSupply,
-	separateRisk,
+	'witness',
+	'move-cables',
+	'second-trunk',
+	'second-switch',
+	'second-supply',
+	'separate-risk',
 ];
 
 /** A proposal's id is that of its kind of repair, which may be followed by a colon and its target. */
-const isAmong = (changes: readonly RepairKind[], proposal: Proposal): boolean =>
-	changes.some(({id}) => id === proposal.id.split(':')[0]);
+const isAmong = (kinds: readonly string[], {id}: Proposal): boolean =>
+	kinds.includes(id.replace(/:.*/, ''));
 
 /** Counts the failures that reset every node. This shows a gain even while another blocker dominates the downtime. */
 const countClusterResets = ({judgement}: Variant): number =>
@@ -110,7 +104,7 @@ export function findChallengeTerms({finding, before, after}: Repair): Challenge 
 	return savesOnlyQuorum || (lines > 0 && finding.cause === 'partition')
 		? {
 				tierMax: Math.max(costTierOfSet(added), COST_TIERS.purchase),
-				tries: proposal => isAmong(savesOnlyQuorum ? GUEST_SAVING_CHANGES : [witness], proposal),
+				tries: proposal => isAmong(savesOnlyQuorum ? GUEST_SAVING_CHANGES : ['witness'], proposal),
 				wins: other =>
 					!isOutOfProportion(addedTo(before, other), added) &&
 					(savesGuests(other) || savesMore(other)),
@@ -122,10 +116,7 @@ export function findChallengeTerms({finding, before, after}: Repair): Challenge 
 export function describeDowntimeRise({finding, before, after}: Repair): string {
 	const {
 		texts: [was, is],
-	} = comparedDowntime([
-		before.judgement.yearlyDowntime ?? null,
-		after.judgement.yearlyDowntime ?? null,
-	]);
+	} = compareDowntime(before, after);
 	const rise = was === is ? 'a little' : `from ${was} to ${is}`;
 	return `The forecast yearly downtime rises ${rise}. In return, ${gainText(finding)}.`;
 }
@@ -145,3 +136,9 @@ function gainText(finding: Finding): string {
 		? 'quorum is safer, which that figure leaves out'
 		: `the loss of ${finding.title} costs less`;
 }
+
+export const compareDowntime = (before: Variant, after: Variant) =>
+	comparedDowntime([
+		before.judgement.yearlyDowntime ?? null,
+		after.judgement.yearlyDowntime ?? null,
+	]);

@@ -10,9 +10,9 @@ import {missingPathCount} from '../../judge/checks/_needed-paths.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {isGoodEnough, listRemainingFindings} from './repair-outcome.ts';
+import {isGoodEnough, isStillFatal} from './repair-outcome.ts';
 import {type RepairSearch, type Variant, withChanges} from './search.ts';
-import {type RepairStep, makeRepairStep} from './repair-steps.ts';
+import {endOf, makeRepairStep, type RepairStep} from './repair-steps.ts';
 
 /** Returns up to `countMax` corrections, each of which removes one of the findings that `findingsOf` selects. */
 export function findCorrectionSteps(
@@ -22,7 +22,7 @@ export function findCorrectionSteps(
 ): readonly RepairStep[] {
 	const steps: RepairStep[] = [];
 	while (steps.length < countMax) {
-		const before = steps.at(-1)?.after ?? search.base;
+		const before = endOf(search, steps);
 		const step = findBestCorrection(search, before, findingsOf(before));
 		if (step === undefined) {
 			break;
@@ -62,7 +62,7 @@ function findBestCorrection(
 const isCorrected = (finding: Finding, before: Variant, after: Variant): boolean =>
 	isGoodEnough(finding, before.judgement, after.judgement) ||
 	(isFatal(finding) &&
-		!listRemainingFindings(finding, after.judgement).some(isFatal) &&
+		!isStillFatal(finding, after.judgement) &&
 		countMissingPaths(after) < countMissingPaths(before));
 
 const countMissingPaths = ({design}: Variant): number =>

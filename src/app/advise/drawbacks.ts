@@ -11,6 +11,8 @@ import {raisesDowntime, describeDowntimeRise} from './benefit.ts';
 import {isFree} from './effort.ts';
 import {resolvesFinding} from './planned-repair.ts';
 import {listStillLost, describeStillLost} from './still-lost.ts';
+import {joinSentences} from '../../judge/checks/_sentences.ts';
+import {hasId, toIds} from '../../core/named-items.ts';
 
 /**
  * Returns the drawbacks of one change of a repair step. A failover that is given up, and a failure that still takes guests, belong to
@@ -33,14 +35,14 @@ export function describeStepDrawbacks(
 		lostByStep && isFirstWith(change => findLostFailoverIn(change) !== null) ? lostByStep : null;
 	const rows = (isNeeded ? neededStillLost(repairStep, plan) : stillLostIn(repairStep))
 		.filter(row => isClaimed(row, repairStep))
-		.filter(row => isFirstWith(change => stillLostIn(change).some(({id}) => id === row.id)));
+		.filter(row => isFirstWith(change => hasId(stillLostIn(change), row.id)));
 	const left = describeStillLost(rows, end.judgement);
 	const {text: harm, newRisks} = describeOtherHarm(proposal, repairStep, plan);
 	return {
-		drawback: joinSentences(weakens, left, lost?.text, harm),
-		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm)}),
+		drawback: joinSentences(weakens, left, lost?.text, harm) || null,
+		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm) || null}),
 		...(newRisks.length > 0 && {newRisks}),
-		...(rows.length > 0 && {stillLost: rows.map(({id}) => id)}),
+		...(rows.length > 0 && {stillLost: toIds(rows)}),
 	};
 }
 
@@ -83,17 +85,14 @@ export const describeRepairDrawback = (
 		isRestDescribed ? null : describeStillLost(stillLostIn(change), change.after.judgement),
 		findLostFailoverIn(change)?.text,
 		harmIn(change).text,
-	);
+	) || null;
 
 /** A finding whose repair consists of next steps gets their drawbacks, which may come from a simulation. */
 export function withStepsDrawback(finding: Finding, steps: readonly NextStep[]): Finding {
 	const repairSteps = steps.filter(({change = ''}) => finding.repair?.includes(change) === true);
 	const drawback = joinSentences(...repairSteps.map(step => step.drawback));
-	return drawback === null || finding.drawback !== undefined ? finding : {...finding, drawback};
+	return drawback === '' || finding.drawback !== undefined ? finding : {...finding, drawback};
 }
-
-const joinSentences = (...texts: readonly (string | null | undefined)[]): string | null =>
-	texts.filter(Boolean).join(' ') || null;
 
 /** Returns the failover that a step gives up, unless the design `end`, after the later steps, has it again. */
 const findLostFailoverIn = ({before, after}: BeforeAndAfter, end = after) =>
@@ -114,15 +113,13 @@ function neededStillLost(repairStep: RepairStep, {needed, unblocked, proof}: Rep
 		: stillLostIn({before, after: unblocked});
 	const rowsByStep = rows.length === 0 ? [] : needed.map(({after}) => stillLostIn({before, after}));
 	return rows.filter(
-		({id}) =>
-			repairStep ===
-			needed.at(rowsByStep.findIndex(stepRows => stepRows.some(row => row.id === id))),
+		({id}) => repairStep === needed.at(rowsByStep.findIndex(stepRows => hasId(stepRows, id))),
 	);
 }
 
 const describeHarm = (harm: RepairHarm, after: Judgement) => ({
 	text: describeRepairHarm(harm, after),
-	newRisks: harm.findings.map(({id}) => id),
+	newRisks: toIds(harm.findings),
 });
 
 function harmIn(repairStep: BeforeAndAfter) {
@@ -151,7 +148,7 @@ function neededHarm(repairStep: RepairStep, {needed, unblocked, proof}: RepairPl
 		findRepairHarm(forecast, earlierStep.after.judgement, describedRows),
 	);
 	const isOfThisStep = (kind: keyof RepairHarm, id: string): boolean =>
-		repairStep === needed.at(harms.findIndex(harm => harm[kind].some(entry => entry.id === id)));
+		repairStep === needed.at(harms.findIndex(harm => hasId(harm[kind], id)));
 	const attributed = {
 		failures: failures.filter(({id}) => isOfThisStep('failures', id)),
 		findings: findings.filter(({id, state}) => state !== 'blocks' && isOfThisStep('findings', id)),

@@ -17,6 +17,7 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {listWorsenedAnswers} from './answer-changes.ts';
 import {isHarmfulRepair} from './harm.ts';
+import {hasId, toIds} from '../../core/named-items.ts';
 
 type Changes = {readonly proposals: readonly Proposal[]};
 type RepairSet = Changes & {readonly judgement: Judgement};
@@ -34,7 +35,7 @@ export const cheaperSetFirst = (a: Changes, b: Changes): number =>
 	costTierOfSet(a) - costTierOfSet(b) || weightOfSet(a) - weightOfSet(b);
 
 export const includesChanges = (set: Changes, subset: Changes): boolean =>
-	subset.proposals.every(({id}) => set.proposals.some(other => other.id === id));
+	subset.proposals.every(({id}) => hasId(set.proposals, id));
 
 /** Returns a comparator: the lowest cost tier first, then the sets that fail no further check, and then the lowest weight. */
 export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => number {
@@ -48,7 +49,7 @@ export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => numbe
 }
 
 const failedChecks = ({judgement}: RepairSet): readonly string[] =>
-	judgement.checks.filter(({status}) => status === 'fail').map(({id}) => id);
+	toIds(judgement.checks.filter(({status}) => status === 'fail'));
 
 const purchaseOf = ({proposals}: RepairSet): Purchase =>
 	sumPurchases(proposals.map(({purchase}) => purchase));

@@ -5,7 +5,7 @@ import {forecastCausesByFailure} from '../../judge/advice/_caused-losses.ts';
 import type {DesignAsWritten} from '../../judge/advice/_change.ts';
 import {checkItem, type ProblemToRepair} from '../../judge/advice/_problems.ts';
 import {readOutcomeFlags} from '../../judge/checks/_flags.ts';
-import {CHECKS} from '../../judge/checks/index.ts';
+import {findCheck} from '../../judge/checks/index.ts';
 import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
 
@@ -20,7 +20,7 @@ export function firstLook(
 	{problem, isRequired}: {readonly problem: ProblemToRepair; readonly isRequired: boolean},
 	{network}: DesignAsWritten,
 ): 'useless' | 'partial' | 'solved' {
-	const check = CHECKS.find(({id}) => id === problem.cause);
+	const check = findCheck(problem.cause);
 	if (check !== undefined) {
 		const outcome = evaluateCheck(check, {network, runs: []});
 		if (

@@ -7,6 +7,7 @@ import {guestsWith} from '../../outcome/fates.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {type BriefCause, briefCauseOf} from '../../outcome/root-causes.ts';
 import {isForbidden, losesService} from '../../outcome/rows.ts';
+import {findById} from '../../core/named-items.ts';
 
 const listLost = (row: Row): readonly Disruption[] => guestsWith(row, 'stopped', 'unreachable');
 
@@ -36,7 +37,7 @@ export const keepsViolatingHarm = (old: Row, row: Row): boolean =>
  */
 function compareHarm(finding: Finding, before: Judgement, after: Judgement) {
 	return (finding.cause === undefined ? [] : rowsOfFinding(finding, before)).flatMap(old => {
-		const row = after.consequences.find(({id}) => id === old.id);
+		const row = findById(after.consequences, old.id);
 		const harms = listLost(old).filter(entry =>
 			finding.state === 'blocks' ? isForbidden(entry) : causeOf(entry, old) === finding.cause,
 		);

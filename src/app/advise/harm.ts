@@ -9,7 +9,10 @@ import {describeHigherCost} from '../../report/comparison/higher-cost.ts';
 import {partsText} from '../../report/failures/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {severityOf} from '../../outcome/severity.ts';
-import {listWorseChanges} from '../../judge/compare/changes.ts';
+import {type DesignChange, listChanges, listWorseChanges} from '../../judge/compare/changes.ts';
+import {joinSentences} from '../../judge/checks/_sentences.ts';
+import type {DesignAsWritten} from '../../judge/advice/_change.ts';
+import {toIds} from '../../core/named-items.ts';
 
 /** A failure's row in the impact table after the repairs, with its row before them as `old`. */
 export type ChangedRow = Row & {readonly old: Row};
@@ -31,11 +34,11 @@ export function findRepairHarm(
 	if (isUnformed(before) || before.consequences.length === 0) {
 		return {failures: [], findings: []};
 	}
-	const describedIds = new Set(describedRows.map(({id}) => id));
+	const describedIds = new Set(toIds(describedRows));
 	const failures = listWorseChanges('failure', before, after).flatMap(({row, old}) =>
 		old === undefined || describedIds.has(row.id) ? [] : {...row, old},
 	);
-	const costlier = new Set([...describedIds, ...failures.map(({id}) => id)]);
+	const costlier = new Set([...describedIds, ...toIds(failures)]);
 	const findings = listWorseChanges('finding', before, after).flatMap(({finding, isNewHarm}) => {
 		const isDescribed = !isOfCheck(finding) && finding.failures.some(id => costlier.has(id));
 		return isNewHarm && !isDescribed ? finding : [];
@@ -69,5 +72,17 @@ export function describeRepairHarm(
 		others.length > 0 && `So does a failure of ${name(others.flatMap(([, rows]) => rows))}.`,
 		...findings.map(finding => `New risk: ${gistOf(finding, after)}`),
 	];
-	return sentences.filter(Boolean).join(' ') || null;
+	return joinSentences(...sentences) || null;
+}
+
+type Judged = {readonly design: DesignAsWritten; readonly judgement: Judgement};
+
+/** Whether a comparison of two designs finds nothing of these kinds worse in the second. */
+export function isNoWorseIn(
+	kinds: readonly DesignChange['kind'][],
+	before: Judged,
+	after: Judged,
+): boolean {
+	const sideOf = ({judgement, design}: Judged) => ({result: judgement, network: design.network});
+	return listChanges(sideOf(before), sideOf(after), {kinds, direction: 'worse'}).length === 0;
 }

@@ -12,16 +12,18 @@ import type {Network} from '../../model/network/network.types.ts';
 import {isWorthMore} from './benefit.ts';
 import {isFree, costTierOfSet, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
-import {isGoodEnough, listRemainingFindings, wantsRepair} from './repair-outcome.ts';
+import {isGoodEnough, isStillFatal, wantsRepair} from './repair-outcome.ts';
 import {addedTo, type RepairSearch, searchFrom, type Variant, withChanges} from './search.ts';
 import {findCorrectionSteps} from './correction-steps.ts';
 import {
+	endOf,
 	type ListBlockers,
+	makeRepairStep,
 	type PlannedSteps,
 	type RepairStep,
-	makeRepairStep,
 } from './repair-steps.ts';
 import {trimSteps} from './trim.ts';
+import {findById} from '../../core/named-items.ts';
 
 /** A design that needs more repair steps than this should be redesigned instead. */
 const NEEDED_STEPS_MAX = 6;
@@ -47,7 +49,7 @@ export function findNeededSteps(
 	search: RepairSearch,
 	blockersOf: ListBlockers,
 ): readonly RepairStep[] {
-	const designAfter = (steps: readonly RepairStep[]): Variant => steps.at(-1)?.after ?? search.base;
+	const designAfter = (steps: readonly RepairStep[]): Variant => endOf(search, steps);
 	const corrections = findCorrectionSteps(search, NEEDED_STEPS_MAX, blockersOf);
 	const worstFirst = addRemainingSteps(search, corrections, blockersOf);
 	if (worstFirst.length <= corrections.length) {
@@ -114,9 +116,7 @@ export function withUnblockingSteps(
 	blockersOf: ListBlockers,
 ): readonly RepairStep[] | undefined {
 	const last = recommended.findLastIndex(({before, after}) =>
-		blockersOf(before).some(
-			blocker => isFatal(blocker) && !listRemainingFindings(blocker, after.judgement).some(isFatal),
-		),
+		blockersOf(before).some(blocker => isFatal(blocker) && !isStillFatal(blocker, after.judgement)),
 	);
 	return last === -1
 		? undefined
@@ -135,7 +135,7 @@ function addRemainingSteps(
 	const steps = [...first];
 	const unrepairableIds = new Set<string>();
 	while (steps.length < NEEDED_STEPS_MAX) {
-		const current = steps.at(-1)?.after ?? search.base;
+		const current = endOf(search, steps);
 		const finding = listRepairableBlockers(current, blockersOf).find(
 			({id}) => !unrepairableIds.has(id),
 		);
@@ -187,9 +187,7 @@ function reuseBaseRepair(
 ): Variant | undefined {
 	const {base, repairs} = search;
 	const isEquivalent = finding.cause !== undefined && hasSameCosts(base, before);
-	const counterpart = isEquivalent
-		? base.judgement.findings.find(({id}) => id === finding.id)
-		: undefined;
+	const counterpart = isEquivalent ? findById(base.judgement.findings, finding.id) : undefined;
 	const known = counterpart && repairs.get(counterpart);
 	const after =
 		known && withChanges(search, [...before.proposals, ...addedTo(base, known).proposals]);

@@ -7,6 +7,7 @@ import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {stopsService} from '../../outcome/rows.ts';
+import {toNames} from '../../core/named-items.ts';
 
 /**
  * Returns the advice to take the HA guests out of HA, if they are at most half of the guests and a failure of the network resets other guests with them.
@@ -22,7 +23,7 @@ export function needlessHaAdvice(network: Network, rows: readonly Row[]): string
 	if (!hasWatchdog || !sharesNode || managed.length > others.length || !rows.some(resetsOnly)) {
 		return null;
 	}
-	const names = formatNamesBriefly(managed.map(({name}) => name));
+	const names = formatNamesBriefly(toNames(managed));
 	const [needs, them] = [oneOrMany(managed, 'needs', 'need'), oneOrMany(managed, 'it', 'them')];
 	return `If ${names} ${needs} no automatic restart, take ${them} out of HA (free). Nodes without HA guests are not reset when they lose quorum.`;
 }

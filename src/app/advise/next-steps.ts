@@ -4,7 +4,6 @@
  */
 import {difference, intersection, uniq} from 'es-toolkit/array';
 import {describePairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
-import {correctMisconfiguration} from '../../judge/advice/misconfigurations/correct-slip.ts';
 import {
 	type Finding,
 	rowsOfFinding,
@@ -31,6 +30,7 @@ import {
 	untriedStep,
 	type WithRemedies,
 } from './untried-steps.ts';
+import {findById} from '../../core/named-items.ts';
 
 /** Returns the needed steps and then the recommended ones. `plan` is `null` if nothing needs a repair, or the design is too large or too old to search. */
 export function buildNextSteps(
@@ -123,9 +123,7 @@ function chooseRecommended(
 		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
 	const chosen = intersection(others, best);
-	const corrections = tried.filter(
-		({change = ''}) => change.split(':')[0] === correctMisconfiguration.id,
-	);
+	const corrections = tried.filter(({change = ''}) => change.startsWith('correct-slip:'));
 	return [
 		...intersection(questions, best),
 		...corrections,
@@ -156,7 +154,7 @@ function withWorkaround(
 
 /** Adds to a step what the design only assumes for the checks of the finding that is its reason. A question gets no such note. */
 function withAssumption(step: NextStep, {findings, assumed}: Judgement): NextStep {
-	const reason = findings.find(({id}) => id === step.reasonOf);
+	const reason = findById(findings, step.reasonOf);
 	const texts = assumed.flatMap(({text, checks = []}) =>
 		checks.some(id => reason?.checks.includes(id) === true) ? text : [],
 	);

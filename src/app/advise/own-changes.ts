@@ -7,7 +7,7 @@ import {dataLostMsOf} from '../../outcome/disruptions.ts';
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {checkItem} from '../../judge/advice/_problems.ts';
 import {purchaseWeightOf} from '../../judge/advice/_purchase.ts';
-import {CHECKS} from '../../judge/checks/index.ts';
+import {findCheck} from '../../judge/checks/index.ts';
 import {judgeForecast} from '../../judge/impact/row.ts';
 import {buildImpactTable} from '../../judge/impact/table.ts';
 import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
@@ -20,6 +20,7 @@ import type {Row} from '../../outcome/row.schema.ts';
 import {consequenceOf, isNoticed} from '../../outcome/severity.ts';
 import {findCounterpartFinding, isGoodEnough, makesSmaller} from './repair-outcome.ts';
 import {applyChanges, type RepairSearch, type Variant, withChanges} from './search.ts';
+import {hasId, toIds} from '../../core/named-items.ts';
 
 /** What a finding is about in a design, by the id of each failure or of its check. Equal outcomes have equal texts. */
 type Outcomes = ReadonlyMap<string, string>;
@@ -31,7 +32,7 @@ export function withOwnChanges(
 	{repaired, own}: {readonly repaired: Variant; readonly own: readonly Proposal[]},
 ): Variant {
 	const {proposals} = repaired;
-	const isOwn = (change: Proposal): boolean => own.some(({id}) => id === change.id);
+	const isOwn = (change: Proposal): boolean => hasId(own, change.id);
 	if (proposals.length < 2 || proposals.every(isOwn)) {
 		return repaired;
 	}
@@ -67,9 +68,7 @@ export function findChangesByFailure(
 	const wanted = new Set(needs.flatMap(({needed}) => needed));
 	const entries = needs.flatMap(({id, needed}) => {
 		const changes = proposals.filter(change => needed.includes(change) || !wanted.has(change));
-		return changes.length < proposals.length
-			? [[id, changes.map(change => change.id)] as const]
-			: [];
+		return changes.length < proposals.length ? [[id, toIds(changes)] as const] : [];
 	});
 	return entries.length === 0 ? {} : {repairByFailure: Object.fromEntries(entries)};
 }
@@ -100,7 +99,7 @@ function createOutcomeReader(
 	search: RepairSearch,
 	{id, failures}: Finding,
 ): Purpose['outcomesWith'] {
-	const check = CHECKS.find(candidate => candidate.id === id);
+	const check = findCheck(id);
 	const outcomesIn = (design: DesignAsWritten): Outcomes => {
 		const {network} = design;
 		const rows =
@@ -120,7 +119,7 @@ function createOutcomeReader(
 	};
 	const known = new Map<string, Outcomes | undefined>();
 	return changes => {
-		const key = String(changes.map(change => change.id));
+		const key = String(toIds(changes));
 		if (!known.has(key)) {
 			const design = applyChanges(search, changes)?.design;
 			known.set(key, design && outcomesIn(design));

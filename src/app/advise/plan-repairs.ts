@@ -6,7 +6,13 @@
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
 import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, missesTwoMs, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	listBlockers,
+	listOpenFindings,
+	listRisksToDecide,
+	missesTwoMs,
+} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import {isBadBuy} from './benefit.ts';
@@ -15,18 +21,20 @@ import {findRepair} from './find-repair.ts';
 import {hasToSplit, findNeededSteps, withUnblockingSteps} from './needed-steps.ts';
 import {
 	acceptedIn,
+	findCounterpartFinding,
 	isRepaired,
+	leavesAnswerOpen,
+	leavesNothing,
 	listRemainingFindings,
 	needsManualStep,
-	findCounterpartFinding,
 	wantsRepair,
-	leavesAnswerOpen,
 } from './repair-outcome.ts';
 import {addedTo, type RepairSearch, searchFrom, type Variant} from './search.ts';
 import {findCorrectionSteps} from './correction-steps.ts';
-import {type ListBlockers, type RepairStep, makeRepairStep} from './repair-steps.ts';
+import {endOf, type ListBlockers, makeRepairStep, type RepairStep} from './repair-steps.ts';
 import {trimSteps, withFreeSubstitute} from './trim.ts';
 import {isSevereRisk, isWorthMoney, smallStepTierFor} from './worth-buying.ts';
+import {toIds} from '../../core/named-items.ts';
 
 export type RepairPlan = {
 	readonly needed: readonly RepairStep[];
@@ -45,10 +53,10 @@ export type RepairPlan = {
 export function planRepairs(judgement: Judgement, search: RepairSearch): RepairPlan {
 	const blockersOf = blockersBy(judgement, search.base.judgement);
 	const isRunOnly = (finding: Finding): boolean =>
-		finding.state === 'blocks' && !findCounterpartFinding(finding, search.base.judgement);
+		!findCounterpartFinding(finding, search.base.judgement);
 	const planFor = (needed: readonly RepairStep[]): RepairPlan => {
-		const left = blockersOf(needed.at(-1)?.after ?? search.base);
-		const mayBuy = left.length === 0 && !listOpenFindings(judgement).some(isRunOnly);
+		const left = blockersOf(endOf(search, needed));
+		const mayBuy = left.length === 0 && !listBlockers(judgement).some(isRunOnly);
 		return planAfter(search, needed, {judgement, mayBuy});
 	};
 	const first = planFor(findNeededSteps(search, blockersOf));
@@ -65,25 +73,21 @@ export function planAfter(
 	needed: readonly RepairStep[],
 	{judgement, mayBuy}: {readonly judgement: Judgement; readonly mayBuy: boolean},
 ): RepairPlan {
-	const unblocked = needed.at(-1)?.after ?? search.base;
+	const unblocked = endOf(search, needed);
 	const reservedPlaces = countReservedPlaces(judgement, unblocked.judgement);
 	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - reservedPlaces;
 	const further = searchFrom(unblocked, search);
 	const recommended = trimSteps(further, findRecommendedSteps(further, {countMax, mayBuy}));
-	return {needed, recommended, unblocked, final: recommended.at(-1)?.after ?? unblocked};
+	return {needed, recommended, unblocked, final: endOf(further, recommended)};
 }
-
-/** Whether the short list of recommended steps has to keep a place for a manual takeover, or for what would settle an unknown answer. */
-const needsPlaceForAdvice = (judgement: Judgement): boolean =>
-	listOpenFindings(judgement).some(
-		finding => needsManualStep(finding, judgement) || leavesAnswerOpen(finding, judgement),
-	);
 
 /** Counts the recommended steps to keep free for untried advice: a manual takeover, a ping, or how to meet 2 ms, which includes the ping. */
 function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number {
+	const open = listOpenFindings(judgement);
+	const hasManualStep = open.some(finding => needsManualStep(finding, judgement));
 	return missesTwoMs(unblocked)
-		? 1 + Number(listOpenFindings(judgement).some(finding => needsManualStep(finding, judgement)))
-		: Number(needsPlaceForAdvice(judgement));
+		? 1 + Number(hasManualStep)
+		: Number(hasManualStep || open.some(finding => leavesAnswerOpen(finding, judgement)));
 }
 
 /**
@@ -93,8 +97,8 @@ function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number
 export function blockersBy(judgement: Judgement, forecast: Judgement): ListBlockers {
 	const fatal = listOpenFindings(judgement).filter(isFatal);
 	const counterparts = fatal.flatMap(finding => findCounterpartFinding(finding, forecast) ?? []);
-	const proven = new Set(counterparts.filter(({state}) => state !== 'blocks').map(({id}) => id));
-	const isReady = listOpenFindings(judgement).every(({state}) => state !== 'blocks');
+	const proven = new Set(toIds(counterparts.filter(({state}) => state !== 'blocks')));
+	const isReady = listBlockers(judgement).length === 0;
 	return variant =>
 		isReady
 			? []
@@ -113,7 +117,7 @@ function findRecommendedSteps(
 ): readonly RepairStep[] {
 	const steps = [...findCorrectionSteps(search, countMax)];
 	const tried = new Set<string>();
-	const current = (): Variant => steps.at(-1)?.after ?? search.base;
+	const current = (): Variant => endOf(search, steps);
 	const countChanges = (): number => addedTo(search.base, current()).proposals.length;
 	const addStep = (isPurchase: boolean): boolean => {
 		const before = current();
@@ -160,9 +164,7 @@ function findFreeStepInstead(
 ): RepairStep | undefined {
 	const {before} = purchase;
 	const risks = (isFree(purchase) ? [] : listOpenFindings(before.judgement)).filter(
-		risk =>
-			risk !== purchase.finding &&
-			listRemainingFindings(risk, purchase.after.judgement).length === 0,
+		risk => risk !== purchase.finding && leavesNothing(risk, purchase.after.judgement),
 	);
 	for (const finding of risks) {
 		const after = findRepair(
@@ -199,9 +201,9 @@ function isWorthIt(step: RepairStep, placesLeft: number): boolean {
 
 /** The findings that may get a recommended step, the worst first. */
 function listRisks(judgement: Judgement): readonly Finding[] {
-	const open = listOpenFindings(judgement)
-		.filter(({state}) => state === 'to-decide')
-		.sort((a, b) => urgencyOf(b) - urgencyOf(a) || (b.scoreCost ?? 0) - (a.scoreCost ?? 0));
+	const open = listRisksToDecide(judgement).toSorted(
+		(a, b) => urgencyOf(b) - urgencyOf(a) || (b.scoreCost ?? 0) - (a.scoreCost ?? 0),
+	);
 	const notes = judgement.findings.filter(({id}) => id in REPAIRED_NOTES);
 	return [...open, ...acceptedIn(judgement), ...notes].filter(finding =>
 		wantsRepair(finding, judgement),

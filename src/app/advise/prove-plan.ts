@@ -2,17 +2,18 @@
  * Tests the needed steps of a plan in the simulator. A blocker that only runs show may disappear with one of the steps, or may need a step that the
  * forecast does not ask for. So the fewest steps that the forecast allows are simulated first, and more are added while something blocks.
  */
-import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {listBlockers} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {budgetFor} from './budget.ts';
 import {bringsHarmBack} from './harm-left.ts';
 import {hasToSplit, findNeededSteps} from './needed-steps.ts';
 import {blockersBy, planAfter, type RepairPlan} from './plan-repairs.ts';
 import {isVariantReady, type Prover} from './proofs.ts';
-import {listRemainingFindings} from './repair-outcome.ts';
+import {listLiftedBlockers} from './repair-outcome.ts';
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
-import type {RepairStep} from './repair-steps.ts';
+import {endOf, type RepairStep} from './repair-steps.ts';
 import {withoutChange} from './trim.ts';
+import {hasId, toIds} from '../../core/named-items.ts';
 
 type Steps = readonly RepairStep[];
 
@@ -48,21 +49,14 @@ export async function provePlan(plan: RepairPlan, request: Request): Promise<Rep
 	return {...proven, proof: {before, after: judgement}};
 }
 
-const designAfter = ({search}: Work, steps: Steps): Variant => steps.at(-1)?.after ?? search.base;
+const designAfter = ({search}: Work, steps: Steps): Variant => endOf(search, steps);
 
-const keyOf = (steps: Steps): string =>
-	String(steps.flatMap(({proposals}) => proposals.map(({id}) => id)));
-
-const blocks = ({state}: Finding): boolean => state === 'blocks';
+const keyOf = (steps: Steps): string => String(steps.flatMap(({proposals}) => toIds(proposals)));
 
 /** Whether the forecast finds no blocker after these steps, apart from those that the runs of the unchanged design have disproved. */
 function mayBeReady(work: Work, steps: Steps): boolean {
-	const overruled = listOpenFindings(work.search.base.judgement).filter(
-		finding => blocks(finding) && !listRemainingFindings(finding, work.before).some(blocks),
-	);
-	return listOpenFindings(designAfter(work, steps).judgement)
-		.filter(blocks)
-		.every(({id}) => overruled.some(finding => finding.id === id));
+	const overruled = listLiftedBlockers(work.search.base.judgement, work.before);
+	return listBlockers(designAfter(work, steps).judgement).every(({id}) => hasId(overruled, id));
 }
 
 /** Yields the lists with one change less that may still be ready, and spare the same guests. The steps of a cluster that has to be split all stay. */

@@ -34,6 +34,7 @@ import {isAllowedAtHome, smallStepTierFor} from './worth-buying.ts';
 import {trimRepair} from './trim.ts';
 import {askBeforeBuying} from './untried-steps.ts';
 import type {RepairPlan} from './plan-repairs.ts';
+import {toIds} from '../../core/named-items.ts';
 
 type Request = {
 	readonly design: Design;
@@ -301,6 +302,6 @@ const blockersOf = ({judgement}: Variant): readonly Finding[] =>
 const isAllowed = ({alone}: Request, {proposals}: Variant): boolean =>
 	!alone || proposals.length === 1;
 
-const keyOf = ({proposals}: Variant): string => String(proposals.map(({id}) => id).sort());
+const keyOf = ({proposals}: Variant): string => String(toIds(proposals).sort());
 
 const flawsKey = (set: Variant): string => String(blockersOf(set).map(({text}) => text));

@@ -11,10 +11,11 @@ import {shoppingList, sumPurchases} from '../../judge/advice/_purchase.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
+	findCheckWith,
 	type Finding,
+	listOpenFindings,
 	riskLeftText,
 	rowsOfFinding,
-	listOpenFindings,
 	withPurchase,
 } from '../../judge/scoring/findings/read.ts';
 import {markAsUntried} from '../../judge/scoring/findings/untried.ts';
@@ -33,9 +34,10 @@ import {proverFor, type Simulate} from './proofs.ts';
 import {provePlan} from './prove-plan.ts';
 import {
 	acceptedIn,
+	findCounterpartFinding,
+	listLiftedBlockers,
 	listRemainingFindings,
 	needsManualStep,
-	findCounterpartFinding,
 	wantsRepair,
 } from './repair-outcome.ts';
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
@@ -49,6 +51,7 @@ import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {findChangesByFailure, withOwnChanges} from './own-changes.ts';
+import {findById, hasId, toIds} from '../../core/named-items.ts';
 
 /** With more nodes than this, each changed design takes many seconds to forecast. Only `advise` looks for repairs then. */
 const MEMBERS_MAX = 32;
@@ -102,12 +105,7 @@ async function asSimulated(
 		return judgement;
 	}
 	const simulated = await simulate();
-	const blocks = ({state}: Finding): boolean => state === 'blocks';
-	return listOpenFindings(judgement).every(
-		finding => !blocks(finding) || listRemainingFindings(finding, simulated).some(blocks),
-	)
-		? simulated
-		: null;
+	return listLiftedBlockers(judgement, simulated).length === 0 ? simulated : null;
 }
 
 function searchRepairs(
@@ -250,8 +248,7 @@ function narrowOwnRepair(
 	return repaired && withOwnChanges(search, finding, {repaired, own});
 }
 
-const isIn = ({proposals}: Variant, change: string): boolean =>
-	proposals.some(({id}) => id === change);
+const isIn = ({proposals}: Variant, change: string): boolean => hasId(proposals, change);
 
 /**
  * Returns the outcome for each finding that was searched: the repaired design, or `undefined` if no repair works. Each gets the repair
@@ -281,7 +278,7 @@ export function changesOfRepair(
 	ids: readonly string[],
 ): readonly Proposal[] | undefined {
 	const find = () =>
-		lastFound.get(network)?.find(changes => String(changes.map(({id}) => id)) === String(ids));
+		lastFound.get(network)?.find(changes => String(toIds(changes)) === String(ids));
 	if (find() === undefined) {
 		const judgement = judge({network, runs: []});
 		const search = searchFrom({design: {spec: specOf(text), network}, proposals: [], judgement});
@@ -340,7 +337,7 @@ function withRepair(
 	return {
 		...finding,
 		remedy: [...proposals.map(({title}) => title), ...needs, ...caveats].join(' '),
-		repair: proposals.map(({id}) => id),
+		repair: toIds(proposals),
 		toBuy: shoppingList(total),
 		steps: proposals.map(({title, purchase}) => withPurchase(title, shoppingList(purchase))),
 		...(rest !== undefined && {leavesRisk: true, riskLeft: rest.text}),
@@ -354,9 +351,7 @@ function withAdvice(finding: Finding, network: Network, judgement: Judgement): F
 	if (unanswered === true && remedy !== null) {
 		return finding;
 	}
-	const check = IMPACT_TABLE_CHECKS.has(id)
-		? undefined
-		: judgement.checks.find(candidate => candidate.id === id);
+	const check = IMPACT_TABLE_CHECKS.has(id) ? undefined : findById(judgement.checks, id);
 	if (needsManualStep(finding, judgement)) {
 		const {text, danger} = describeManualTakeover(network, rows);
 		return {...finding, remedy: markAsUntried(`${text} ${danger}`)};
@@ -391,18 +386,14 @@ function withRemediesOfFindings(
 	const checkFindings = findings.filter(({checks}) => checks.includes(check.id));
 	const isAccepted =
 		checkFindings.length > 0 && checkFindings.every(({state}) => state === 'accepted');
-	const isOwnFinding = checkHasRepairs(check.id) && checkFindings.some(({id}) => id === check.id);
+	const isOwnFinding = checkHasRepairs(check.id) && hasId(checkFindings, check.id);
 	const waits = checkFindings.some(({waitsFor}) => waitsFor !== undefined);
 	const passesAfterSteps =
 		checkFindings.some(({repair}) => repair !== undefined) &&
-		plan?.final.judgement.checks.some(({id, status}) => id === check.id && status === 'pass');
-	const takesFindingsRemedy = [
-		isAccepted,
-		waits,
-		IMPACT_TABLE_CHECKS.has(check.id),
-		isOwnFinding,
-		passesAfterSteps,
-	].includes(true);
+		plan !== null &&
+		findCheckWith(plan.final.judgement, check.id, 'pass') !== undefined;
+	const takesFindingsRemedy =
+		isAccepted || waits || IMPACT_TABLE_CHECKS.has(check.id) || isOwnFinding || passesAfterSteps;
 	if (check.status !== 'fail' || !takesFindingsRemedy) {
 		return check;
 	}

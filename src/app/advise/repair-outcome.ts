@@ -7,10 +7,13 @@ import {failureKind} from '../../model/network/failure-ids.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {
+	findCheckWith,
 	type Finding,
+	isBlocker,
 	isNoted,
-	rowsOfFinding,
+	listBlockers,
 	listOpenFindings,
+	rowsOfFinding,
 } from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
@@ -21,6 +24,7 @@ import {countGuestsLost} from './lost-guests.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {resumesByHand} from '../../outcome/rows.ts';
+import {findById, toIds} from '../../core/named-items.ts';
 
 /** The same finding in another judgement of the design, such as the forecast for a proof's finding. */
 export const findCounterpartFinding = (finding: Finding, other: Judgement): Finding | undefined =>
@@ -75,14 +79,14 @@ export function listRemainingFindings(
 
 /** Whether nothing but a note is left of a finding. One that is merely allowed now, or has joined another finding, is not gone. */
 export function isGone(finding: Finding, after: Judgement): boolean {
-	const check = after.checks.find(({id}) => id === finding.id);
+	const check = findById(after.checks, finding.id);
 	const isFound = (check?.status === 'fail' || check?.status === 'unknown') && !isNoted(check);
-	return !isFound && listRemainingFindings({...finding, state: 'accepted'}, after).length === 0;
+	return !isFound && leavesNothing({...finding, state: 'accepted'}, after);
 }
 
 /** Whether a finding is still there with the same title and figures, if only as a note. A check's boolean values only set its severity, and are ignored. */
 export function isStillTrue({id, title}: Finding, before: Judgement, after: Judgement): boolean {
-	const valuesIn = ({checks}: Judgement) => checks.find(check => check.id === id)?.values ?? {};
+	const valuesIn = ({checks}: Judgement) => findById(checks, id)?.values ?? {};
 	return (
 		after.findings.some(other => other.id === id && other.title === title) &&
 		Object.entries(valuesIn(after)).every(
@@ -109,7 +113,7 @@ export function listSideEffects(before: Judgement, after: Judgement): readonly F
 
 /** Whether the finding is gone, its answer is better, and nothing else is worse. */
 export const isRepaired = (finding: Finding, before: Judgement, after: Judgement): boolean =>
-	listRemainingFindings(finding, after).length === 0 &&
+	leavesNothing(finding, after) &&
 	removesHarm(finding, before, after) &&
 	!isOnlyAccepted(finding, before, after) &&
 	!hasMoved(finding, before, after) &&
@@ -150,9 +154,7 @@ export function isGoodEnough(finding: Finding, before: Judgement, after: Judgeme
 
 /** Whether a finding no longer blocks, no guest keeps its harm, nothing new blocks and no answer is worse, whatever other risks that brings. */
 export const isUnblocked = (finding: Finding, before: Judgement, after: Judgement): boolean =>
-	!listRemainingFindings(finding, after).some(isFatal) &&
-	removesHarm(finding, before, after) &&
-	doesNoHarm(before, after);
+	!isStillFatal(finding, after) && removesHarm(finding, before, after) && doesNoHarm(before, after);
 
 /**
  * Whether the finding no longer blocks, but something else is left to decide: other harm of its failures, a guess, or a lesser
@@ -215,9 +217,7 @@ const doesNoHarm = (before: Judgement, after: Judgement): boolean =>
 
 /** Whether a risk's check finds exactly what it found before, and is merely listed under an accepted failure now. */
 function isOnlyAccepted({id, state}: Finding, before: Judgement, after: Judgement): boolean {
-	const [was, is] = [before, after].map(({checks}) =>
-		checks.find(check => check.id === id && check.status === 'fail'),
-	);
+	const [was, is] = [before, after].map(judgement => findCheckWith(judgement, id, 'fail'));
 	return (
 		state === 'to-decide' &&
 		was !== undefined &&
@@ -228,8 +228,8 @@ function isOnlyAccepted({id, state}: Finding, before: Judgement, after: Judgemen
 
 /** Whether the same harm remains, either from parts that the repair renamed, or undiminished from other parts. */
 function hasMoved({state, cause, failures}: Finding, before: Judgement, after: Judgement): boolean {
-	const known = new Set(before.consequences.map(({id}) => id));
-	const present = new Set(after.consequences.map(({id}) => id));
+	const known = new Set(toIds(before.consequences));
+	const present = new Set(toIds(after.consequences));
 	const similarFailures = listOpenFindings(after)
 		.filter(other => other.state === state && other.cause === cause)
 		.flatMap(other => other.failures);
@@ -244,8 +244,18 @@ function hasMoved({state, cause, failures}: Finding, before: Judgement, after: J
 
 /** Whether the harm is gone only because the changed design no longer tells enough to judge it. */
 function isHiddenByGap({questions}: Finding, before: Judgement, after: Judgement): boolean {
-	const known = new Set(before.findings.map(({id}) => id));
+	const known = new Set(toIds(before.findings));
 	return after.findings.some(
 		gap => isGap(gap) && !known.has(gap.id) && intersects(gap.questions, questions),
 	);
 }
+
+export const leavesNothing = (finding: Finding, after: Judgement): boolean =>
+	listRemainingFindings(finding, after).length === 0;
+
+export const isStillFatal = (finding: Finding, after: Judgement): boolean =>
+	listRemainingFindings(finding, after).some(isFatal);
+
+/** The blockers of a judgement that do not block in another. */
+export const listLiftedBlockers = (judgement: Judgement, other: Judgement): readonly Finding[] =>
+	listBlockers(judgement).filter(finding => !listRemainingFindings(finding, other).some(isBlocker));

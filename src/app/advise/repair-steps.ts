@@ -1,7 +1,7 @@
 /** The steps of a repair plan, each with the design before and after it. */
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
-import {listRemainingFindings, findCounterpartFinding} from './repair-outcome.ts';
+import {findCounterpartFinding, leavesNothing} from './repair-outcome.ts';
 import {addedTo, type RepairSearch, type Variant, withChanges} from './search.ts';
 
 /** The repair of one finding. It may take several changes to the design (`proposals`). */
@@ -39,7 +39,7 @@ export function replaySteps(
 ): readonly RepairStep[] | undefined {
 	const steps: RepairStep[] = [];
 	for (const {finding, proposals} of wanted.filter(entry => entry.proposals.length > 0)) {
-		const before = steps.at(-1)?.after ?? search.base;
+		const before = endOf(search, steps);
 		const after = withChanges(search, [...before.proposals, ...proposals]);
 		if (after === undefined) {
 			return undefined;
@@ -55,9 +55,11 @@ export function replaySteps(
  */
 const findReason = (finding: Finding, [before, after]: readonly [Variant, Variant]): Finding =>
 	findCounterpartFinding(finding, before.judgement) ??
-	listOpenFindings(before.judgement).find(
-		other => listRemainingFindings(other, after.judgement).length === 0,
-	) ??
+	listOpenFindings(before.judgement).find(other => leavesNothing(other, after.judgement)) ??
 	finding;
 
 export type PlannedSteps = Readonly<Record<'needed' | 'recommended', readonly RepairStep[]>>;
+
+/** The design after these steps, which begin at the search's base. */
+export const endOf = ({base}: RepairSearch, steps: readonly RepairStep[]): Variant =>
+	steps.at(-1)?.after ?? base;

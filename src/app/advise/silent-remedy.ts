@@ -11,7 +11,7 @@ import {setBondMode} from '../../judge/advice/cabling/bond-mode.ts';
 import {proposeFastRate} from '../../judge/advice/cabling/lacp-fast.ts';
 import {mlagPair} from '../../judge/advice/cabling/mlag-pair.ts';
 import {proposalsOf} from '../../judge/advice/index.ts';
-import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {listBlockers} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {lacpModeOf} from '../../model/network/bond-modes.ts';
@@ -20,18 +20,19 @@ import {describeRepairDrawback} from './drawbacks.ts';
 import {applyChanges, type RepairSearch, type Variant, withChanges} from './search.ts';
 import {failuresOf} from '../../outcome/catalogue/failures.ts';
 import {listSilentCables} from '../../outcome/catalogue/silent.ts';
-import {listChanges} from '../../judge/compare/changes.ts';
+import {isNoWorseIn} from './harm.ts';
+import {toIds, toNames} from '../../core/named-items.ts';
+import {findInterface} from '../../judge/advice/_sections.ts';
 
 /** Whether nothing blocks, and a bond or LAG is slow to notice a silent failure, or never does. */
 export const wantsSilentRemedy = (judgement: Judgement): boolean =>
-	listOpenFindings(judgement).every(({state}) => state !== 'blocks') &&
+	listBlockers(judgement).length === 0 &&
 	listRemedies(judgement).some(({bonds, lags}) => bonds.length > 0 || lags !== undefined);
 
 const listRemedies = ({silentFailures}: Judgement) =>
 	silentFailures.flatMap(({silent}) => silent.remedies);
 
-const listSilentIds = ({silentFailures}: Judgement): readonly string[] =>
-	silentFailures.map(({id}) => id);
+const listSilentIds = ({silentFailures}: Judgement): readonly string[] => toIds(silentFailures);
 
 /** Returns the remedy if it removes a silent cost and brings no finding. A cost that only a run shows is left out, since no forecast can see it go. */
 export function trySilentRemedy(
@@ -44,16 +45,11 @@ export function trySilentRemedy(
 	const failures = listSilentIds(base.judgement).filter(
 		id => shown.includes(id) && !left.includes(id),
 	);
-	const worse = listChanges(
-		{result: base.judgement, network: base.design.network},
-		{result: after.judgement, network: after.design.network},
-		{kinds: ['finding', 'silent'], direction: 'worse'},
-	);
-	if (failures.length === 0 || worse.length > 0) {
+	if (failures.length === 0 || !isNoWorseIn(['finding', 'silent'], base, after)) {
 		return {};
 	}
 	// The switches are paired first, although only the changed bonds show which to pair.
-	const isPair = ({id}: Proposal): number => Number(id.startsWith(mlagPair.id));
+	const isPair = ({id}: Proposal): number => Number(id.startsWith('mlag-pair'));
 	const titles = after.proposals.toSorted((a, b) => isPair(b) - isPair(a)).map(({title}) => title);
 	const drawback = describeRepairDrawback({before: base, after}, false);
 	return {
@@ -87,10 +83,10 @@ function listBondsThatFailOver({design, judgement}: Variant): WrittenBonds {
 		.map((failure): readonly string[] => listSilentCables(network, failure));
 	const names = listRemedies(judgement).flatMap(({bonds}) => bonds);
 	const bonds = listWrittenBonds(spec).map(bond => {
-		const nics = (spec.servers[bond.server]?.interfaces[bond.nic]?.ports ?? []).map(
+		const nics = (findInterface(spec, bond.server, bond.nic)?.ports ?? []).map(
 			nic => `${bond.server}.${nic}`,
 		);
-		const cables = nics.flatMap(nic => leadsAt(spec, nic)).map(({name}) => name);
+		const cables = toNames(nics.flatMap(nic => leadsAt(spec, nic)));
 		const failsOver = silentCables.some(
 			silent => intersects(cables, silent) && cables.some(id => !silent.includes(id)),
 		);

@@ -3,11 +3,12 @@ import {hasCheck} from '../../model/network/check-ids.ts';
 import {type Finding, gistOf} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {readOutcomeFlags} from '../../judge/checks/_flags.ts';
+import {findById} from '../../core/named-items.ts';
 
 /** Returns the reason for a step. For load on corosync's link, it names the mechanism instead of the finding's figures, which rest on guessed buffers. */
 export function describeReason(finding: Finding, judgement: Judgement): string {
 	const {id, unanswered, checks} = finding;
-	const {gate, values = {}} = judgement.checks.find(check => check.id === id) ?? {};
+	const {gate, values = {}} = findById(judgement.checks, id) ?? {};
 	const isOfLoad = id === 'ring-under-load' || id === 'ring-and-storage';
 	const breaksLimit = gate === true && readOutcomeFlags({values}).resetsNodes !== true;
 	if (

@@ -12,8 +12,6 @@ import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {capScore} from '../../judge/scoring/score.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import {comparedDowntime} from '../../report/summary/downtime.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
 import {countedRisks} from '../../report/summary/risks.ts';
 import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
@@ -23,11 +21,12 @@ import {findLostFailover} from './lost-failover.ts';
 import {isVariantReady} from './proofs.ts';
 import type {Candidate} from './prove-repairs.ts';
 import {listStillLost, describeStillLost} from './still-lost.ts';
-import {guestOutagesOf} from '../../judge/impact/guest-outages.ts';
-import {awayTimes, downtimeBy} from '../../judge/impact/yearly-downtime.ts';
-import {forecastTable} from '../../outcome/forecast/forecast.ts';
+import {awayTimes, downtimeBy, listRatedOutages} from '../../judge/impact/yearly-downtime.ts';
 import {recoversByItself, staysDown} from '../../outcome/severity.ts';
 import {isCheckId} from '../../judge/checks/index.ts';
+import {joinSentences} from '../../judge/checks/_sentences.ts';
+import {compareDowntime} from './benefit.ts';
+import {findById} from '../../core/named-items.ts';
 
 export function describeTriedSet(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;
@@ -103,7 +102,7 @@ const tradeOffSideOf = ({design, judgement: {yearlyDowntime}}: Candidate) => ({
 });
 
 const statusIn = ({checks}: Judgement, id: string): string | undefined =>
-	checks.find(check => check.id === id)?.status;
+	findById(checks, id)?.status;
 
 /** Returns the risks that remain, each with how to accept or answer it (`settlement`). A design that is not ready gets none, as its blockers come first. */
 export function risksLeftIn(candidate: Candidate): readonly RiskLeft[] {
@@ -158,7 +157,7 @@ function describeShortfall(
 	gate: {readonly id: string; readonly reason: string},
 ): string | undefined {
 	for (const {proposals, judgement} of tried.filter(({text}) => text !== null)) {
-		const after = judgement.checks.find(({id}) => id === gate.id);
+		const after = findById(judgement.checks, gate.id);
 		if (after?.status === 'fail' && after.reason !== gate.reason) {
 			const titles = proposals.map(({title}) => title).join(' ');
 			return `${titles} This was simulated, and is not enough: ${after.reason}`;
@@ -169,17 +168,11 @@ function describeShortfall(
 
 /** Explains a rise in yearly downtime by the failure whose cost has grown most. Returns `undefined` unless the figure that is shown has risen. */
 function whyDowntimeRises(before: Candidate, after: Candidate): string | undefined {
-	const {texts, minutes} = comparedDowntime([
-		before.judgement.yearlyDowntime ?? null,
-		after.judgement.yearlyDowntime ?? null,
-	]);
+	const {texts, minutes} = compareDowntime(before, after);
 	if (minutes === null || minutes[1] <= minutes[0] || texts[0] === texts[1]) {
 		return undefined;
 	}
-	const [earlier, now] = [
-		listDowntimeCosts(before.design.network),
-		listDowntimeCosts(after.design.network),
-	];
+	const [earlier, now] = [listDowntimeCosts(before), listDowntimeCosts(after)];
 	const growthOf = (id: string): number => worstMinutesOf(now, id) - worstMinutesOf(earlier, id);
 	const [worst] = after.judgement.consequences
 		.map(row => ({row, growth: growthOf(row.id)}))
@@ -189,23 +182,19 @@ function whyDowntimeRises(before: Candidate, after: Candidate): string | undefin
 		return undefined;
 	}
 	const {id, title, reason} = worst.row;
-	const old = before.judgement.consequences.find(row => row.id === id);
-	return [
+	const old = findById(before.judgement.consequences, id);
+	return joinSentences(
 		`The downtime rises mainly because the loss of ${title} now costs more${reason === null ? '' : `: ${reason}`}.`,
-		...(old && recoversByItself(old) && staysDown(worst.row)
-			? ['Without this change, the guests come back by themselves.']
-			: []),
-	].join(' ');
+		old &&
+			recoversByItself(old) &&
+			staysDown(worst.row) &&
+			'Without this change, the guests come back by themselves.',
+	);
 }
 
-/** Forecasts the downtime in minutes a year, with one entry for each guest and each failure that affects it. */
-function listDowntimeCosts(network: Network) {
-	const outages = (forecastTable(network) ?? []).flatMap(forecast =>
-		guestOutagesOf(forecast.failure.id, forecast).map(outage => ({
-			...outage,
-			failure: forecast.failure,
-		})),
-	);
+/** The downtime in minutes a year, with one entry for each guest and each failure that affects it. */
+function listDowntimeCosts({design: {network}, judgement}: Candidate) {
+	const outages = listRatedOutages(network, judgement.consequences);
 	return [...awayTimes(network, outages).values()].flatMap(
 		guestOutages => downtimeBy(guestOutages).causes,
 	);

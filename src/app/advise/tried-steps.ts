@@ -4,9 +4,11 @@ import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
 	type Finding,
+	listBlockers,
+	listOpenFindings,
+	listRisksToDecide,
 	mainText,
 	missesTwoMs,
-	listOpenFindings,
 } from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
@@ -14,11 +16,18 @@ import {isFree} from './effort.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import {isMadeFor, resolvesFinding} from './planned-repair.ts';
 import type {RepairStep} from './repair-steps.ts';
-import {isGone, isStillTrue, listRemainingFindings, listSideEffects} from './repair-outcome.ts';
+import {
+	isGone,
+	isStillTrue,
+	listLiftedBlockers,
+	listRemainingFindings,
+	listSideEffects,
+} from './repair-outcome.ts';
 import {describeStepDrawbacks} from './drawbacks.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {describeReason} from './step-reason.ts';
 import {listLargeOutages} from '../../report/failures/large-outages.ts';
+import {hasId, toIds} from '../../core/named-items.ts';
 
 export function toNextSteps(
 	repairStep: RepairStep,
@@ -58,7 +67,7 @@ export function toNextSteps(
 				other => other === shown || isNeededBy(proposal.id, other) || isRemovedBy(index, other),
 			)
 			.map(({id}) => id),
-		removes: resolved.filter(other => isRemovedBy(index, other)).map(({id}) => id),
+		removes: toIds(resolved.filter(other => isRemovedBy(index, other))),
 		kind: 'repair',
 		change: proposal.id,
 	}));
@@ -79,8 +88,7 @@ function sideEffectReason(
 	const harms = listSideEffects(before.judgement, judgement);
 	const next = (between[index] ?? after).judgement;
 	const harm =
-		harms.find(effect => !listRemainingFindings(effect, next).some(({id}) => id === effect.id)) ??
-		harms[0];
+		harms.find(effect => !hasId(listRemainingFindings(effect, next), effect.id)) ?? harms[0];
 	return harm === undefined
 		? null
 		: {why: describeReason(harm, judgement), reasonOf: null, laterRisk: harm.id};
@@ -92,14 +100,7 @@ export function withProvenRemovals(
 	judgement: Judgement,
 	proof: Judgement | undefined,
 ): readonly NextStep[] {
-	const blocks = ({state}: Finding): boolean => state === 'blocks';
-	const removedIds = listOpenFindings(judgement)
-		.filter(
-			finding =>
-				proof !== undefined &&
-				blocks(finding) &&
-				!listRemainingFindings(finding, proof).some(blocks),
-		)
+	const removedIds = (proof === undefined ? [] : listLiftedBlockers(judgement, proof))
 		.filter(({id}) => needed.every(({findings}) => !findings.includes(id)))
 		.map(({id}) => id);
 	return needed.map(step =>
@@ -113,18 +114,16 @@ export function describeAfterNeeded(
 	covered: ReadonlySet<string>,
 ): Pick<Judgement, 'afterNeededSteps'> {
 	const after = proof?.after ?? unblocked.judgement;
-	const left = listOpenFindings(after);
-	const unrepaired = listOpenFindings(judgement).find(
-		finding => finding.state === 'blocks' && !covered.has(finding.id),
-	);
+
+	const unrepaired = listBlockers(judgement).find(({id}) => !covered.has(id));
 	// That nothing was run blocks a proof, but no forecast.
-	const open = [...left, ...(proof === undefined ? [] : after.findings)];
+	const open = [...listOpenFindings(after), ...(proof === undefined ? [] : after.findings)];
 	const blocker = unrepaired ?? open.find(({state}) => state === 'blocks');
 	return {
 		afterNeededSteps: {
 			blocker: blocker === undefined ? null : mainText(blocker, unrepaired ? judgement : after),
 			...(blocker !== undefined && !isFatal(blocker) && {isUncertain: true}),
-			risks: left.filter(({state}) => state === 'to-decide').length,
+			risks: listRisksToDecide(after).length,
 			outagesLeft: listLargeOutages(after),
 			...(missesTwoMs(after) && {missesTwoMs: true}),
 			...(isLatencyUnknown(after) && {isLatencyUnknown: true}),

@@ -5,12 +5,13 @@
 import {isHome, type Proposal} from '../../judge/advice/_change.ts';
 import {deriveProposal} from '../../judge/advice/_proposal.ts';
 import {purchaseWeightOf} from '../../judge/advice/_purchase.ts';
-import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {type Finding, listBlockers} from '../../judge/scoring/findings/read.ts';
 import {budgetFor} from './budget.ts';
 import {isFree} from './effort.ts';
 import {bringsHarmBack} from './harm-left.ts';
-import {isRepaired, listRemainingFindings} from './repair-outcome.ts';
+import {isRepaired, leavesNothing} from './repair-outcome.ts';
 import {
+	endOf,
 	type ListBlockers,
 	type PlannedSteps,
 	type RepairStep,
@@ -25,7 +26,8 @@ import {
 	withChanges,
 } from './search.ts';
 import {savesNoGuests} from './still-lost.ts';
-import {listChanges} from '../../judge/compare/changes.ts';
+import {isNoWorseIn} from './harm.ts';
+import {hasId} from '../../core/named-items.ts';
 
 /** The changes that are offered against one finding. */
 type Piece = Pick<RepairStep, 'finding' | 'before' | 'proposals'>;
@@ -40,14 +42,13 @@ type Offer = {
 /** A change, and what takes its place: nothing, or a form of it that buys less. */
 type Saving = {readonly change: Proposal; readonly substitutes: readonly Proposal[]};
 
-const listBlockers: ListBlockers = ({judgement}) =>
-	listOpenFindings(judgement).filter(({state}) => state === 'blocks');
+const blockersByForecast: ListBlockers = ({judgement}) => listBlockers(judgement);
 
 /** Trims steps that begin at the search's base. */
 export function trimSteps(
 	search: RepairSearch,
 	steps: readonly RepairStep[],
-	blockersOf = listBlockers,
+	blockersOf = blockersByForecast,
 ): readonly RepairStep[] {
 	const pieces = trim({search, pieces: steps, blockersOf});
 	return (pieces === steps ? undefined : replaySteps(search, pieces)) ?? steps;
@@ -60,7 +61,7 @@ export function trimRepair(search: RepairSearch, finding: Finding, after: Varian
 	if (isFree(piece) || base.judgement.scenarios.length > 0) {
 		return after;
 	}
-	const pieces = trim({search, pieces: [piece], blockersOf: listBlockers});
+	const pieces = trim({search, pieces: [piece], blockersOf: blockersByForecast});
 	return (pieces[0] === piece ? undefined : forecastOffer(search, pieces)) ?? after;
 }
 
@@ -82,7 +83,7 @@ export function withFreeSubstitute(
 	blockersOf: ListBlockers,
 ): readonly RepairStep[] | undefined {
 	const {base} = search;
-	const whole = needed.at(-1)?.after ?? base;
+	const whole = endOf(search, needed);
 	const choices = recommended
 		.filter(isFree)
 		.flatMap(({proposals}) =>
@@ -163,7 +164,7 @@ const mayGo = (offer: Offer, change: Proposal, later: readonly Proposal[]): bool
 		offer.pieces.some(piece => piece.proposals.includes(change) && isForBlocker(offer, piece)));
 
 const isForBlocker = ({blockersOf}: Offer, {finding, before}: Piece): boolean =>
-	blockersOf(before).some(({id}) => id === finding.id);
+	hasId(blockersOf(before), finding.id);
 
 /**
  * A whole change, or a part that protects something else, may go if the offer still does what it is for. Any other part goes only if no failure
@@ -178,7 +179,7 @@ function isHarmless(offer: Offer, saving: Saving): boolean {
 		return false;
 	}
 	const isGoneIn = ({finding}: Piece, {judgement}: Variant): boolean =>
-		listRemainingFindings(finding, judgement).length === 0;
+		leavesNothing(finding, judgement);
 	const isServed = (piece: Piece): boolean =>
 		isForBlocker(offer, piece) ||
 		(piece.proposals.includes(change)
@@ -187,7 +188,7 @@ function isHarmless(offer: Offer, saving: Saving): boolean {
 	const [leaner] = substitutes;
 	return (
 		(leaner?.mustDoAsWell !== true && pieces.every(isServed)) ||
-		(leaner !== undefined && isAsGood(smaller, whole))
+		(leaner !== undefined && isNoWorseIn(['failure', 'silent', 'finding'], whole, smaller))
 	);
 }
 
@@ -215,10 +216,3 @@ function forecastWithoutBlockers(
 		!bringsHarmBack(pieces, {whole, smaller: other});
 	return isEnough ? other : undefined;
 }
-
-const isAsGood = (smaller: Variant, whole: Variant): boolean =>
-	listChanges(
-		{result: whole.judgement, network: whole.design.network},
-		{result: smaller.judgement, network: smaller.design.network},
-		{kinds: ['failure', 'silent', 'finding'], direction: 'worse'},
-	).length === 0;

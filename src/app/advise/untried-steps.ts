@@ -21,6 +21,7 @@ import {isGuess} from '../../report/summary/findings.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {describeReason} from './step-reason.ts';
 import {resumesByHand} from '../../outcome/rows.ts';
+import {findById} from '../../core/named-items.ts';
 
 export type Need = NextStep['need'];
 
@@ -140,12 +141,7 @@ export function askBeforeBuying(
 	{unblocked}: RepairPlan,
 ): readonly NextStep[] {
 	const id = 'ring-latency';
-	const {
-		status,
-		reason = '',
-		remedy = null,
-		request = null,
-	} = judgement.checks.find(check => check.id === id) ?? {};
+	const {status, reason = '', remedy = null, request = null} = findById(judgement.checks, id) ?? {};
 	const isHidden = status === 'unknown' && judgement.findings.every(finding => finding.id !== id);
 	const blocksLater = unblocked.judgement.findings.some(
 		finding => finding.id === id && finding.state === 'blocks',

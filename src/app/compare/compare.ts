@@ -33,12 +33,13 @@ import {findWorseFindings, isOnlyHere} from '../../judge/compare/findings.ts';
 import {findCostlierFailures} from '../../judge/compare/failures.ts';
 import {hidesCost} from '../../judge/compare/lost-answers.ts';
 import {wasStoredWithout} from '../../judge/compare/pairing.ts';
+import {findById, toIds} from '../../core/named-items.ts';
 
 const COMPARISON_SCHEMA_VERSION = 1;
 
 /** Compares two results. Checks keep the first result's order, and those that only the second has come last. */
 export function compareResults(first: Result, second: Result): Comparison {
-	const ids = new Set([...first.checks, ...second.checks].map(({id}) => id));
+	const ids = new Set(toIds([...first.checks, ...second.checks]));
 	return {
 		schemaVersion: COMPARISON_SCHEMA_VERSION,
 		designs: [first.design.file, second.design.file],
@@ -67,8 +68,7 @@ export function compareResults(first: Result, second: Result): Comparison {
 				totals: [sumHardwarePrices(first.hardware), sumHardwarePrices(second.hardware)],
 			}),
 		checks: [...ids].map(id => {
-			const find = ({checks}: Result): CheckResult | undefined =>
-				checks.find(check => check.id === id);
+			const find = ({checks}: Result): CheckResult | undefined => findById(checks, id);
 			const compared = compareCheck(find(first), find(second));
 			// Without a guest network, the single points of failure on it are no longer seen.
 			const isBlind =
@@ -207,17 +207,15 @@ function dataLostMs(result: Result): number | null {
 
 function compareFailures(resultA: Result, resultB: Result): readonly FailureComparison[] {
 	const rows = [...resultB.consequences, ...resultA.consequences];
-	const ids = uniq(rows.map(({id}) => id));
+	const ids = uniq(toIds(rows));
 	const worse = [costlierIn(resultA, resultB), costlierIn(resultB, resultA)] as const;
 	return ids
 		.map((id): FailureComparison => {
-			const sides = [resultA, resultB].map(({consequences}) =>
-				consequences.find(row => row.id === id),
-			);
+			const sides = [resultA, resultB].map(({consequences}) => findById(consequences, id));
 			const [first, second] = sides;
 			return {
 				id,
-				title: rows.find(row => row.id === id)?.title ?? id,
+				title: findById(rows, id)?.title ?? id,
 				consequence: [first ? consequenceOf(first) : null, second ? consequenceOf(second) : null],
 				violated: [first?.status === 'violated', second?.status === 'violated'],
 				worse: [worse[0].get(id) ?? null, worse[1].get(id) ?? null],

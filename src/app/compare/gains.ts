@@ -3,6 +3,7 @@ import {listed} from '../../core/text.ts';
 import {describeMerit} from '../../report/comparison/change-text.ts';
 import {withoutRepeatedKind} from '../../report/failures/failure-names.ts';
 import {type JudgedDesign, listChanges} from '../../judge/compare/changes.ts';
+import {toIds} from '../../core/named-items.ts';
 
 export function listGains(before: JudgedDesign, after: JudgedDesign): readonly string[] {
 	const kinds = ['failure', 'silent', 'check', 'link', 'protection'] as const;
@@ -10,7 +11,7 @@ export function listGains(before: JudgedDesign, after: JudgedDesign): readonly s
 	const changes = listChanges(before, after, {kinds, direction: 'better'}).filter(
 		({status}) => status === 'fail',
 	);
-	const parts = new Set(after.result.consequences.map(({id}) => id));
+	const parts = new Set(toIds(after.result.consequences));
 	const describeFailures = (kind: 'failure' | 'silent', how: string): readonly string[] => {
 		const names = changes.flatMap(change =>
 			change.kind === kind && parts.has(change.row.id) ? withoutRepeatedKind(change.row) : [],

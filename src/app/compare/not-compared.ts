@@ -16,6 +16,7 @@ import {lookUpInBaseline} from '../../judge/compare/tests.ts';
 import {leavesOutScenarios} from './regressions.ts';
 import type {BySeeds} from '../../judge/compare/changes.ts';
 import {hidesCost} from '../../judge/compare/lost-answers.ts';
+import {findById, toIds, toNames} from '../../core/named-items.ts';
 
 /** Each gap is what was not compared, or `false` if it was, and why. */
 type Gap = readonly [what: string | false, why: string];
@@ -48,10 +49,7 @@ export function listNotCompared(
 		],
 		[listedIfAny(listUnanswered(baseline, result)), 'only the baseline has an answer'],
 		[
-			listedIfAny(
-				listNewlyUnansweredTests(result, options).map(({name}) => name),
-				'the test ',
-			),
+			listedIfAny(toNames(listNewlyUnansweredTests(result, options)), 'the test '),
 			'this version of Ringproof cannot answer it in either design',
 		],
 		...tableGaps(baseline, result),
@@ -89,7 +87,7 @@ const listedIfAny = (items: readonly string[], lead = ''): string | false =>
 /** Lists the checks that have lost their answer without being worse for it, because they failed before or are only notes now. */
 function listUnanswered(baseline: Result, result: Result): readonly string[] {
 	return result.checks.flatMap(check => {
-		const was = baseline.checks.find(({id}) => id === check.id)?.status;
+		const was = findById(baseline.checks, check.id)?.status;
 		return check.status === 'unknown' && (was === 'fail' || (was === 'pass' && isNoted(check)))
 			? check.id
 			: [];
@@ -128,7 +126,7 @@ function tableGaps(baseline: Result, result: Result): readonly Gap[] {
 /** What fails in both and has a figure in only one may have grown unseen. */
 function figureGaps(baseline: Result, result: Result): readonly Gap[] {
 	const checks = result.checks.filter(check => {
-		const old = baseline.checks.find(({id}) => id === check.id);
+		const old = findById(baseline.checks, check.id);
 		const [was, is] = [listFigures(old), listFigures(check)];
 		const isKnown = is.some(cost =>
 			was.some(({subject, evidence}) => subject === cost.subject && evidence === cost.evidence),
@@ -146,6 +144,6 @@ function figureGaps(baseline: Result, result: Result): readonly Gap[] {
 		const isUnmet = expectation.status !== 'pass' && expectation.key !== REQUIREMENTS_KEY;
 		return old?.status === 'fail' && isUnmet && !isComparable;
 	});
-	const names = [...checks.map(({id}) => id), ...expectations.map(({run}) => run)];
+	const names = [...toIds(checks), ...expectations.map(({run}) => run)];
 	return [[listedIfAny(names, 'the known failure of '), 'a figure is missing on one side or both']];
 }

@@ -22,6 +22,7 @@ import {declaredAt} from '../../model/design/schema/key-effects.ts';
 import {withoutRepeatedKind} from '../../report/failures/failure-names.ts';
 import type {Regression} from './regressions.ts';
 import {isSameJson} from '../../core/merge-patch.ts';
+import {findById, toIds} from '../../core/named-items.ts';
 
 type Side = JudgedDesign & {readonly result: Result; readonly designText?: string | undefined};
 
@@ -45,7 +46,7 @@ export function listLostAnswers(before: Side | undefined, after: Side): readonly
 	const lost = [
 		[
 			'failures',
-			after.result.consequences.length > 0 ? vanished.map(({id}) => id) : [],
+			after.result.consequences.length > 0 ? toIds(vanished) : [],
 			`The baseline judged the loss of ${listed(vanished.map(withoutRepeatedKind))}. ` +
 				'The parts are still there, but the design no longer says which of them fail together.',
 		],
@@ -142,7 +143,7 @@ const listUnrankedChecks = (before: Result, after: Result): readonly CheckResult
 	after.checks.filter(check => {
 		const {id, status, gate, reason, values} = check;
 		const {costs, figures} = findCheck(id) ?? {};
-		const old = before.checks.find(other => other.id === id);
+		const old = findById(before.checks, id);
 		return (
 			costs === 'whole' &&
 			figures === undefined &&

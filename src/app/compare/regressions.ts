@@ -17,6 +17,7 @@ import {
 } from '../../judge/scoring/pipeline.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';
 import {describeChange} from '../../report/comparison/change-text.ts';
+import {hasId} from '../../core/named-items.ts';
 
 /** One failure, check, finding, answer, protection or expectation that got worse. */
 export type Regression = Blocker & {
@@ -78,7 +79,7 @@ export const sumsUpTable = (change: DesignChange | undefined): boolean =>
 /** Whether what was told before this change reports the same. */
 function isRepeat(change: DesignChange, told: readonly Blocker[], {findings}: Compared): boolean {
 	const asCertain = told.filter(({status}) => status === 'fail' || status === change.status);
-	const has = (id: string): boolean => told.some(other => other.id === id);
+	const has = (id: string): boolean => hasId(told, id);
 	const isReported = (finding: Finding): boolean =>
 		[...finding.checks, blockerIdOf(finding), ...finding.failures.map(id => `failure:${id}`)].some(
 			has,

@@ -8,6 +8,7 @@ import {runTimeline} from '../../engines/interface/timeline.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
+import {findById} from '../../core/named-items.ts';
 
 const REVERSED = {aToB: 'bToA', bToA: 'aToB', both: 'both'} as const;
 
@@ -24,7 +25,7 @@ export function aimAtSameCut(
 	const now = cableOf(after, cut.cable);
 	const endsOf = ({a, b}: Cable): string => [a.device, b.device].sort().join();
 	const sameEnds = before.cables.filter(cable => endsOf(cable) === endsOf(now));
-	const old = sameEnds.length === 1 ? sameEnds[0] : sameEnds.find(({id}) => id === now.id);
+	const old = sameEnds.length === 1 ? sameEnds[0] : findById(sameEnds, now.id);
 	if (old === undefined) {
 		return null;
 	}

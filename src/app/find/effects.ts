@@ -1,5 +1,5 @@
 /** What counts as a change: the kinds of harm in an outcome, and the verdict, latency and open findings of a proof. */
-import {uniqBy} from 'es-toolkit/array';
+import {uniq, uniqBy} from 'es-toolkit/array';
 import {memoize} from '../../core/memoize.ts';
 import {joined} from '../../core/text.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
@@ -65,11 +65,14 @@ export function listOutcomeEffects(network: Network, outcome: Outcome): readonly
 			);
 		},
 	}));
-	const everyNode = effects.flatMap(effect =>
-		isEveryNodeReset && effect.rank === RESET_RANK
-			? {...effect, id: 'cluster:reset', text: 'no node is spared', rank: RESET_RANK - 0.1}
-			: [],
-	);
+	const everyNode = effects
+		.filter(({rank}) => isEveryNodeReset && rank === RESET_RANK)
+		.map(effect => ({
+			...effect,
+			id: 'cluster:reset',
+			text: 'no node is spared',
+			rank: RESET_RANK - 0.1,
+		}));
 	return [...effects, ...everyNode, ...listUnseen(outcome)];
 }
 
@@ -116,7 +119,7 @@ function listUnseen({unseen}: Outcome): readonly RankedEffect[] {
 		spot.ids || spot.why === 'not-modelled' ? spot.about : [],
 	);
 	const isAll = topics.includes('quorum');
-	const text = `${isAll ? 'more' : `more to ${joined([...new Set(topics)])}`} may happen than the runs show`;
+	const text = `${isAll ? 'more' : `more to ${joined(uniq(topics))}`} may happen than the runs show`;
 	return topics.length === 0
 		? []
 		: [undecided(isAll ? 'unseen' : 'partly-unseen', `unknown: ${text}`)];

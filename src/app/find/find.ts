@@ -20,6 +20,7 @@ import {
 	listSteps,
 	type Tries,
 } from './search.ts';
+import {hasId} from '../../core/named-items.ts';
 
 /** Into how many steps a range is parted at least. Runs vary with timing, so that finer steps would show only noise. */
 const STEPS = {run: 40, forecast: 400};
@@ -176,9 +177,7 @@ function listRanges(
 		to: format(values.at(-1) ?? bug('A group is never empty')),
 		effects: tries.listEffects(...values).map(effect => ({
 			...withoutRank(effect),
-			isAlways: values
-				.flatMap(tries.at)
-				.every(({effects}) => effects.some(({id}) => id === effect.id)),
+			isAlways: values.flatMap(tries.at).every(({effects}) => hasId(effects, effect.id)),
 		})),
 	}));
 }

@@ -37,11 +37,9 @@ export function openQuestion(design: Design, asked: string, options: FindOptions
 		? readFaultKey(design.network, first, path)
 		: readDesignKey(design, path, setting);
 	const quantity = quantityOf({...key, range, setting});
-	const designs = new Map<number, Design>();
+
 	const designWith = (value: number): Design => {
-		const changed =
-			designs.get(value) ?? withSettings(design, [`${path}=${quantity.format(value)}`]);
-		designs.set(value, changed);
+		const changed = withSettings(design, [`${path}=${quantity.format(value)}`]);
 		return {...changed, network: withRttGate(changed.network, rttGateMs(design.network))};
 	};
 	return {
@@ -88,10 +86,7 @@ export const forecastValue = (question: Question, value: number): Reading =>
 	readJudgement(question.withValue(value).design.network, []);
 
 function readJudgement(network: Network, runs: readonly ScenarioRun[]): Reading {
-	const requirements = {
-		profile: network.requirements.profile,
-		lines: listedLines(network.requirements),
-	};
+	const requirements = {...network.requirements, lines: listedLines(network.requirements)};
 	return {
 		effects: listJudgedEffects({...judge({network, runs}), requirements}),
 		seeds: 1,

@@ -5,14 +5,17 @@ import type {Network} from '../../model/network/network.types.ts';
 import {type CommonNetwork, listCommonNetworks} from '../../model/workload/common-networks.ts';
 import type {ProblemToRepair} from './_problems.ts';
 import type {PartToBuy, Purchase, CostTier} from './_purchase.ts';
+import {isForHome} from '../checks/_network.ts';
+import {findInterface} from './_sections.ts';
 
-/** A kind of repair, such as `second-switch`, with a file of its own. Results call it a change. */
-export type RepairKind = {
-	/** The name of the change's file, in kebab case. */
-	readonly id: string;
-	/** Proposes edits. It returns none if the change does not fit the design, or does nothing about the problem. */
-	readonly propose: (design: DesignAsWritten, problem: ProblemToRepair) => readonly AnyRepair[];
-};
+/**
+ * A kind of repair, with a file of its own such as `second-switch.ts`. Results call it a change. It proposes edits, and none if it does not fit the
+ * design, or does nothing about the problem.
+ */
+export type RepairKind = (
+	design: DesignAsWritten,
+	problem: ProblemToRepair,
+) => readonly AnyRepair[];
 
 /** The file as it was written, and what it compiles to. */
 export type DesignAsWritten = {
@@ -22,12 +25,11 @@ export type DesignAsWritten = {
 	readonly original?: DesignSpec;
 };
 
-export const isHome = ({network}: DesignAsWritten): boolean =>
-	network.requirements.survival.purpose.startsWith('home');
+export const isHome = ({network}: DesignAsWritten): boolean => isForHome(network);
 
 /** An edit of a design. What it buys follows from the edit, in `deriveProposal`. */
 export type Repair = {
-	/** The change's id, and after a colon what it is about where it can be made in several places. */
+	/** The name of its kind's file, and after a colon what it is about where it can be made in several places. */
 	readonly id: string;
 	/** An instruction to the reader, such as `Add a QDevice …`. */
 	readonly title: string;
@@ -45,8 +47,8 @@ export type Repair = {
 	readonly listLeaner?: () => readonly Repair[];
 	/** Set on a leaner form that has to do as well as the full one in every failure. Any other only has to serve the offer's purpose. */
 	readonly mustDoAsWell?: true;
-	/** The drawback, or `null` if there is none. */
-	readonly weakens: string | null;
+	/** The drawback, if there is one. */
+	readonly weakens?: string | null | undefined;
 	/** The lowest cost tier that it counts as, however little it buys. */
 	readonly costTierMin?: CostTier;
 	/** Whether it corrects a misconfiguration, such as one node's wrong VLAN. Such a step is never replaced by one that works around the mistake. */
@@ -66,8 +68,9 @@ export type AnyRepair = Omit<Repair, 'title' | 'listLeaner'> & {
 };
 
 /** A repair as it applies to one design. */
-export type Proposal = Omit<AnyRepair, 'title' | 'costs'> & {
+export type Proposal = Omit<AnyRepair, 'title' | 'costs' | 'weakens'> & {
 	readonly title: string;
+	readonly weakens: string | null;
 	readonly repair: AnyRepair;
 	/** The design from which its title and parts were derived, and the same after its edit. */
 	readonly madeFor: DesignSpec;
@@ -93,5 +96,5 @@ export const listWrittenNetworks = (
 	servers?: readonly DeviceId[],
 ): readonly CommonNetwork[] =>
 	listCommonNetworks(network, servers).filter(({ends}) =>
-		ends.every(({device, port}) => spec.servers[device]?.interfaces[port]?.address !== undefined),
+		ends.every(({device, port}) => findInterface(spec, device, port)?.address !== undefined),
 	);

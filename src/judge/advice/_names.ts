@@ -10,6 +10,7 @@ import {portRole} from '../../model/workload/roles.ts';
 import {type Lead, trunksAt} from './cabling/_cabling.ts';
 import type {DesignAsWritten} from './_change.ts';
 import {formatNamesBriefly} from './_repair.ts';
+import {hasKey, listKeys} from './_sections.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};
 
@@ -53,9 +54,7 @@ function findDistinguishingRole(network: Network, {server, nic}: ServerPort): st
 
 /** Names a switch. One that an earlier step adds is called `the new switch`, because the owner does not know its name. */
 export function switchText({spec, original = spec}: DesignAsWritten, name: string): string {
-	const added = Object.keys(spec.switches ?? {}).filter(
-		candidate => !Object.hasOwn(original.switches ?? {}, candidate),
-	);
+	const added = listKeys(spec.switches).filter(candidate => !hasKey(original.switches, candidate));
 	if (!added.includes(name)) {
 		return asName(name);
 	}

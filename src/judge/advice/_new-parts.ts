@@ -22,6 +22,7 @@ import {compileSpecIfValid} from './_edited.ts';
 import {listAsParts, type PartToBuy} from './_purchase.ts';
 import {installedGiB} from './guests/_modules.ts';
 import {hasTwoSupplies, deviceKindInSpec, singlyFed} from './shared-risks/_supplies.ts';
+import {listEntries, listKeys, writtenRateBps} from './_sections.ts';
 
 const GIB = 2 ** 30;
 const GIGABIT_BPS = 1e9;
@@ -95,10 +96,10 @@ const fastestAt = (lines: readonly CableOrUplink[], end: string): number =>
 
 /** The speed at which a switch of this design has to be bought, or 0 if the design states none. */
 export const switchRateBps = (spec: DesignSpec, name: string): number =>
-	parseRateBps(switchRate(spec, [name]) ?? '') ?? 0;
+	writtenRateBps(switchRate(spec, [name]));
 
 function buyMachines({before, after, newMachines}: Difference): readonly PartToBuy[] {
-	const arrays = Object.entries(after.arrays ?? {});
+	const arrays = listEntries(after.arrays);
 	const controllers = arrays.flatMap(([, array]) => Object.keys(array.controllers));
 	const servers = difference(newMachines, controllers).map(name => {
 		const isPresent = Object.hasOwn(before.servers, name);
@@ -128,7 +129,7 @@ function buyMachines({before, after, newMachines}: Difference): readonly PartToB
 /** Lists the switches that are new or become managed. One that joins an MLAG pair is listed too, since the design does not say whether it supports MLAG. */
 function buySwitches({before, after, suffices}: Difference): readonly PartToBuy[] {
 	const added = listAdded(before.switches, after.switches);
-	return Object.entries(after.switches ?? {}).flatMap(([name, {kind, mlag}]) => {
+	return listEntries(after.switches).flatMap(([name, {kind, mlag}]) => {
 		const old = before.switches?.[name];
 		if (old === undefined || (old.kind === 'unmanaged' && kind !== 'unmanaged')) {
 			const switchKind = suffices === 'small-switch' ? 'smallSwitches' : 'switches';
@@ -178,7 +179,7 @@ function buyLines(change: Difference): readonly PartToBuy[] {
 	const ends = uniq(upgraded.flatMap(line => line.ends));
 	// A switch that serves other servers at this speed has such ports.
 	const hasSuchPorts = (end: string): boolean =>
-		(parseRateBps(serverRateAt(before, [end]) ?? '') ?? 0) >= fastestAt(upgraded, end);
+		writtenRateBps(serverRateAt(before, [end])) >= fastestAt(upgraded, end);
 	return [
 		...bought,
 		...ends
@@ -229,7 +230,7 @@ const needsFasterPorts = (
 
 function buyPorts({before, after, keptMachines, lines}: Difference): readonly PartToBuy[] {
 	const portsOf = ({servers}: DesignSpec, machine: string, wanted: string): readonly string[] =>
-		Object.entries(servers[machine]?.interfaces ?? {}).flatMap(([name, {kind = 'card'}]) =>
+		listEntries(servers[machine]?.interfaces).flatMap(([name, {kind = 'card'}]) =>
 			kind === wanted ? name : [],
 		);
 	return keptMachines.flatMap(machine =>
@@ -259,7 +260,7 @@ function buyCapacity({before, after, keptMachines}: Difference): readonly PartTo
 		return bytes === undefined ? undefined : installedGiB(bytes);
 	});
 	const diskBytes = growth(
-		[...keptMachines, ...Object.keys(before.arrays ?? {})],
+		[...keptMachines, ...listKeys(before.arrays)],
 		({servers, arrays}, name) =>
 			parseSizeBytes(servers[name]?.resources?.disk ?? arrays?.[name]?.capacity ?? ''),
 	);

@@ -8,6 +8,7 @@ import {
 	type InterfaceChoice,
 	portOn,
 } from '../../model/network/interface-choice.ts';
+import {listKeys, listSettings} from './_sections.ts';
 
 /** Returns the new value of one key. `users` are the servers for which it has to name an interface. */
 type Rewrite = (over: InterfaceChoice, users: readonly string[]) => InterfaceChoice;
@@ -20,19 +21,19 @@ export function rewriteOvers(draft: DesignSpec, rewrite: Rewrite): void {
 	rewriteStorageOvers(draft, rewrite);
 	rewriteGuestOvers(draft, rewrite);
 	rewriteTrafficOvers(draft, rewrite);
-	for (const overlay of Object.values(draft.overlays ?? {})) {
+	for (const overlay of listSettings(draft.overlays)) {
 		overlay.underlay &&= rewrite(overlay.underlay, Object.keys(overlay.addresses ?? draft.servers));
 	}
 }
 
 function rewriteGuestOvers(draft: DesignSpec, rewrite: Rewrite): void {
 	const members = writtenNodes(draft);
-	for (const address of Object.values(draft.addresses ?? {})) {
+	for (const address of listSettings(draft.addresses)) {
 		const holders = Object.keys(address.holders);
 		address.over = rewrite(address.over, holders);
 		address.track &&= rewrite(address.track, holders);
 	}
-	for (const guest of Object.values(draft.services ?? {})) {
+	for (const guest of listSettings(draft.services)) {
 		guest.network &&= rewrite(guest.network, members);
 	}
 }
@@ -49,7 +50,7 @@ function rewriteTrafficOvers(draft: DesignSpec, rewrite: Rewrite): void {
 	if (backup?.over !== undefined) {
 		backup.over = onServer(backup.over, backup.to);
 	}
-	for (const ping of Object.values(draft.pings ?? {})) {
+	for (const ping of draft.pings ?? []) {
 		ping.over &&= onServer(ping.over, ping.between[0] ?? '');
 	}
 }
@@ -64,7 +65,7 @@ export function rewriteStorageOvers(
 	const isMeant = (name: string): boolean =>
 		only === undefined || only === name || only.startsWith(`${name}:`);
 	if (ceph !== undefined && isMeant('ceph')) {
-		const hosts = Object.keys(ceph.osds ?? {});
+		const hosts = listKeys(ceph.osds);
 		ceph.over = rewrite(ceph.over, [
 			...writtenNodes({stack, ...draft}),
 			...ceph.monitors,
@@ -102,5 +103,19 @@ export function withInterfaces(
 			const port = portOf(device, portOn(over, device));
 			return port === undefined ? [] : {device, port};
 		}),
+	);
+}
+
+/** Makes every key that names one of these interfaces, given as `server.port`, name its successor. */
+export function replaceInterfaces(
+	draft: DesignSpec,
+	successors: ReadonlyMap<string, string>,
+): void {
+	rewriteOvers(draft, (over, users) =>
+		withInterfaces(
+			over,
+			users,
+			(server, port) => successors.get(`${server}.${port ?? ''}`) ?? port,
+		),
 	);
 }

@@ -1,7 +1,6 @@
 /** Groups a design's problems by cause, so that repairs can be chosen for each. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import type {Finding} from '../scoring/findings/read.ts';
 import type {FindingId} from '../scoring/findings/schema.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';
@@ -12,6 +11,8 @@ import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isNoticed} from '../../outcome/severity.ts';
 import {isCheckId} from '../checks/index.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
+import {findById, hasId, toNames} from '../../core/named-items.ts';
 
 export type ProblemToRepair = {
 	/** One of `CAUSES` for a row of the impact table; otherwise the id of the check. */
@@ -47,9 +48,7 @@ export function listBlockingProblems(
 	const violated = consequences.filter(({status}) => status === 'violated');
 	return [
 		...failed.filter(({id}) => id !== REQUIRED_FAILURES_CHECK).flatMap(problemsOfCheck),
-		...(failed.some(({id}) => id === REQUIRED_FAILURES_CHECK)
-			? problemsOfRows(network, violated, true)
-			: []),
+		...(hasId(failed, REQUIRED_FAILURES_CHECK) ? problemsOfRows(network, violated, true) : []),
 	];
 }
 
@@ -69,7 +68,7 @@ export function listProblemsOfFinding(
 	const rows = consequences.filter(({id}) => finding.failures.includes(id));
 	// Most findings have the id of their check. `misses-2ms` has none of its own, and gets the repairs of `ring-latency`.
 	const checkId = finding.id === 'misses-2ms' ? 'ring-latency' : REPAIRED_NOTES[finding.id];
-	const check = checks.find(({id}) => id === (checkId ?? finding.id));
+	const check = findById(checks, checkId ?? finding.id);
 	// Where the forecast knows no cause, `slow` is a guess that only a run can confirm.
 	const isKnown = ({cause}: ProblemToRepair): boolean =>
 		cause !== 'slow' || finding.cause === 'slow';
@@ -108,7 +107,7 @@ function problemsOfRows(
 		const causeLosses = losses.get(cause) ?? [];
 		// Each loss has a key of its own (the empty name), and one for each guest.
 		const items = causeLosses.flatMap(({id, store, guests}) =>
-			['', ...guests.map(({name}) => name)].map(guest => `${cause} ${id} ${store ?? ''} ${guest}`),
+			['', ...toNames(guests)].map(guest => `${cause} ${id} ${store ?? ''} ${guest}`),
 		);
 		return causeLosses.length === 0
 			? []

@@ -15,6 +15,7 @@ import {describeSparePorts} from './_spare-ports.ts';
 import {powerNewDevices} from './shared-risks/_supplies.ts';
 import {describeRemovedOptions} from './votes/_removed-options.ts';
 import {memoizePair} from '../../core/memoize.ts';
+import {joinSentences} from '../checks/_sentences.ts';
 
 /**
  * Returns `null` if the edit does not fit the design. The proposal's `change` does more than the repair's: it also plugs new devices into a power feed,
@@ -49,18 +50,17 @@ export const deriveProposal = memoizePair(
 			return {
 				...repair,
 				repair,
+				weakens: repair.weakens ?? null,
 				madeFor: design.spec,
 				edited: after,
-				title: [
+				title: joinSentences(
 					titleOf(repair, after, design.spec),
 					...settingTexts,
 					portsText,
 					powerText,
 					optionsText,
 					pingsText,
-				]
-					.filter(Boolean)
-					.join(' '),
+				),
 				parts,
 				purchase,
 				costs:

@@ -21,8 +21,8 @@ export type CostTier = (typeof COST_TIERS)[keyof typeof COST_TIERS];
 
 /** The items that a repair can buy. The weights are not prices: they only rank repairs, and a setting weighs 1. */
 const PURCHASE_ITEMS = {
-	sites: {one: 'additional site', many: 'additional sites', weight: 6, tier: COST_TIERS.redesign},
-	servers: {one: 'server', many: 'servers', weight: 12, tier: COST_TIERS.redesign},
+	sites: {one: 'additional site', weight: 6, tier: COST_TIERS.redesign},
+	servers: {one: 'server', weight: 12, tier: COST_TIERS.redesign},
 	// The rent of the server that it replaces ends, so it weighs nothing.
 	replacements: {
 		one: 'rented server in place of a present one',
@@ -32,7 +32,7 @@ const PURCHASE_ITEMS = {
 	},
 	smallMachines: {
 		one: 'small server',
-		many: 'small servers',
+
 		weight: 2,
 		tier: COST_TIERS.smallParts,
 	},
@@ -63,7 +63,7 @@ const PURCHASE_ITEMS = {
 		weight: 0.5,
 		tier: COST_TIERS.smallParts,
 	},
-	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, tier: COST_TIERS.purchase},
+	firewalls: {one: 'firewall', weight: 4, tier: COST_TIERS.purchase},
 	arrays: {
 		one: 'array with two controllers',
 		many: 'arrays with two controllers',
@@ -91,23 +91,23 @@ const PURCHASE_ITEMS = {
 	},
 	networks: {
 		one: 'provider network',
-		many: 'provider networks',
+
 		weight: 4,
 		tier: COST_TIERS.purchase,
 	},
-	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, tier: COST_TIERS.purchase},
-	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, tier: COST_TIERS.purchase},
+	subnets: {one: 'public subnet', weight: 0.15, tier: COST_TIERS.purchase},
+	addresses: {one: 'failover IP', weight: 0.2, tier: COST_TIERS.purchase},
 	lines: {
 		one: 'line between sites',
 		many: 'lines between sites',
 		weight: 4,
 		tier: COST_TIERS.redesign,
 	},
-	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, tier: COST_TIERS.redesign},
+	slowLines: {one: 'slow line', weight: 2, tier: COST_TIERS.redesign},
 	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, tier: COST_TIERS.purchase},
 	routes: {
 		one: 'separate cable route',
-		many: 'separate cable routes',
+
 		weight: 2,
 		tier: COST_TIERS.purchase,
 	},
@@ -118,7 +118,7 @@ const PURCHASE_ITEMS = {
 		tier: COST_TIERS.purchase,
 	},
 	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, tier: COST_TIERS.smallParts},
-	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, tier: COST_TIERS.purchase},
+	pdus: {one: 'switched PDU', weight: 2, tier: COST_TIERS.purchase},
 	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5, tier: COST_TIERS.purchase},
 	pools: {
 		one: 'set of disks for a ZFS pool',
@@ -126,9 +126,9 @@ const PURCHASE_ITEMS = {
 		weight: 0.5,
 		tier: COST_TIERS.purchase,
 	},
-	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, tier: COST_TIERS.smallParts},
-	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, tier: COST_TIERS.purchase},
-	cables: {one: 'cable', many: 'cables', weight: 0.05, tier: COST_TIERS.cables},
+	nics: {one: 'NIC port', weight: 0.2, tier: COST_TIERS.smallParts},
+	hbas: {one: 'HBA port', weight: 0.4, tier: COST_TIERS.purchase},
+	cables: {one: 'cable', weight: 0.05, tier: COST_TIERS.cables},
 	memoryGiB: {
 		one: 'GiB of memory',
 		many: 'GiB of memory in total',
@@ -213,8 +213,9 @@ export const formatTerabytes = (bytes: number): string =>
 
 /** Lists a purchase in words, such as `1 switch` and `3 cables`. */
 export function shoppingList(purchase: Purchase): readonly string[] {
-	return listAsParts(purchase).map(
-		({kind, count}) =>
-			`${kind === 'diskGiB' ? formatTerabytes(count * 2 ** 30) : count} ${oneOrMany(count, PURCHASE_ITEMS[kind].one, PURCHASE_ITEMS[kind].many)}`,
-	);
+	return listAsParts(purchase).map(({kind, count}) => {
+		const {one, many = `${one}s`}: {readonly one: string; readonly many?: string} =
+			PURCHASE_ITEMS[kind];
+		return `${kind === 'diskGiB' ? formatTerabytes(count * 2 ** 30) : count} ${oneOrMany(count, one, many)}`;
+	});
 }

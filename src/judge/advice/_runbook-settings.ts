@@ -3,6 +3,7 @@ import {joined} from '../../core/text.ts';
 import {servingMachines} from '../../model/design/arrays.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {retriesOnlyLastPath} from '../../model/network/queries/disk-paths.ts';
+import {listEntries} from './_sections.ts';
 
 /** Makes a change, and states the settings that it needs. Returns the sentences that ask for them. */
 export function withRunbookSettings(draft: DesignSpec, change: () => void): readonly string[] {
@@ -14,7 +15,7 @@ export function withRunbookSettings(draft: DesignSpec, change: () => void): read
 		draft.times = {...draft.times, edgePort: '0s'};
 	}
 	const hasOnePath = listSinglePathDisks(draft);
-	const needRetries = Object.entries(draft.stack.iscsi ?? {}).filter(
+	const needRetries = listEntries(draft.stack.iscsi).filter(
 		([name, {keepsTrying}]) =>
 			keepsTrying === undefined &&
 			retriesOnlyLastPath(draft.stack.preset) &&
@@ -35,7 +36,7 @@ const runsRstp = ({switches = {}}: DesignSpec): boolean =>
 	Object.values(switches).some(({spanningTree}) => spanningTree === 'rstp');
 
 const listSinglePathDisks = (spec: DesignSpec): readonly string[] =>
-	Object.entries(spec.stack.iscsi ?? {})
+	listEntries(spec.stack.iscsi)
 		.filter(
 			([, {target, over}]) =>
 				servingMachines(spec, [target].flat()).length * [over].flat().length === 1,

@@ -8,6 +8,7 @@ import {spareNics} from '../../model/edit/cables.ts';
 import {deviceOfEnd, nicOf} from '../../model/edit/spec.ts';
 import type {DesignAsWritten} from './_change.ts';
 import {portsText} from './_names.ts';
+import {findInterface, listSettings} from './_sections.ts';
 
 /** Every port is taken to manage this speed. */
 const GIGABIT_BPS = 1e9;
@@ -18,14 +19,14 @@ export function describeSparePorts(
 	after: DesignSpec,
 	named: string | undefined,
 ): string | null {
-	const cabled = new Set(Object.values(spec.cables ?? {}).flatMap(({ends}) => ends));
-	const taken = Object.values(after.cables ?? {})
+	const cabled = new Set(listSettings(spec.cables).flatMap(({ends}) => ends));
+	const taken = listSettings(after.cables)
 		.flatMap(({ends, rate}) =>
 			ends
 				.filter(end => !cabled.has(end))
 				.map(end => ({server: deviceOfEnd(end), nic: nicOf(end), rate})),
 		)
-		.filter(({server, nic}) => nic !== named && spec.servers[server]?.interfaces[nic] !== undefined)
+		.filter(({server, nic}) => nic !== named && findInterface(spec, server, nic) !== undefined)
 		.filter(({server, nic}) => spareNics(spec, server).includes(nic));
 	const clauses = [...groupBy(taken, ({rate}) => parseRateBps(rate ?? ''))].map(
 		([rateBps, ports]) =>

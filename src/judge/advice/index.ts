@@ -1,5 +1,4 @@
 /** Every change that `ringproof advise` knows, and which of them are tried for which problem. */
-import {uniq} from 'es-toolkit/array';
 import {unlessRefused} from '../../model/edit/spec.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {RepairKind, DesignAsWritten, Proposal} from './_change.ts';
@@ -353,11 +352,10 @@ const NO_REPAIR: Readonly<Partial<Record<RootCause | CheckId, string>>> = {
 
 export const checkHasRepairs = (id: string): boolean => Object.hasOwn(BY_CHECK, id);
 
-export const CHANGES: readonly RepairKind[] = uniq([
+export const CHANGES: readonly RepairKind[] = [
 	...GENERAL,
-	...Object.values(BY_CAUSE).flat(),
-	...Object.values(BY_CHECK).flat(),
-]);
+	...Object.values({...BY_CAUSE, ...BY_CHECK}).flat(),
+];
 
 export function repairsFor(design: DesignAsWritten, problem: ProblemToRepair): readonly Proposal[] {
 	const {cause} = problem;
@@ -376,9 +374,9 @@ export const proposalsOf = (
 	problem: ProblemToRepair,
 ): readonly Proposal[] =>
 	unlessRefused(() =>
-		change
-			.propose(design, problem)
-			.flatMap(repair => deriveProposal(design, withRoomForCopies(design, repair)) ?? []),
+		change(design, problem).flatMap(
+			repair => deriveProposal(design, withRoomForCopies(design, repair)) ?? [],
+		),
 	) ?? [];
 
 /** Returns the explanation to show when a problem stays unrepaired, or `undefined` if there is none for this cause. */

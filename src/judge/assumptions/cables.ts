@@ -12,6 +12,7 @@ import type {AssumptionThreshold} from './assumed.schema.ts';
 import {extremeSizes} from './queues.ts';
 import {roundTripsStay} from './threshold.ts';
 import {readOutcomeFlags} from '../checks/_flags.ts';
+import {isForHome} from '../checks/_network.ts';
 
 /** A statement of the result, with a test of whether it still holds for a changed network. */
 type Claim = Pick<AssumptionThreshold, 'check' | 'isDemanded'> & {
@@ -27,7 +28,7 @@ const RATES_BPS = [1e9, 2.5e9, 5e9, 10e9, 25e9];
  * 1 Gbit/s at home and 10 Gbit/s elsewhere. Only `init` guesses more than that.
  */
 export function findCableRateThreshold(network: Network): AssumptionThreshold | null {
-	const lowestBps = network.requirements.survival.purpose.startsWith('home') ? 1e9 : 10e9;
+	const lowestBps = isForHome(network) ? 1e9 : 10e9;
 	const guessedFaster = network.cables.filter(
 		({id, impairment}) =>
 			(impairment.aToB.rateBps ?? 0) > lowestBps && network.guesses['cable-rate'].includes(id),

@@ -16,12 +16,11 @@ import {isMet, requirementsFor} from '../checks/_requirements.ts';
 import {storageLimits} from '../checks/_storage-limit.ts';
 import {missesUnderLoad} from '../checks/latency/_loaded.ts';
 import {
-	findWidestPart,
-	describeWidestPart,
-	highEndMs,
-	largest,
-	formatDelayRange,
 	describeHowToMeasure,
+	describeWidestPart,
+	findWidestPart,
+	formatDelayRange,
+	highEndMs,
 	leavesOpen,
 } from '../checks/latency/_ranges.ts';
 import {findBlamedDistance} from '../checks/latency/_distance-advice.ts';
@@ -36,6 +35,7 @@ import {
 	detourBudgets,
 	storageDetourBudgets,
 } from '../checks/latency/_round-trips.ts';
+import {maxBy} from 'es-toolkit/array';
 
 export type DelayAssumptionId = 'cable-delay' | 'line-delay' | 'tunnel-delay';
 
@@ -51,7 +51,7 @@ export function delayText(network: Network, id: DelayAssumptionId): string | nul
 	const open = ringBudgets(network)
 		.flatMap(({parts}) => parts)
 		.filter(part => assumptionOf(part) === id && ['published', 'unknown'].includes(part.basis));
-	const part = largest(open, candidate => highEndMs(candidate) - candidate.lowMs);
+	const part = maxBy(open, candidate => highEndMs(candidate) - candidate.lowMs);
 	if (part === undefined || part.lowMs === part.highMs) {
 		return null;
 	}
@@ -124,7 +124,7 @@ const findOpenClaim = memoize((network: Network): OpenClaim | null => {
 /** Returns the pair whose range reaches furthest beyond a limit that every low end meets. */
 const findStraddlingBudget = (budgets: readonly PairBudget[], limit: Requirement) =>
 	budgets.every(({lowMs}) => isMet(limit, lowMs))
-		? (largest(
+		? (maxBy(
 				budgets.filter(budget => leavesOpen(budget, limit)),
 				highEndMs,
 			) ?? null)
@@ -145,7 +145,7 @@ function idleClaim(network: Network, limit: Requirement): OpenClaim | null {
 }
 
 function loadedClaim(network: Network, limit: Requirement): OpenClaim | null {
-	const budget = largest(ringBudgets(network), highEndMs);
+	const budget = maxBy(ringBudgets(network), highEndMs);
 	const trip = roundTripInUse(network);
 	if (budget === undefined || trip === null || !isMet(limit, highEndMs(budget))) {
 		return null;

@@ -13,10 +13,11 @@ import {unjoinedPairs} from '../../model/network/queries/unjoined-pairs.ts';
 import {storageGaps} from '../../model/workload/storage-gaps.ts';
 import {hasNoCable, type LostFrames, findLostFrames} from './_lost-frames.ts';
 import {findProviderCause} from './_provider-cause.ts';
+import {corosyncLinks} from './_network.ts';
 
 /** Lists each sender and destination between which no packet arrives: for corosync, storage, routers that share an address, and the QDevice. */
 export const listBrokenRoutes = memoize((network: Network): readonly PathQuestion[] => {
-	const ringEnds = (network.cluster?.rings ?? []).flatMap(ring =>
+	const ringEnds = corosyncLinks(network).flatMap(ring =>
 		unjoinedPairs(network)(ring).map(pair =>
 			ring.addresses.filter(({device}) => pair.includes(device)),
 		),

@@ -6,6 +6,7 @@ import type {Caveat} from './check.types.ts';
 import type {StoragePause} from '../../model/workload/storage-pauses.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {FORMS} from '../../report/failures/forms.ts';
+import {hasId} from '../../core/named-items.ts';
 
 const RESET = FORMS.cellWarning('reset');
 
@@ -33,5 +34,5 @@ export const pausingFailures = (
 /** Returns a failure and all that are equivalent to it, such as the same cable of identical nodes. A check tries only one of such a group. */
 export const withEquivalentFailures = (network: Network, failure: string): readonly string[] =>
 	interchangeableDomains(network)
-		.find(group => group.some(({id}) => id === failure))
+		.find(group => hasId(group, failure))
 		?.map(({id}) => id) ?? [failure];

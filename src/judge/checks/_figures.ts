@@ -1,6 +1,7 @@
 /** Typed access to those of a check's `values` that other code reads. The names are keys in a saved result, so they must not change. */
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {CheckOutcome} from './check.types.ts';
+import {findById} from '../../core/named-items.ts';
 
 export type Figures = {
 	/** The round trip that the check is about, and the same with its jitter or under load. */
@@ -65,7 +66,7 @@ export const readCheckFigures = ({values}: WithValues): Figures => values;
 export const findCheckFigures = (
 	checks: readonly (WithValues & {readonly id: string})[],
 	id: CheckId,
-): Figures => checks.find(check => check.id === id)?.values ?? {};
+): Figures => findById(checks, id)?.values ?? {};
 
 export const splitFailureIds = (list: string | undefined): readonly string[] =>
 	list?.split(', ') ?? [];

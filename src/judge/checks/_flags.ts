@@ -61,3 +61,8 @@ export const readOutcomeFlags = ({
 }: {
 	readonly values: Readonly<Record<string, unknown>>;
 }): OutcomeFlags => values;
+
+export const withFlags = <Outcome extends {readonly values: Values}>(
+	outcome: Outcome,
+	flags: OutcomeFlags,
+): Outcome => ({...outcome, values: {...outcome.values, ...flags}});

@@ -29,12 +29,16 @@ import {disruptionsOf, durationMs, isRestart} from '../../outcome/disruptions.ts
 import {summariseRunOutcome} from '../impact/row.ts';
 import {nameTests, roundedMs} from './_words.ts';
 import {joined} from '../../core/text.ts';
+import {toIds} from '../../core/named-items.ts';
 
 /**
  * Returns `unknown` for a check that the live lab cannot answer, because Debian has no package of Proxmox VE's HA manager. The
  * outcome is marked, so that a comparison of the engines does not count it as a disagreement.
  */
-export function leftToSimulator(network: Network, reason: string): CheckOutcome {
+export function leftToSimulator(
+	network: Network,
+	reason = 'No scenario showed where guests run.',
+): CheckOutcome {
 	const remedy = `Run \`${formatCommand('prove', network)} --engine simulator\`: the live lab has no HA manager.`;
 	return {...unknown(reason, remedy), values: outcomeFlags({simulatorOnly: true})};
 }
@@ -173,12 +177,12 @@ export function judgeGuestOverlaps(
 		`${storage === 'none' ? '' : harm}.`;
 	const shown = uniq(overlaps.map(overlap => overlap.run));
 	return failed(
-		evidenceOf(shown),
 		{reason, remedy},
 		{
 			twice: overlaps.length,
 			longestMs: roundedMs(lengthOf(span)),
-			scenarios: shown.map(({id}) => id).join(', '),
+			scenarios: toIds(shown).join(', '),
 		},
+		evidenceOf(shown),
 	);
 }

@@ -1,5 +1,5 @@
 /** Finds the nodes that may run a guest but are not connected to that guest's network, even before anything has failed. */
-import {uniq} from 'es-toolkit/array';
+import {uniq, uniqBy} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {listed} from '../../core/text.ts';
@@ -14,7 +14,6 @@ import {
 } from '../../model/network/queries/lookup.ts';
 import {hasLinkBeneath} from '../../model/network/queries/guest-network.ts';
 import {possibleHosts} from '../../model/network/queries/moved-guests.ts';
-import {hearersOf} from '../../model/network/queries/path.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {
 	accessOf,
@@ -29,15 +28,17 @@ import {
 	findInterceptingVlan,
 	findLossAtPort,
 	findLossBetweenPorts,
-	type LostFrames,
-	findLostFrames,
 	findLossInBond,
+	findLostFrames,
 	findVlanOf,
+	hearersAtRest,
+	type LostFrames,
 	tagOf,
 } from './_lost-frames.ts';
 import type {MissingPath} from './_missing-path.types.ts';
 import {findMisconfiguredInterface} from './_misconfigured-interface.ts';
 import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
+import {toDevices, toNames} from '../../core/named-items.ts';
 
 /** Guests with the same node, the same possible hosts and the same users. `ports` are the interfaces that they use on those hosts. */
 type GuestGroup = {
@@ -54,12 +55,10 @@ type PortFault = Pick<LostFrames, 'why' | 'remedy'> & {
 /** Returns one missing path for each interface that is cut off, with the guests that are certain to be affected. Those of running guests come first. */
 export function findMissingGuestPaths(network: Network): readonly MissingPath[] {
 	const groups = groupGuestsByAttachment(network);
-	const everyPort = [
-		...groupBy(
-			groups.flatMap(({ports}) => ports),
-			portKey,
-		).values(),
-	].map(([port]) => port);
+	const everyPort = uniqBy(
+		groups.flatMap(({ports}) => ports),
+		portKey,
+	);
 	const found = groups.flatMap(attached =>
 		attached.ports.flatMap(port => {
 			const ends = everyPort.filter(
@@ -109,7 +108,7 @@ function describeFault(fault: FoundFault, all: readonly FoundFault[]): string {
 			(lacksGateway || portKey(other.port) === portKey(port)),
 	);
 	const guests = (running.length > 0 ? running : [fault]).flatMap(other => other.guests);
-	const names = listed(uniq(guests.map(({name}) => name)));
+	const names = listed(uniq(toNames(guests)));
 	const reach = running.length > 0 ? 'nobody reaches' : 'nobody would reach';
 	const place = lacksGateway && running.length > 0 ? '' : ` on ${port.device}`;
 	return `${isCertain ? reach : 'users may not reach'} ${names}${place}, because ${why}`;
@@ -241,7 +240,7 @@ function findGapToPeers(
 	const unreachedNodes = [...groupBy(others, ({device}) => device).values()].filter(
 		ofNode => !ofNode.some(isJoined),
 	);
-	const nodes = new Set(ends.map(({device}) => device)).size;
+	const nodes = new Set(toDevices(ends)).size;
 	const [[peer] = []] = unreachedNodes;
 	const lost =
 		peer && 2 * unreachedNodes.length >= nodes
@@ -263,7 +262,7 @@ function findGapToGateway(network: Network, port: PortRef): PortFault | undefine
 	if (router === undefined) {
 		return undefined;
 	}
-	const heard = hearersOf(network, port, {removal: NOTHING_REMOVED, multicast: false});
+	const heard = hearersAtRest(network, port);
 	const lost = heard.has(portKey(router)) ? null : findLostFrames(network, [port, router]);
 	return lost === null ? undefined : {...lost, isCertain: false};
 }

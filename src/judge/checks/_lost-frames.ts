@@ -17,6 +17,7 @@ import {subnetOf} from '../../model/network/subnet.ts';
 import {DEFAULT_VLAN, vlanInside} from '../../model/network/vlan.ts';
 import {findMisconfiguredInterface} from './_misconfigured-interface.ts';
 import {findProviderCause} from './_provider-cause.ts';
+import {toDevices} from '../../core/named-items.ts';
 
 export type LostFrames = {
 	/** A clause to follow "because". */
@@ -72,7 +73,7 @@ export function findLossAtPort(
 	}
 	if (hasNoCable(network, end)) {
 		const unplugged = peers.filter(peer => peer.port === port && hasNoCable(network, peer));
-		const nodes = listed(uniq([device, ...unplugged.map(peer => peer.device)]));
+		const nodes = listed(uniq([device, ...toDevices(unplugged)]));
 		return {why: `${port} of ${nodes} has no cable`, remedy: `Plug in ${port} of ${nodes}.`};
 	}
 	const tag = tagOf(network, end);
@@ -164,7 +165,7 @@ export function findLossInBond(
 	) {
 		return undefined;
 	}
-	const heard = hearersOf(network, end, {removal: NOTHING_REMOVED, multicast: false});
+	const heard = hearersAtRest(network, end);
 	const isHeardByAll = peers.every(peer => peer.device === end.device || heard.has(portKey(peer)));
 	const cables = listed(plugs.map(({cable}) => cable.id));
 	return bond.over.mode === 'active-backup' && isHeardByAll
@@ -199,3 +200,7 @@ export const tagOf = (network: Network, end: PortRef): number =>
 /** Returns the VLAN that frames with this tag enter at the far end, or `null` if refused. An uplink from a VLAN interface (end `a`) passes its tag. */
 const vlanAt = (network: Network, {cable, to}: Plug, tag: number): number | null =>
 	portOf(network, cable.a).over?.kind === 'vlan' ? tag : vlanInside(portOf(network, to).vlans, tag);
+
+/** The interfaces that get this one's frames while nothing has failed. */
+export const hearersAtRest = (network: Network, end: PortRef) =>
+	hearersOf(network, end, {removal: NOTHING_REMOVED, multicast: false});

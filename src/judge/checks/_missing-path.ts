@@ -14,6 +14,7 @@ import type {CheckOutcome, Cost} from './check.types.ts';
 import {outcomeFlags} from './_flags.ts';
 import {failsFor, about} from './_costs.ts';
 import type {RootCause} from '../../outcome/causes.ts';
+import {toDevices, toNames} from '../../core/named-items.ts';
 
 /**
  * The check that reports a missing path of each use. The order matters: if one unplugged NIC carries both corosync and storage,
@@ -54,11 +55,7 @@ export function missingPathOutcome(network: Network, check: CheckId): CheckOutco
 		remedy: uniq(paths.map(({remedy}) => remedy)).join(' '),
 	};
 	return {
-		...failed(
-			'static',
-			words,
-			outcomeFlags(followsFrom === undefined ? {standsAlone: true} : {followsFrom}),
-		),
+		...failed(words, outcomeFlags(followsFrom === undefined ? {standsAlone: true} : {followsFrom})),
 		gate: isNeeded(first),
 	};
 }
@@ -70,7 +67,7 @@ function describeConsequence({use, guests}: MissingPath): string {
 	const consequence = CONSEQUENCES[use];
 	return consequence === undefined || guests.length === 0
 		? ''
-		: ` As a result, ${listed(guests.map(({name}) => name))} ${consequence}.`;
+		: ` As a result, ${listed(toNames(guests))} ${consequence}.`;
 }
 
 /** Finds an earlier check that blocks because of the NICs beneath all of these paths. */
@@ -96,8 +93,6 @@ function findEarlierCheck(
 export const listMissingPathCosts = (network: Network, check: CheckId): readonly Cost[] =>
 	failsFor(
 		missingPathsOf(network, check).flatMap(({use, ends, guests}) =>
-			[...ends.map(({device}) => device), ...guests.map(({name}) => name)].map(
-				name => about`${use} of ${name}`,
-			),
+			[...toDevices(ends), ...toNames(guests)].map(name => about`${use} of ${name}`),
 		),
 	);

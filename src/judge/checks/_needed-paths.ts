@@ -29,6 +29,7 @@ import {
 import {findMissingGuestPaths} from './_guest-paths.ts';
 import {findLostFrames} from './_lost-frames.ts';
 import type {MissingPath, PathUse} from './_missing-path.types.ts';
+import {corosyncLinks} from './_network.ts';
 
 export function missingPaths(network: Network, use: PathUse): readonly MissingPath[] {
 	return FINDERS[use](network);
@@ -78,7 +79,7 @@ function describeGap(
 
 /** A broken corosync link affects the guests only if some pair of nodes is connected by no link at all. */
 function findCorosyncGaps(network: Network): readonly MissingPath[] {
-	const rings = network.cluster?.rings ?? [];
+	const rings = corosyncLinks(network);
 	const guests = unjoinedByAll(network, rings).length > 0 ? network.workload.services : [];
 	return rings.flatMap(ring => {
 		const {addresses: ends, linkNumber} = ring;

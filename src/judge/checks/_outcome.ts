@@ -4,12 +4,17 @@ import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckOutcome} from './check.types.ts';
-import {outcomeFlags} from './_flags.ts';
+import {withFlags} from './_flags.ts';
 import {remedyText} from '../../report/failures/remedies.ts';
 
 type Values = CheckOutcome['values'];
 
-export function passed(evidence: Evidence, reason: string, values: Values = {}): CheckOutcome {
+/** Like the other outcomes, it rests on the design alone unless it names better evidence. */
+export function passed(
+	reason: string,
+	values: Values = {},
+	evidence: Evidence = 'static',
+): CheckOutcome {
 	return {status: 'pass', evidence, reason, remedy: null, values};
 }
 
@@ -20,25 +25,21 @@ export const withOutcomeTitle = (title: string, outcome: CheckOutcome): CheckOut
 });
 
 export function failed(
-	evidence: Evidence,
 	{
-		reason,
-		gist,
 		remedy = null,
 		acceptance = null,
-	}: {
-		readonly reason: string;
-		readonly gist?: string;
+		...rest
+	}: Pick<CheckOutcome, 'reason' | 'gist' | 'title' | 'gate'> & {
 		readonly remedy?: string | null;
 		readonly acceptance?: string | null;
 	},
 	values: Values = {},
+	evidence: Evidence = 'static',
 ): CheckOutcome {
 	return {
 		status: 'fail',
 		evidence,
-		reason,
-		...(gist !== undefined && {gist}),
+		...rest,
 		remedy: remedyText({repairs: remedy === null ? [] : [remedy], acceptance}),
 		...(acceptance !== null && {acceptance, advice: remedy}),
 		values,
@@ -88,10 +89,9 @@ export function untested<Outcome extends Pick<CheckOutcome, 'status' | 'reason' 
 	because: string,
 ): Outcome {
 	return {
-		...outcome,
+		...withFlags(outcome, {isUntested: true}),
 		status: 'not-applicable',
 		reason: `Not judged, because ${because}.`,
-		values: {...outcome.values, ...outcomeFlags({isUntested: true})},
 	};
 }
 
@@ -114,3 +114,7 @@ export function evidenceOf(runs: readonly ScenarioRun[]): Evidence {
 	}
 	return kinds.includes('simulated') ? 'simulated' : 'measured';
 }
+
+export const RUN_STEADY_STATE = 'Run the scenario steady-state.';
+
+export const NOT_TIMED = unknown('No scenario timed round trips between nodes.', RUN_STEADY_STATE);

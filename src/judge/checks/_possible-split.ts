@@ -7,20 +7,7 @@ import {quorumConfigOf} from '../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {isQuorateAfterBoot, isQuorateAlone} from '../../outcome/forecast/votes.ts';
-
-const TEXT = {
-	bothQuorate: (left: string, right: string) =>
-		`Partitioned, ${left} on one side and ${right} on the other would both have quorum.`,
-	afterBoot: 'It takes a reboot of the smaller side, after which it expects too few votes.',
-	lastMan:
-		'`last_man_standing` lowers quorum as nodes leave. Without `wait_for_all`, nodes that then boot during a partition can form a second quorum.',
-	lastManWaiting:
-		'`last_man_standing` lowers quorum as nodes leave. If a partition follows, nodes that return can form a second quorum, even with `wait_for_all`.',
-	downscale:
-		'`allow_downscale` lowers the expected votes as nodes shut down. If they return during a partition, both sides can have quorum.',
-	tieBreaker:
-		'With `auto_tie_breaker`, both sides can have quorum if a node changes sides during a partition.',
-};
+import {toDevices} from '../../core/named-items.ts';
 
 /** Up to this many members, all 2 ^ 11 partitions are tried. Larger clusters are split between neighbouring nodeids only. */
 const MEMBERS_EXHAUSTIVE_MAX = 12;
@@ -41,9 +28,12 @@ export function findPossibleSplit(cluster: Cluster): PossibleSplit | null {
 		return findSplitByOption(cluster);
 	}
 	const [left = '', right = ''] = halves.map(group => listed(group));
-	const reason = TEXT.bothQuorate(left, right);
+	const reason = `Partitioned, ${left} on one side and ${right} on the other would both have quorum.`;
 	return withoutReboot === null
-		? {reason: `${reason} ${TEXT.afterBoot}`, takes: 'boot'}
+		? {
+				reason: `${reason} It takes a reboot of the smaller side, after which it expects too few votes.`,
+				takes: 'boot',
+			}
 		: {reason, takes: 'partition'};
 }
 
@@ -59,11 +49,26 @@ function findSplitByOption(cluster: Cluster): PossibleSplit | null {
 	if (lastManStanding && voters.length >= 4 && voters.every(({votes}) => votes === 1)) {
 		const option = 'last_man_standing';
 		return waitForAll
-			? {reason: TEXT.lastManWaiting, takes: 'series', option}
-			: {reason: TEXT.lastMan, takes: 'boot', option};
+			? {
+					reason:
+						'`last_man_standing` lowers quorum as nodes leave. If a partition follows, nodes that return can form a second quorum, even with `wait_for_all`.',
+					takes: 'series',
+					option,
+				}
+			: {
+					reason:
+						'`last_man_standing` lowers quorum as nodes leave. Without `wait_for_all`, nodes that then boot during a partition can form a second quorum.',
+					takes: 'boot',
+					option,
+				};
 	}
 	if (allowDownscale && expectedVotes >= 4) {
-		return {reason: TEXT.downscale, takes: 'series', option: 'allow_downscale'};
+		return {
+			reason:
+				'`allow_downscale` lowers the expected votes as nodes shut down. If they return during a partition, both sides can have quorum.',
+			takes: 'series',
+			option: 'allow_downscale',
+		};
 	}
 	return findSplitByTie(result.config);
 }
@@ -74,7 +79,12 @@ function findSplitByTie({tieBreaker, expectedVotes}: QuorumConfig): PossibleSpli
 		tieBreaker.kind === 'list' && tieBreaker.nodeids.length === 1 && expectedVotes % 2 === 0;
 	return tieBreaker.kind === 'none' || isFixedTie
 		? null
-		: {reason: TEXT.tieBreaker, takes: 'series', option: 'auto_tie_breaker'};
+		: {
+				reason:
+					'With `auto_tie_breaker`, both sides can have quorum if a node changes sides during a partition.',
+				takes: 'series',
+				option: 'auto_tie_breaker',
+			};
 }
 
 /** Returns two groups of nodes that would both be quorate, or `null` if there are none. */
@@ -93,7 +103,7 @@ function findQuorateHalves(
 
 /** Lists one side of each partition. The first node is always on the other side. */
 function listPartitionSides({members}: Cluster): readonly (readonly DeviceId[])[] {
-	const [, ...others] = members.map(({device}) => device);
+	const [, ...others] = toDevices(members);
 	if (members.length > MEMBERS_EXHAUSTIVE_MAX) {
 		return others.map((_, index) => others.slice(index));
 	}

@@ -14,6 +14,7 @@ import {
 	storageBudgets,
 	detourBudgets,
 } from './latency/_round-trips.ts';
+import {corosyncLinks} from './_network.ts';
 
 export const clusterHasFormed: Premise = ({network, failed}) => {
 	const formation = failed('cluster-forms');
@@ -25,7 +26,7 @@ export const clusterHasFormed: Premise = ({network, failed}) => {
 };
 
 export const allNodesMeet: Premise = ({network}) =>
-	unjoinedByAll(network, network.cluster?.rings ?? []).length > 0
+	unjoinedByAll(network, corosyncLinks(network)).length > 0
 		? 'not all nodes reach each other'
 		: null;
 

@@ -31,3 +31,12 @@ export function listFaultFreeProbes<K extends Kind>(
 		});
 	});
 }
+
+/** The same for the probes on corosync's links. */
+export const listLinkProbes = <K extends Kind>(
+	runs: readonly ScenarioRun[],
+	kind: K,
+): readonly ProbeReading<K>[] =>
+	listFaultFreeProbes(runs, kind).filter(
+		({result}) => 'path' in result && result.path.startsWith('ring:'),
+	);

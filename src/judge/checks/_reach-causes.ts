@@ -10,9 +10,10 @@ import {multicastHearers, ringPath, type RingEnd} from '../../model/network/quer
 import {subnetOf} from '../../model/network/subnet.ts';
 import {listed} from '../../core/text.ts';
 import {findLossOnRoute} from './_broken-routes.ts';
-import {findLostFrames} from './_lost-frames.ts';
+import {findLostFrames, type LostFrames} from './_lost-frames.ts';
 import {findNatCause} from './_nat-cause.ts';
 import {OPEN_LOOP} from './_words.ts';
+import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
 
 export type ReachCause = {
 	readonly kind: 'no-client-to-client' | 'no-path' | 'loop' | 'multicast-blocked';
@@ -41,19 +42,10 @@ export function findReachCause(network: Network, ring: Ring, [a, b]: Pair): Reac
 		);
 	}
 	// Only the transport `udp` needs multicast too.
-	if (network.cluster?.transport !== 'udp') {
-		return null;
-	}
-	const unheardPair = [
-		[a, b],
-		[b, a],
-	].find(
-		([sender, receiver]) =>
-			sender !== undefined &&
-			receiver !== undefined &&
-			!multicastHearers(network, {ring, from: sender}).has(receiver),
-	);
-	return unheardPair === undefined ? null : describeBlockedMulticast(network, path, [a, b]);
+	const hears = (sender: DeviceId, receiver: DeviceId): boolean =>
+		network.cluster?.transport !== 'udp' ||
+		multicastHearers(network, {ring, from: sender}).has(receiver);
+	return hears(a, b) && hears(b, a) ? null : describeBlockedMulticast(network, path, [a, b]);
 }
 
 /** Reports a dead leg, NAT that blocks a tunnel, or else a wrong route in either direction. */
@@ -62,12 +54,14 @@ function findRoutingCause(network: Network, from: RingEnd, to: RingEnd): ReachCa
 	const obstacle = findLossOnRoute(network, question) ?? findNatCause(network, question);
 	return obstacle === null
 		? (findWrongRoute(network, from, to) ?? findWrongRoute(network, to, from))
-		: {
-				kind: 'no-path',
-				sentence: `${from.device} cannot reach ${to.device}, because ${obstacle.why}`,
-				remedy: obstacle.remedy,
-			};
+		: noPathBecause(from, to, obstacle);
 }
+
+const noPathBecause = (from: RingEnd, to: RingEnd, {why, remedy}: LostFrames): ReachCause => ({
+	kind: 'no-path',
+	sentence: `${from.device} cannot reach ${to.device}, because ${why}`,
+	remedy,
+});
 
 function findLayer2Cause(
 	network: Network,
@@ -76,13 +70,7 @@ function findLayer2Cause(
 ): ReachCause | null {
 	const [from, to] = ends;
 	const lost = findLostFrames(network, ends, ring.addresses);
-	return (
-		lost && {
-			kind: 'no-path',
-			sentence: `${from.device} cannot reach ${to.device}, because ${lost.why}`,
-			remedy: lost.remedy,
-		}
-	);
+	return lost && noPathBecause(from, to, lost);
 }
 
 function findMissingRelay(network: Network, ring: Ring, pair: Pair): ReachCause | null {
@@ -120,11 +108,11 @@ function findWrongRoute(network: Network, from: RingEnd, to: RingEnd): ReachCaus
 	}
 	const {legs, drop} = courseOf(network, {from: from.device, address: to.address});
 	const last = legs.at(-1);
-	const cause = (why: string, at: DeviceId, end: RingEnd): ReachCause => ({
-		kind: 'no-path',
-		sentence: `${from.device} cannot reach ${to.device}, because ${at} ${why}`,
-		remedy: `In \`routes\` of ${at}, send ${subnetAt(network, end)} to the next hop towards ${end.device}.`,
-	});
+	const cause = (why: string, at: DeviceId, end: RingEnd): ReachCause =>
+		noPathBecause(from, to, {
+			why: `${at} ${why}`,
+			remedy: `In \`routes\` of ${at}, send ${subnetAt(network, end)} to the next hop towards ${end.device}.`,
+		});
 	switch (drop?.why) {
 		case 'no-route':
 			return cause(`has no route to ${to.address}`, drop.at, to);
@@ -199,3 +187,7 @@ export function overlayBeneath(network: Network, ring: Ring): Overlay | undefine
 	const [id] = ports.flatMap(({overlay}) => overlay ?? []);
 	return id === undefined ? undefined : overlayOf(network, id);
 }
+
+/** The tunnel beneath each working link that has one. */
+export const tunnelsOfLinks = (network: Network): readonly Overlay[] =>
+	workingLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? []);

@@ -2,6 +2,7 @@
 import {formatDurationMs} from '../../core/units.ts';
 import {percent} from './_words.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
+import {minBy} from 'es-toolkit/array';
 
 export function requirementsFor(
 	network: Network,
@@ -14,8 +15,7 @@ export function requirementsFor(
 export const lowestLimit = (
 	network: Network,
 	metric: Requirement['metric'],
-): Requirement | undefined =>
-	requirementsFor(network, metric).toSorted((a, b) => a.value - b.value)[0];
+): Requirement | undefined => minBy(requirementsFor(network, metric), ({value}) => value);
 
 export function isMet({relation, value}: Requirement, figure: number): boolean {
 	switch (relation) {

@@ -12,6 +12,7 @@ import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
 import {isMet} from './_requirements.ts';
 import {copyingAdvice} from './latency/_distance-advice.ts';
 import {highEndMs, formatDelayRange} from './latency/_ranges.ts';
+import {corosyncLinks} from './_network.ts';
 
 type Pair = readonly [DeviceId, DeviceId];
 
@@ -50,7 +51,7 @@ function findUnusedTunnelBetween(network: Network, [from, to]: Pair): UnusedTunn
 
 /** Returns the first such tunnel among the pairs of nodes that no corosync link joins. */
 export function findUnusedTunnel(network: Network): UnusedTunnel | null {
-	const pairs = unjoinedByAll(network, network.cluster?.rings ?? []);
+	const pairs = unjoinedByAll(network, corosyncLinks(network));
 	return pairs.flatMap(pair => findUnusedTunnelBetween(network, pair) ?? [])[0] ?? null;
 }
 

@@ -80,3 +80,10 @@ export const SLOW_REPLIES_ADVICE =
 export const ADD_THE_LINK =
 	'If corosync.conf names addresses that the nodes no longer have, correct it and import again. ' +
 	'Otherwise add the link that corosync uses to the design, and delete its entry under `unconfirmed`.';
+
+export const adviseOneVote = (nodes: string): string =>
+	`Give ${nodes} one vote, like every other node.`;
+
+export const WAIT_FOR_PEER = 'Remove `wait_for_all: 0`, so that a booting node waits for its peer.';
+
+export const RUN_AGAIN = 'Run these scenarios again, with other seeds.';

@@ -141,18 +141,18 @@ export type Check = {
 	/** A failed gate makes the design not ready, whatever the score is. */
 	readonly gate: boolean;
 	/** The answers that the check bears on whenever it does not pass, even if it does not block. */
-	readonly questions: readonly Question[];
+	readonly questions?: readonly Question[];
 	/** The answers that it denies when it blocks, if those are not the ones of its category. */
 	readonly denies?: readonly Question[];
 	/** What its failure means, if a shortened list of findings must keep it. */
-	readonly harm: Harm | null;
+	readonly harm?: Harm;
 	/** What has to hold for a pass to have tested anything. */
-	readonly premises: readonly Premise[];
+	readonly premises?: readonly Premise[];
 	/**
 	 * The findings whose cause this check names when it fails. They join its finding. If several checks explain one symptom, the lowest `rank` gets
 	 * it, and then the first in the registry.
 	 */
-	readonly symptoms: {readonly rank: 1 | 2 | 3 | 4 | 5; readonly include: SymptomTest} | null;
+	readonly symptoms?: {readonly rank: 1 | 2 | 3 | 4 | 5; readonly include: SymptomTest};
 	/**
 	 * What a failure of the check costs each subject, so that a comparison sees a second one. It is `'failures'` if its subjects are rows of the impact
 	 * table or runs, which are compared one by one. It is `'whole'` if it has no parts: it judges one setting, or is only ever a note. If it

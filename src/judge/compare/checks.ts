@@ -11,6 +11,7 @@ import type {CheckResult} from '../scoring/result.types.ts';
 import {findRises, isClearlyMore} from './amounts.ts';
 import type {IdentifiedChange, WithNetwork} from './change.types.ts';
 import {nameEarlierParts} from './part-names.ts';
+import {findById} from '../../core/named-items.ts';
 
 type WorseCheck = {
 	readonly check: CheckResult;
@@ -30,7 +31,7 @@ export const findWorseChecks = (
 	after: Side,
 ): readonly IdentifiedChange<WorseCheck>[] =>
 	after.result.checks.flatMap(check => {
-		const old = before.result.checks.find(({id}) => id === check.id);
+		const old = findById(before.result.checks, check.id);
 		const status = check.status === 'fail' ? 'fail' : 'unknown';
 		const isWorse = hasWorseStatus(old, check);
 		const figures = isWorse ? listFigures(check) : findRises(listFigures(old), listFigures(check));

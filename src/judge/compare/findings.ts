@@ -17,6 +17,7 @@ import {blockerIdOf} from '../scoring/pipeline.ts';
 import {partName} from '../../report/failures/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import type {IdentifiedChange} from './change.types.ts';
+import {toIds} from '../../core/named-items.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 
@@ -106,7 +107,7 @@ function compareByFailures(
 	const sameCause = before.findings.filter(
 		({cause, failures}) => cause === finding.cause && failures.length > 0,
 	);
-	const ofKind = (pairing.kinds.get(partName(worst)) ?? []).map(({id}) => id);
+	const ofKind = toIds(pairing.kinds.get(partName(worst)) ?? []);
 	return [
 		{
 			finding,

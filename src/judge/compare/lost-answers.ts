@@ -6,6 +6,7 @@ import {severityIn} from '../../outcome/rows.ts';
 import type {WithNetwork} from './change.types.ts';
 import {listHits} from './outcomes.ts';
 import {nameEarlierParts} from './part-names.ts';
+import {findById} from '../../core/named-items.ts';
 
 /**
  * Lists the earlier rows of sites, power feeds and shared risks that are no longer asked about, although their parts remain: the failure has vanished and
@@ -32,7 +33,7 @@ export function findVanishedFailures(before: WithNetwork, after: WithNetwork): r
 
 const listGroups = ({network, result}: WithNetwork) =>
 	network.failureDomains.filter(cutsPower).flatMap(({id, kind, risk, devices, cables}) => {
-		const row = result.consequences.find(candidate => candidate.id === id);
+		const row = findById(result.consequences, id);
 		const parts: readonly string[] = [
 			...devices,
 			...(kind === 'site' ? [] : cables),

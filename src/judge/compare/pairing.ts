@@ -9,6 +9,7 @@ import {severityOf} from '../../outcome/severity.ts';
 import {partName} from '../../report/failures/failure-names.ts';
 import type {Result} from '../scoring/result.types.ts';
 import {findWorst, listHits} from './outcomes.ts';
+import {findById} from '../../core/named-items.ts';
 
 export type WithTable = Pick<Result, 'consequences' | 'subjects' | 'migrated'>;
 
@@ -89,7 +90,7 @@ export function pairUp<Part>(
 /** A guest that is gone was renamed only if a new one looks like it. Among equally similar ones, those with the same protection come first. */
 function guestRules(before: WithTable, after: WithTable): readonly Rule<PairedGuest>[] {
 	const findNode = ({consequences}: WithTable, {server}: PairedGuest) =>
-		consequences.find(({id}) => id === `server:${server}`);
+		findById(consequences, `server:${server}`);
 	const protectionIn = (table: WithTable) =>
 		memoize((guest: PairedGuest): string => {
 			const loss = findWorst(findNode(table, guest)?.outcome ?? NO_OUTCOME, 'guests', guest.name);

@@ -4,23 +4,24 @@ import type {Network, Port} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {WithNetwork} from './change.types.ts';
 import {pairTables, pairUp} from './pairing.ts';
+import {findById, toIds, toNames} from '../../core/named-items.ts';
 
 /** A new part of one of these kinds takes the place of one that is gone. */
 const KINDS: readonly ((network: Network) => readonly string[])[] = [
 	({devices}) => devices.flatMap(({id, kind}) => (kind === 'server' ? id : [])),
-	network => sharedStores(network).map(({name}) => name),
-	({workload}) => workload.gluster.map(({name}) => name),
-	({workload}) => workload.addresses.map(({name}) => name),
-	({overlays}) => overlays.map(({id}) => id),
+	network => toNames(sharedStores(network)),
+	({workload}) => toNames(workload.gluster),
+	({workload}) => toNames(workload.addresses),
+	({overlays}) => toIds(overlays),
 	({sites}) => sites.map(({title}) => title),
 ];
 
 /** What a cluster gains as it grows: devices with their ports, guests, failures and runs. */
 const listGrowingNames = ({network, result}: WithNetwork): readonly string[] => [
 	...[network.devices, network.failureDomains, result.consequences, result.scenarios].flatMap(
-		parts => parts.map(({id}) => id),
+		parts => toIds(parts),
 	),
-	...network.workload.services.map(({name}) => name),
+	...toNames(network.workload.services),
 ];
 
 const PORT_RULES = [
@@ -40,7 +41,7 @@ export const nameEarlierParts = memoize((before: WithNetwork) =>
 			...pairTables(before.result, after.result).names,
 		]);
 		for (const {id, ports} of after.network.devices) {
-			const old = before.network.devices.find(device => device.id === names.get(id));
+			const old = findById(before.network.devices, names.get(id));
 			const pairs = pairUp([old?.ports ?? [], ports], ({name}) => name, PORT_RULES);
 			for (const {name} of ports) {
 				names.set(`${id}.${name}`, old && `${old.id}.${pairs.get(name)?.name ?? name}`);

@@ -1,11 +1,10 @@
 /** Forecasts which single failures keep Pacemaker from fencing a node. The guests of a lost node restart only once it has been fenced. */
 import {removalOfDamage} from '../../outcome/forecast/damage.ts';
-import {forecastSurvivingStates} from '../../outcome/forecast/surviving-states.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {fencersOf} from '../../model/network/queries/fencing.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {hasQuorateFencer, isBmcDead} from '../../outcome/forecast/fenced.ts';
-import {tableFailuresOf} from '../../outcome/catalogue/failures.ts';
+import {forecastTable} from '../../outcome/forecast/forecast.ts';
 
 /** Each list holds the titles of failures. */
 type FencingGaps = {
@@ -24,16 +23,14 @@ export function findFencingGaps(network: Network): FencingGaps | null {
 	if (cluster === null || !usesFenceDevices) {
 		return null;
 	}
-	const failures = tableFailuresOf(network);
-	const states = forecastSurvivingStates(network, failures);
-	if (states === null) {
+	const forecasts = forecastTable(network);
+	if (forecasts === null) {
 		return null;
 	}
 	const unfenceable: string[] = [];
 	const unpowered: string[] = [];
 	const latent: string[] = [];
-	failures.forEach((failure, index) => {
-		const surviving = states.after[index] ?? states.healthy;
+	forecasts.forEach(({failure, surviving}) => {
 		const removal = removalOfDamage([failure.damage]);
 		const {quorate} = surviving;
 		// A failure that costs quorum everywhere is a matter for the checks on votes.

@@ -15,6 +15,7 @@ import {isSinglePoint} from '../../outcome/rows.ts';
 import {isOfOwnUsers, needsRepair, stopsMoreThanGuests} from '../../outcome/severity.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
+import {findById} from '../../core/named-items.ts';
 
 export type RiskState =
 	| {readonly state: 'blocks' | 'note'}
@@ -95,7 +96,7 @@ function judgeByDemand(network: Network, row: Row): RiskState {
 
 /** Whether this is the accepted loss of the site that holds every node. It has a row only because some other server, such as an arbiter, is elsewhere. */
 export function isOnlySite({cluster, devices}: Network, {id, status}: Row): boolean {
-	const siteOf = (name: string) => devices.find(device => device.id === name)?.site;
+	const siteOf = (name: string) => findById(devices, name)?.site;
 	return (
 		status === 'accepted' &&
 		isOfKind(id, 'site') &&

@@ -19,15 +19,14 @@ export type TakeoverVotes = {
 const WITHOUT_QDEVICE = 'corosync-cmapctl -s quorum.device.votes u32 0';
 
 export function takeoverVotes(cluster: Cluster, left: readonly DeviceId[]): TakeoverVotes {
-	const {qdevice, quorum, preset} = cluster;
+	const {qdevice, quorum} = cluster;
 	const members = cluster.members.filter(({device}) => left.includes(device));
-	const expect = (votes: number): string =>
-		`${preset.startsWith('proxmox') ? 'pvecm expected' : 'corosync-quorumtool -e'} ${votes}`;
+
 	// `wait_for_all` waits for every expected vote, so outvoting the QDevice is not enough.
 	if (qdevice !== null && quorum.waitForAll === true) {
 		return {
 			on: left,
-			commands: [WITHOUT_QDEVICE, expect(memberVotes(members))],
+			commands: [WITHOUT_QDEVICE, expectVotes(cluster, memberVotes(members))],
 			changesVotes: true,
 		};
 	}
@@ -35,12 +34,15 @@ export function takeoverVotes(cluster: Cluster, left: readonly DeviceId[]): Take
 	const extraVotes = Math.max(0, (qdevice?.votes ?? 0) + 1 - memberVotes(members));
 	const expected = allVotes({members, qdevice}) + extraVotes;
 	if (extraVotes === 0) {
-		return {on, commands: [expect(expected)], changesVotes: false};
+		return {on, commands: [expectVotes(cluster, expected)], changesVotes: false};
 	}
 	const raise = `corosync-quorumtool -v ${(members[0]?.votes ?? 1) + extraVotes}`;
 	return {
 		on,
-		commands: expected === allVotes(cluster) ? [raise] : [expect(expected), raise],
+		commands: expected === allVotes(cluster) ? [raise] : [expectVotes(cluster, expected), raise],
 		changesVotes: true,
 	};
 }
+
+export const expectVotes = ({preset}: Cluster, votes: number): string =>
+	`${preset.startsWith('proxmox') ? 'pvecm expected' : 'corosync-quorumtool -e'} ${votes}`;

@@ -17,6 +17,7 @@ import {buildImpactTable} from './table.ts';
 import {lacksGuestNetwork} from '../../outcome/blind-spots.ts';
 import {isPauseUnknown} from '../../outcome/fates.ts';
 import type {Row} from '../../outcome/row.schema.ts';
+import {toNames} from '../../core/named-items.ts';
 
 export const MINUTES_A_YEAR = 365.25 * 24 * 60;
 
@@ -41,7 +42,7 @@ export function estimateYearlyDowntime(
 	network: Network,
 	runs: readonly ScenarioRun[],
 ): YearlyDowntime | undefined {
-	const guests = network.workload.services.map(({name}) => name);
+	const guests = toNames(network.workload.services);
 	const rows = buildImpactTable(network, runs);
 	if (guests.length === 0 || rows === null) {
 		return undefined;

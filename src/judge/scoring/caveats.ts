@@ -29,6 +29,7 @@ import {isOfKind} from '../../model/network/failure-ids.ts';
 import {severityIn} from '../../outcome/rows.ts';
 import {CONSEQUENCES, TOPICS} from '../../outcome/states.ts';
 import {countNodesOut} from '../../outcome/weights.ts';
+import {findById, toIds} from '../../core/named-items.ts';
 
 type CaveatWithFinding = Caveat & {readonly finding: Finding | undefined};
 
@@ -74,7 +75,7 @@ function caveatsOfChecks(
 		isOfKind(row.id, 'tunnel') && countNodesOut(row) > 0 ? row.id : [],
 	);
 	return rules.flatMap(({id, caveats}) => {
-		const outcome = caveats && judged.checks.find(check => check.id === id);
+		const outcome = caveats && findById(judged.checks, id);
 		if (caveats === undefined || (outcome?.status !== 'pass' && outcome?.status !== 'fail')) {
 			return [];
 		}
@@ -135,7 +136,7 @@ function caveatsOfDiskTimeout(
 
 /** A caveat for every row if the cluster does not form or the design lacks corosync's link, because no row may then claim that quorum holds. */
 function caveatsOfFormation({findings, consequences}: Judged): readonly CaveatWithFinding[] {
-	const missing = findings.find(({id}) => id === LINK_GAP.id);
+	const missing = findById(findings, LINK_GAP.id);
 	const unformed = findings.find(
 		candidate => isOpenFinding(candidate) && hasCheck(candidate.checks, 'cluster-forms'),
 	);
@@ -148,7 +149,7 @@ function caveatsOfFormation({findings, consequences}: Judged): readonly CaveatWi
 		? []
 		: [
 				{
-					failures: consequences.map(({id}) => id),
+					failures: toIds(consequences),
 					cells: {quorum},
 					cutsOffNodes: true,
 					finding,

@@ -6,6 +6,7 @@ import {findDepartures} from '../../engines/readings/left-out/departures.ts';
 import {type Gap, HA_GUESTS} from '../../engines/readings/left-out/gaps.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {readOutcomeFlags} from '../checks/_flags.ts';
+import {unknown} from '../checks/_outcome.ts';
 
 type Runs = CheckInput['runs'];
 
@@ -89,12 +90,9 @@ function runCatchingCrashes(check: Check, input: CheckInput): CheckOutcome {
 		return check.judge(input);
 	} catch (error) {
 		const message = error instanceof Error ? error.message : String(error);
-		return {
-			status: 'unknown',
-			evidence: 'static',
-			reason: `Check crashed: ${message}`,
-			remedy: 'This is a bug in Ringproof; please report it and attach the run folder.',
-			values: {},
-		};
+		return unknown(
+			`Check crashed: ${message}`,
+			'This is a bug in Ringproof; please report it and attach the run folder.',
+		);
 	}
 }

@@ -2,7 +2,7 @@
 import {difference} from 'es-toolkit/array';
 import type {Network} from '../../model/network/network.types.ts';
 import {listUsedAssumptions} from '../assumptions/index.ts';
-import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
+import type {Check, CheckInput} from '../checks/check.types.ts';
 import {FORM_FIRST, withRemedy, askForRun} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
 import {decideAnswers} from './answers/decide.ts';
@@ -20,7 +20,6 @@ import {calculateScore} from './score.ts';
 import {listSlowFailovers} from './slow-failovers.ts';
 import {summariseRun} from './summarise-run.ts';
 import {judgeTests} from './tests/judge-tests.ts';
-import {discountBusyHost} from './trust.ts';
 import {withOpenQuestions} from './unconfirmed.ts';
 import {readOutcomeFlags} from '../checks/_flags.ts';
 import {withoutUntestedPasses} from './premises.ts';
@@ -34,6 +33,8 @@ import {buildImpactTable} from '../impact/table.ts';
 import {summariseUserOutages} from '../impact/users-summary.ts';
 import {estimateYearlyDowntime} from '../impact/yearly-downtime.ts';
 import {listTableSubjects} from '../impact/subjects.ts';
+import {isUnformed} from './answers/state-and-mark.ts';
+import {resultOfCheck} from './check-result.ts';
 
 /** The part of a result that can be recalculated from the saved histories. */
 export type Judgement = Pick<
@@ -220,15 +221,10 @@ function withRunRequest(
 	if (result.status !== 'unknown' || result.awaits !== 'run') {
 		return result;
 	}
-	const isUnformed = all.some(({id, status}) => id === 'cluster-forms' && status === 'fail');
-	return isUnformed ? withRemedy(result, FORM_FIRST) : {...result, remedy: askForRun(network)};
+	return isUnformed({checks: all})
+		? withRemedy(result, FORM_FIRST)
+		: {...result, remedy: askForRun(network)};
 }
 
-function askCheck(check: Check, input: CheckInput): CheckResult {
-	const {id, titles, category, gate, source} = check;
-	const ask = (asked: CheckInput): CheckOutcome =>
-		withFrequency(check, evaluateCheck(check, asked), asked);
-	const outcome = discountBusyHost(category, ask(input), {input, ask});
-	const title = outcome.status === 'fail' ? titles.fail : titles.pass;
-	return {id, title, category, gate, source, ...outcome};
-}
+const askCheck = (check: Check, input: CheckInput): CheckResult =>
+	resultOfCheck(check, input, asked => withFrequency(check, evaluateCheck(check, asked), asked));

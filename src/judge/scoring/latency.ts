@@ -1,5 +1,5 @@
 /** Builds a result's `latency`: the idle round trip of the slowest pair of nodes, as a range with its budget, which is the list of delays along the path. */
-import {uniq} from 'es-toolkit/array';
+import {maxBy, uniq} from 'es-toolkit/array';
 import {maxOf} from '../../core/lists.ts';
 import {assumesDirectPath} from '../../model/network/delays/budget.ts';
 import {hopsOf} from '../../model/network/delays/crossings.ts';
@@ -8,17 +8,17 @@ import {isOwnersLimit} from '../../model/network/rtt-gate.ts';
 import {requirementsFor} from '../checks/_requirements.ts';
 import {roundedMs} from '../checks/_words.ts';
 import {
-	withoutTinyExcess,
+	describeHowToMeasure,
 	describeWidestPart,
 	EXCESS_MS_MIN,
 	findUsualReply,
 	highEndMs,
-	isStated,
-	largest,
 	idleRttRange,
-	describeHowToMeasure,
-	isOwnPing,
 	isFullyPinged,
+	isOwnPing,
+	isStated,
+	nullIfUnbounded,
+	withoutTinyExcess,
 } from '../checks/latency/_ranges.ts';
 import type {Latency} from './latency.schema.ts';
 import type {CheckResult} from './result.types.ts';
@@ -34,8 +34,7 @@ import {
 	designedRttMsMax,
 	detourBudgets,
 } from '../checks/latency/_round-trips.ts';
-
-const nullIfUnbounded = (ms: number): number | null => (ms === Infinity ? null : roundedMs(ms));
+import {findCheckWith} from './findings/read.ts';
 
 /** Returns the range over all pairs, with the names and the parts of the slowest one, or `undefined` if no two nodes have a path to each other. */
 export function latencyOf(network: Network, checks: readonly CheckResult[]): Latency | undefined {
@@ -130,7 +129,7 @@ function idleFigures(network: Network, checks: readonly CheckResult[]) {
  * the design's own limit, and still above the target.
  */
 function unexplainedBoundMs(checks: readonly CheckResult[]): number {
-	const ring = checks.find(({id, status}) => id === 'ring-latency' && status === 'pass');
+	const ring = findCheckWith({checks}, 'ring-latency', 'pass');
 	const {hostWasBusy, beyondCablesMs = 0, p99Ms} = ring === undefined ? {} : readCheckFigures(ring);
 	return hostWasBusy === true && beyondCablesMs > 0 ? (p99Ms ?? 0) : 0;
 }
@@ -138,13 +137,13 @@ function unexplainedBoundMs(checks: readonly CheckResult[]): number {
 /** Returns the pair that is certainly above the target, or else the one that can be the slowest. Of pairs that share a ping, it is the pinged one. */
 function slowestOf(network: Network, all: readonly PairBudget[]): PairBudget | undefined {
 	const budgets = [...all.filter(budget => isOwnPing(network, budget)), ...all];
-	const certain = largest(budgets, ({lowMs}) => lowMs);
+	const certain = maxBy(budgets, ({lowMs}) => lowMs);
 	if (certain === undefined || missesTarget(certain)) {
 		return certain;
 	}
 	// Short pings leave several pairs with the same high end. Their replies then say which is slower.
 	const highestMs = maxOf(budgets.map(highEndMs));
-	return largest(
+	return maxBy(
 		budgets.filter(budget => highEndMs(budget) === highestMs),
 		({lowMs}) => roundedMs(lowMs),
 	);

@@ -2,6 +2,8 @@
 import * as z from 'zod';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 
+export const placeSchema = z.object({file: z.string(), line: z.int(), column: z.int()});
+
 export const blockerSchema = z.object({
 	id: z
 		.string()
@@ -89,7 +91,7 @@ export const sinceBaselineSchema = z.object({
 		.array(
 			z.object({
 				text: z.string(),
-				place: z.object({file: z.string(), line: z.int(), column: z.int()}),
+				place: placeSchema,
 				names: z.array(z.string()).describe('The parts, keys and values that it involves.'),
 			}),
 		)

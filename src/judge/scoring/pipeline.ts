@@ -7,6 +7,7 @@ import type {CheckResult, Result} from './result.types.ts';
 import {testOutcomeOf, testsOf} from './tests/outcome.ts';
 import type {ClaimResult, TestResult} from './tests/schema.ts';
 import {type Answered, listUndecidedAnswers} from './undecided.ts';
+import {toIds} from '../../core/named-items.ts';
 
 export type {Blocker, Pipeline};
 
@@ -71,7 +72,7 @@ export function isBlocking(result: Result, test: TestResult, claim: ClaimResult)
 	if (rule !== 'baseline') {
 		return claim.status === 'fail' || claim.status === 'unknown';
 	}
-	const blocking = new Set(blockers.map(({id}) => id));
+	const blocking = new Set(toIds(blockers));
 	return partsOfClaim(result, test, claim).some(({id}) => blocking.has(id));
 }
 

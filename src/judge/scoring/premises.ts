@@ -7,13 +7,13 @@ import type {Network} from '../../model/network/network.types.ts';
 import {untested} from '../checks/_outcome.ts';
 import {findCheck} from '../checks/index.ts';
 import type {CheckResult} from './result.types.ts';
+import {findCheckWith} from './findings/read.ts';
 
 export function withoutUntestedPasses(
 	results: readonly CheckResult[],
 	network: Network,
 ): readonly CheckResult[] {
-	const failed = (id: CheckId) =>
-		results.find(result => result.id === id && result.status === 'fail');
+	const failed = (id: CheckId) => findCheckWith({checks: results}, id, 'fail');
 	return results.map(result => {
 		const premises = result.status === 'pass' ? (findCheck(result.id)?.premises ?? []) : [];
 		const [unmet] = premises.flatMap(premise => premise({network, failed}) ?? []);

@@ -8,7 +8,7 @@ import {answersSchema, storageLatencySchema} from './answers/schema.ts';
 import {inLabSchema} from './in-lab/schema.ts';
 import {nextStepFields} from './next-steps.ts';
 import {latencySchema} from './latency.schema.ts';
-import {inputsSchema, pipelineSchema, sinceBaselineSchema} from './pipeline.schema.ts';
+import {inputsSchema, pipelineSchema, placeSchema, sinceBaselineSchema} from './pipeline.schema.ts';
 import {purchaseFields} from './purchase.schema.ts';
 import {testFields} from './tests/schema.ts';
 import {requestSchema} from '../checks/_request.ts';
@@ -96,10 +96,7 @@ const expectationSchema = z.object({
 		.record(z.string(), z.number())
 		.optional()
 		.describe('If several guests miss it: the figure of each one that has one.'),
-	place: z
-		.object({file: z.string(), line: z.int(), column: z.int()})
-		.nullable()
-		.describe('Where the scenario’s file says so.'),
+	place: placeSchema.nullable().describe('Where the scenario’s file says so.'),
 });
 
 const scenarioSchema = z.object({

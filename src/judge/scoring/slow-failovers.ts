@@ -5,13 +5,14 @@ import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
 import {listFailoverMechanisms} from '../checks/recovery/_failover-mechanisms.ts';
 import {switchingVsWatchdog} from '../checks/recovery/switching-vs-watchdog.ts';
 import type {CheckResult} from './result.types.ts';
+import {findById} from '../../core/named-items.ts';
 
 /** Returns the ids of these parts' rows in the impact table. */
 export function listSlowFailovers(
 	network: Network,
 	checks: readonly CheckResult[],
 ): ReadonlySet<string> {
-	const outcome = checks.find(({id}) => id === switchingVsWatchdog.id);
+	const outcome = findById(checks, switchingVsWatchdog.id);
 	// `mendsMs` is how long the failover takes, and `watchdogMs` the longest stall that resets no node.
 	const {mendsMs, watchdogMs} = outcome?.values ?? {};
 	if (outcome === undefined || typeof watchdogMs !== 'number' || Number(mendsMs) <= watchdogMs) {

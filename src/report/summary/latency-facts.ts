@@ -3,12 +3,13 @@ import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {LatencyAnswer, LinkFigures, Range} from '../../judge/scoring/answers/schema.ts';
 import type {JudgedWithAnswers} from './answer.types.ts';
 import {allRttLimitsIn} from '../../model/network/stored-requirements.ts';
-import {highEndMs, largest} from '../../judge/checks/latency/_ranges.ts';
+import {highEndMs} from '../../judge/checks/latency/_ranges.ts';
 import {formatRequirementLimit} from '../../judge/checks/_requirements.ts';
 import {isDefaultLimit} from '../../model/network/default-limit.ts';
 import type {Requirement} from '../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../model/network/rtt-gate.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
+import {maxBy} from 'es-toolkit/array';
 
 /** Links whose figures differ by less than this count as equally fast. */
 const NOISE_FACTOR = 1.02;
@@ -72,7 +73,7 @@ export function slowerFallback({idle: active, links}: LatencyAnswer): Range | un
 		(highEndMs(range) > NOISE_FACTOR * highEndMs(active) ||
 			range.typicalMs > NOISE_FACTOR * active.typicalMs);
 	const ranges = links.flatMap(({isFallback, idle}) => (isFallback && idle !== null ? idle : []));
-	return largest(ranges.filter(isSlower), highEndMs);
+	return maxBy(ranges.filter(isSlower), highEndMs);
 }
 
 function loadedText(loaded: LatencyAnswer['loaded']): string {

@@ -1,5 +1,4 @@
 import {readdirSync} from 'node:fs';
-import {basename} from 'node:path';
 import test from 'ava';
 import {parse, stringify} from 'yaml';
 import {changeDesign, proposalsFor} from '../../../src/app/design/changed-design.ts';
@@ -7,6 +6,7 @@ import {CHANGES} from '../../../src/judge/advice/index.ts';
 import type {DesignSpec} from '../../../src/model/design/design.types.ts';
 import {sampler} from '../../_support/long.ts';
 import {networkOf, shippedNetwork, shippedText} from '../../_support/networks.ts';
+import {listRepairFiles} from './_support/repair-files.ts';
 
 const DESIGNS = readdirSync('topology')
 	.filter(name => name.endsWith('.yaml'))
@@ -22,13 +22,17 @@ const read = (name: string) => ({
 const commentsIn = (text: string): readonly string[] =>
 	text.split('\n').filter(line => /^\s*#(?!> | Set aside by edits)/.test(line));
 
-test('the catalogue lists every file of the folder, each under its own name', t => {
-	const files = readdirSync('src/judge/advice', {recursive: true, encoding: 'utf8'})
-		.filter(path => path.endsWith('.ts'))
-		.map(path => basename(path))
-		.filter(name => !name.startsWith('_') && name !== 'index.ts')
-		.map(name => name.replace('.ts', ''));
-	t.deepEqual(CHANGES.map(({id}) => id).sort(), files.sort());
+test('the catalogue lists the one kind of repair that each file of the folder has', async t => {
+	const kinds = await Promise.all(
+		listRepairFiles().map(async path => {
+			const exported: unknown = await import(
+				`../../../src/judge/advice/${path.replace(/ts$/, 'js')}`
+			);
+			return CHANGES.filter(kind => Object.values(exported ?? {}).includes(kind));
+		}),
+	);
+	t.true(kinds.every(({length}) => length === 1));
+	t.is(kinds.length, new Set(CHANGES).size);
 });
 
 test('a change that is not proposed for a design cannot be made to it', t => {

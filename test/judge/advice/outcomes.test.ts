@@ -1,6 +1,6 @@
 /** What each change of the catalogue is there for: the check that it turns, on a design that fails it. */
+import {basename} from 'node:path';
 import test from 'ava';
-import {CHANGES} from '../../../src/judge/advice/index.ts';
 import {overlayKindOf, OVERLAYS, reconnectMsMax} from '../../../src/model/overlays/index.ts';
 import {changeDesign, type ChangedDesign} from '../../../src/app/design/changed-design.ts';
 import {simulateCase} from '../../../src/judge/explore/cases/simulate.ts';
@@ -14,6 +14,7 @@ import {tunnelledDesign} from '../../_support/tunnelled-design.ts';
 import {CASES} from './_support/cases.ts';
 import {readFileSync} from 'node:fs';
 import {failuresOf} from '../../../src/outcome/catalogue/failures.ts';
+import {listRepairFiles} from './_support/repair-files.ts';
 
 type Turn = {
 	/** The change, with what it is about. */
@@ -280,6 +281,7 @@ test('every change of the catalogue has its outcome here', t => {
 		'storage-kind',
 	];
 	const ofTunnels = OVERLAYS.flatMap(kind => overlayKindOf(kind).betterSettings ?? []);
-	const all = [...CHANGES.filter(({id}) => id !== 'tunnel-settings'), ...ofTunnels];
-	t.deepEqual(all.map(({id}) => id).sort(), [...new Set(tested)].sort());
+	const kinds = listRepairFiles().map(path => basename(path, '.ts'));
+	const all = [...kinds.filter(id => id !== 'tunnel-settings'), ...ofTunnels.map(({id}) => id)];
+	t.deepEqual(all.sort(), [...new Set(tested)].sort());
 });

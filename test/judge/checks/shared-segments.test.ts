@@ -63,7 +63,7 @@ test('IPv6 subnets may share a broadcast domain', t => {
 test('the repair gives each subnet a VLAN', t => {
 	const {spec} = parseDesignDraft(FLAT, 'flat.yaml');
 	assert(spec !== null);
-	const [proposal] = ownVlans.propose({spec, network: networkOf(FLAT)}, NO_PROBLEM);
+	const [proposal] = ownVlans({spec, network: networkOf(FLAT)}, NO_PROBLEM);
 	proposal?.change(spec);
 	t.is(statusesOf(JSON.stringify(spec)), 'pass pass pass');
 });

@@ -16,9 +16,7 @@ test('whatever a broken check throws is reported as it is', t => {
 		source: 'this test',
 		gate: false,
 		questions: [],
-		harm: null,
 		premises: [],
-		symptoms: null,
 		costs: 'whole',
 		judge: () => {
 			throw thrown;

@@ -134,10 +134,7 @@ test('the advised subnet comes with a bridge, which takes the node’s address a
 			'$1highlyAvailable: true\n$&',
 		);
 		const spec = structuredClone(specOf(text));
-		const [subnet] = failoverAddress.propose(
-			{spec, network: networkOf(text)},
-			{} as ProblemToRepair,
-		);
+		const [subnet] = failoverAddress({spec, network: networkOf(text)}, {} as ProblemToRepair);
 		subnet?.change(spec);
 		const network = networkOf(JSON.stringify(spec));
 		const [port] = network.workload.services[0]?.users?.ports ?? [];

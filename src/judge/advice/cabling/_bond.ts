@@ -8,7 +8,8 @@ import {copyOf, entryOf} from '../../../model/edit/spec.ts';
 import {readCopiedLines} from '../../../model/network/copied/lines.ts';
 import {type Lead, leadsAt} from './_cabling.ts';
 import {replug} from './_other-switch.ts';
-import {withInterfaces, rewriteOvers} from '../_over.ts';
+import {replaceInterfaces} from '../_over.ts';
+import {listSettings} from '../_sections.ts';
 
 /** A second connection beside `nic`. `to` is a switch, or the NIC of another server (`node2.eth1`), which gets a second one too. */
 export type SecondLeg = {
@@ -74,9 +75,7 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 			addCableLike(draft, [`${server}.${second}`, far], lead.cable);
 		}
 	}
-	rewriteOvers(draft, (over, users) =>
-		withInterfaces(over, users, (server, port) => bonds.get(`${server}.${port ?? ''}`) ?? port),
-	);
+	replaceInterfaces(draft, bonds);
 }
 
 type NewPort = {
@@ -101,7 +100,7 @@ export const bondOf = (
 	server: string,
 	nic: string,
 ): InterfaceSpec | undefined =>
-	Object.values(servers[server]?.interfaces ?? {}).find(
+	listSettings(servers[server]?.interfaces).find(
 		({kind, ports}) => kind === 'bond' && ports?.includes(nic) === true,
 	);
 

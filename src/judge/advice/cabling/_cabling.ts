@@ -6,6 +6,8 @@ import {createUnion} from '../../../model/network/compile/union.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {lookupOf, portKey, namesBelow} from '../../../model/network/queries/lookup.ts';
 import type {DesignAsWritten} from '../_change.ts';
+import {corosyncLinks, endsOfLinks} from '../../checks/_network.ts';
+import {hasKey, listEntries, listKeys} from '../_sections.ts';
 
 export {siteOf} from '../../../model/edit/routes.ts';
 
@@ -13,7 +15,7 @@ export {siteOf} from '../../../model/edit/routes.ts';
 export type Lead = {readonly name: string; readonly cable: CableSpec; readonly far: string};
 
 export function leadsAt(spec: DesignSpec, end: string): readonly Lead[] {
-	return Object.entries(spec.cables ?? {})
+	return listEntries(spec.cables)
 		.filter(([, {ends}]) => ends.includes(end))
 		.map(([name, cable]) => ({name, cable, far: cable.ends.find(other => other !== end) ?? end}));
 }
@@ -22,12 +24,11 @@ export function leadsAt(spec: DesignSpec, end: string): readonly Lead[] {
 export type CabledNic = Lead & {readonly server: string; readonly nic: string};
 
 export const plugsOf = (spec: DesignSpec, server: string): readonly CabledNic[] =>
-	Object.keys(spec.servers[server]?.interfaces ?? {}).flatMap(nic =>
+	listKeys(spec.servers[server]?.interfaces).flatMap(nic =>
 		leadsAt(spec, `${server}.${nic}`).map(lead => ({...lead, server, nic})),
 	);
 
-export const isSwitch = (spec: DesignSpec, name: string): boolean =>
-	Object.hasOwn(spec.switches ?? {}, name);
+export const isSwitch = (spec: DesignSpec, name: string): boolean => hasKey(spec.switches, name);
 
 export const trunksAt = (spec: DesignSpec, name: string): readonly Lead[] =>
 	leadsAt(spec, name).filter(({far}) => isSwitch(spec, far));
@@ -89,7 +90,7 @@ export function switchesBeneath(
 }
 
 export const corosyncSwitches = (design: DesignAsWritten): readonly string[] =>
-	switchesBeneath(design, design.network.cluster?.rings.flatMap(({addresses}) => addresses) ?? []);
+	switchesBeneath(design, endsOfLinks(corosyncLinks(design.network)));
 
 /** Returns a function that maps each switch to its group of connected switches. Only the trunks that `isUp` accepts count. */
 export function switchIslands(
@@ -97,7 +98,7 @@ export function switchIslands(
 	isUp: (name: string, cable: CableSpec) => boolean = () => true,
 ) {
 	const union = createUnion();
-	for (const [name, cable] of Object.entries(spec.cables ?? {})) {
+	for (const [name, cable] of listEntries(spec.cables)) {
 		const [first = '', second = ''] = cable.ends;
 		if (isSwitch(spec, first) && isSwitch(spec, second) && isUp(name, cable)) {
 			union.join(first, second);
@@ -109,7 +110,7 @@ export function switchIslands(
 /** Enables RSTP on this switch and on all that are connected to it. Unmanaged switches only forward its frames. */
 export function enableSpanningTree(draft: DesignSpec, at: string): void {
 	const islandOf = switchIslands(draft);
-	for (const [name, settings] of Object.entries(draft.switches ?? {})) {
+	for (const [name, settings] of listEntries(draft.switches)) {
 		if (islandOf(name) === islandOf(at) && settings.kind !== 'unmanaged') {
 			settings.spanningTree = 'rstp';
 		}

@@ -1,18 +1,11 @@
 /** Lets a repair that cables servers treat an array's controllers like them. */
 import {withControllersAsServers, listingControllers} from '../../../model/edit/arrays.ts';
-import type {AnyRepair, RepairKind, DesignAsWritten} from '../_change.ts';
-import type {ProblemToRepair} from '../_problems.ts';
+import type {AnyRepair, RepairKind} from '../_change.ts';
 
-type CablingChange = {
-	readonly id: string;
-	readonly propose: (design: DesignAsWritten, problem: ProblemToRepair) => readonly AnyRepair[];
-};
-
-export const withControllers = ({id, propose}: CablingChange): RepairKind => ({
-	id,
-	propose: (design, problem) =>
-		propose({...design, spec: listingControllers(design.spec)}, problem).map(includeControllers),
-});
+export const withControllers =
+	(propose: RepairKind): RepairKind =>
+	(design, problem) =>
+		propose({...design, spec: listingControllers(design.spec)}, problem).map(includeControllers);
 
 const includeControllers = ({change, listLeaner, ...repair}: AnyRepair): AnyRepair => ({
 	...repair,

@@ -1,5 +1,4 @@
 /** Where cables go that have to leave a switch: to one that the design has, or to a new one. */
-import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {
 	copyOf,
@@ -15,6 +14,7 @@ import {type Lead, leadsAt, siteOf, switchIslands, corosyncSwitches} from './_ca
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {COST_TIERS} from '../_purchase.ts';
 import {switchText} from '../_names.ts';
+import {findInterface, listEntries, writtenRateBps} from '../_sections.ts';
 
 export type OtherSwitch = {
 	readonly name: string;
@@ -45,13 +45,13 @@ export function listOtherSwitches(
 	const avoided = isForStorage && !usedByCorosync.includes(old) ? usedByCorosync : [];
 	const {site, kind, mtu, stack, price} = entryOf(spec.switches, old);
 	const fastest = (leads: readonly Lead[]): number =>
-		Math.max(0, ...leads.map(({cable}) => parseRateBps(cable.rate ?? '') ?? 0));
+		Math.max(0, ...leads.map(({cable}) => writtenRateBps(cable.rate)));
 	const isForHbas = (name: string): boolean =>
 		leadsAt(spec, name).some(
-			({far}) => spec.servers[deviceOfEnd(far)]?.interfaces[nicOf(far)]?.kind === 'hba',
+			({far}) => findInterface(spec, deviceOfEnd(far), nicOf(far))?.kind === 'hba',
 		);
 	const [present] =
-		Object.entries(spec.switches ?? {}).find(
+		listEntries(spec.switches).find(
 			([name, other]) =>
 				name !== old &&
 				!avoided.includes(name) &&

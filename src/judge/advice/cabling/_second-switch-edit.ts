@@ -23,6 +23,7 @@ import {
 	trunksAt,
 } from './_cabling.ts';
 import {type CausedLoss} from '../_caused-losses.ts';
+import {findInterface, interfaceOf, listEntries, listSettings} from '../_sections.ts';
 
 export type Plan = {
 	/** For each switch, the partner switch that the bonds' second cables go to. */
@@ -45,7 +46,7 @@ export const isSpared = ({sparedLines}: Plan, pair: readonly string[]): boolean 
 	sparedLines.some(ends => isSubset(pair, ends));
 
 export const uplinksAt = (spec: DesignSpec, name: string) =>
-	Object.entries(spec.uplinks ?? {}).filter(([, {from}]) => from === name);
+	listEntries(spec.uplinks).filter(([, {from}]) => from === name);
 
 export function applyPlan(draft: DesignSpec, plan: Plan): void {
 	const {partners, newSwitches, legs, lost} = plan;
@@ -53,7 +54,7 @@ export function applyPlan(draft: DesignSpec, plan: Plan): void {
 		trunksAt(draft, from).map(lead => ({...lead, from})),
 	);
 	for (const {server, nic} of listSplitAggregates(draft, plan)) {
-		makeActiveBackup(entryOf(entryOf(draft.servers, server).interfaces, nic));
+		makeActiveBackup(interfaceOf(draft, server, nic));
 	}
 	for (const [name, newSwitch] of newSwitches) {
 		const old = entryOf(draft.switches, name);
@@ -70,7 +71,7 @@ export function applyPlan(draft: DesignSpec, plan: Plan): void {
 	partners.forEach((partner, name) => copyUplinks(draft, name, partner));
 	addLegs(draft, [...legs.values()]);
 	// The title tells users who are at the old switch to connect to the new one too.
-	for (const guest of Object.values(draft.services ?? {})) {
+	for (const guest of listSettings(draft.services)) {
 		const places = [guest.users ?? []].flat();
 		const added = places.flatMap(place => newSwitches.get(place) ?? []);
 		if (added.length > 0) {
@@ -156,8 +157,7 @@ export function listSplitAggregates(spec: DesignSpec, {avoidsMlag, legs}: Plan) 
 		.filter(leg => avoidsMlag && leavesSwitch(leg))
 		.map(({server, nic}) => bondOf(spec, server, nic));
 	return listWrittenBonds(spec).filter(
-		({server, nic, mode}) =>
-			isAggregate(mode) && spread.includes(spec.servers[server]?.interfaces[nic]),
+		({server, nic, mode}) => isAggregate(mode) && spread.includes(findInterface(spec, server, nic)),
 	);
 }
 

@@ -12,6 +12,7 @@ import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {switchRateBps} from '../_new-parts.ts';
 import {formatNamesBriefly} from '../_repair.ts';
+import {joinSentences} from '../../checks/_sentences.ts';
 
 /** A switch that is bought to stand beside a present one. */
 export type NewPartnerSwitch = {
@@ -67,18 +68,18 @@ export function secondSwitchText(
 		added.filter(leg => leg.portals !== undefined),
 		targetOf,
 	);
-	return [
-		...(newSwitches.length === 0 ? [] : [describeNewSwitches(after, newSwitches)]),
+	return joinSentences(
+		newSwitches.length > 0 && describeNewSwitches(after, newSwitches),
 		...describeSparedLines(spec, sparedLines),
-		...(splitBonds.length === 0 ? [] : [`Run ${portsText(network, splitBonds)} as active-backup.`]),
-		...(moves.length === 0 ? [] : [movesText(network, moves)]),
+		splitBonds.length > 0 && `Run ${portsText(network, splitBonds)} as active-backup.`,
+		moves.length > 0 && movesText(network, moves),
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
 		...[...portals].map(([target, portalLegs]) => {
 			const servers = portalLegs.map(({server}) => server);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each of the two switches' : `a second port, on ${target}`}.`;
 		}),
-		...(hasUserCable || userSwitches.length > 0 ? [describeUsersUplink(userSwitches)] : []),
-	].join(' ');
+		(hasUserCable || userSwitches.length > 0) && describeUsersUplink(userSwitches),
+	);
 }
 
 function describeUsersUplink(switches: readonly string[]): string {

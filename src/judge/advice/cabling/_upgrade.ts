@@ -2,8 +2,9 @@
 import type {Cable} from '../../../model/network/network.types.ts';
 import type {Repair} from '../_change.ts';
 import {lineNamed} from './_lines.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {COST_TIERS} from '../_purchase.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 type Upgrade = {readonly id: string; readonly slow: readonly Cable[]; readonly gbit: number};
 
@@ -12,8 +13,8 @@ export function proposeFasterCables({id, slow, gbit}: Upgrade): Repair {
 	const ownersCables = slow.filter(({kind}) => kind !== 'uplink');
 	const uplinks = slow.filter(({kind}) => kind === 'uplink');
 	const sentence = (cables: readonly Cable[], text: (names: string) => string) =>
-		cables.length === 0 ? [] : [text(formatNamesBriefly(cables.map(cable => cable.id)))];
-	return defineRepair({
+		cables.length === 0 ? [] : [text(formatNamesBriefly(toIds(cables)))];
+	return {
 		id,
 		title: [
 			...sentence(
@@ -25,5 +26,5 @@ export function proposeFasterCables({id, slow, gbit}: Upgrade): Repair {
 		costTierMin: COST_TIERS.redesign,
 		change: draft =>
 			slow.forEach(cable => Object.assign(lineNamed(draft, cable.id), {rate: `${gbit}Gbit`})),
-	});
+	};
 }

@@ -1,6 +1,5 @@
 import {uniq} from 'es-toolkit/array';
 import {joined} from '../../../core/text.ts';
-import {parseRateBps} from '../../../core/units.ts';
 import {siteOf} from '../../../model/edit/routes.ts';
 import {copyOf} from '../../../model/edit/spec.ts';
 import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
@@ -10,53 +9,51 @@ import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed, pathsFor, withSiblings} from './_lines.ts';
 
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {proposeFasterCables} from './_upgrade.ts';
+import {toIds} from '../../../core/named-items.ts';
+import {writtenRateBps} from '../_sections.ts';
 
 const STORAGE_RATE_BPS = 10e9;
 
 /** Replaces lines that lose packets, jitter or have too low a rate, and radios or power lines. No purchase shortens a distance. */
-export const betterLines: RepairKind = {
-	id: 'better-lines',
-	propose(design, {cause}) {
-		const {network} = design;
-		const cables = withSiblings(network, cablesOn(network, pathsFor(network, cause)));
-		const cablesWhere = (isBad: (impairment: Impairment) => boolean) =>
-			cables.filter(({impairment}) => isBad(impairment.aToB) || isBad(impairment.bToA));
-		const lossy = proposeReplacement(
-			cablesWhere(
-				({lossRatio, burstLoss, corruptRatio}) =>
-					lossRatio + corruptRatio > 0 || burstLoss !== null,
-			),
-			{
-				id: 'loss',
-				title: names => `Repair or replace ${names}, where packets are lost.`,
-				keys: line => ({...NO_LOSS, loss: '0%', reverse: reverseWith(line, NO_LOSS)}),
-			},
-		);
-		if (cause.endsWith('-loss')) {
-			return lossy;
-		}
-		if (cause === 'storage-rate') {
-			return [...proposeEthernet(design, cables), ...proposeFasterLines(design, cables)];
-		}
-		if (cause === 'ring-under-load') {
-			return proposeEthernet(design, cables);
-		}
-		const withoutJitter = proposeReplacement(
-			cablesWhere(({jitterMs}) => jitterMs > 0).filter(cable => !isProvidersLine(design, cable)),
-			{
-				id: 'jitter',
-				title: names => `Replace ${names} by dedicated lines without jitter.`,
-				keys: () => ({jitter: '0ms'}),
-			},
-		);
-		return [
-			...(cause === 'figures-after-failure' ? lossy : []),
-			...proposeEthernet(design, cables),
-			...withoutJitter,
-		];
-	},
+export const betterLines: RepairKind = (design, {cause}) => {
+	const {network} = design;
+	const cables = withSiblings(network, cablesOn(network, pathsFor(network, cause)));
+	const cablesWhere = (isBad: (impairment: Impairment) => boolean) =>
+		cables.filter(({impairment}) => isBad(impairment.aToB) || isBad(impairment.bToA));
+	const lossy = proposeReplacement(
+		cablesWhere(
+			({lossRatio, burstLoss, corruptRatio}) => lossRatio + corruptRatio > 0 || burstLoss !== null,
+		),
+		{
+			id: 'loss',
+			title: names => `Repair or replace ${names}, where packets are lost.`,
+			keys: line => ({...NO_LOSS, loss: '0%', reverse: reverseWith(line, NO_LOSS)}),
+		},
+	);
+	if (cause.endsWith('-loss')) {
+		return lossy;
+	}
+	if (cause === 'storage-rate') {
+		return [...proposeEthernet(design, cables), ...proposeFasterLines(design, cables)];
+	}
+	if (cause === 'ring-under-load') {
+		return proposeEthernet(design, cables);
+	}
+	const withoutJitter = proposeReplacement(
+		cablesWhere(({jitterMs}) => jitterMs > 0).filter(cable => !isProvidersLine(design, cable)),
+		{
+			id: 'jitter',
+			title: names => `Replace ${names} by dedicated lines without jitter.`,
+			keys: () => ({jitter: '0ms'}),
+		},
+	);
+	return [
+		...(cause === 'figures-after-failure' ? lossy : []),
+		...proposeEthernet(design, cables),
+		...withoutJitter,
+	];
 };
 
 const NO_LOSS = {loss: undefined, burstLoss: undefined, corrupt: undefined};
@@ -95,7 +92,7 @@ function proposeEthernet(design: DesignAsWritten, cables: readonly Cable[]): rea
 }
 
 /** Returns the rate of the cable that replaces a radio or power line: 1 Gbit/s, or the old rate if that was higher. */
-const wiredRate = ({rate = ''}: Line): string => ((parseRateBps(rate) ?? 0) > 1e9 ? rate : '1Gbit');
+const wiredRate = ({rate = ''}: Line): string => (writtenRateBps(rate) > 1e9 ? rate : '1Gbit');
 
 function proposeFasterLines(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const slow = cables
@@ -123,14 +120,14 @@ function proposeReplacement(
 	return cables.length === 0
 		? []
 		: [
-				defineRepair({
+				{
 					id: `better-lines:${id}`,
-					title: title(formatNamesBriefly(cables.map(cable => cable.id))),
+					title: title(formatNamesBriefly(toIds(cables))),
 					suffices: 'cable',
 					change: draft =>
 						cables
 							.map(cable => lineNamed(draft, cable.id))
 							.forEach(line => Object.assign(line, keys(line))),
-				}),
+				},
 			];
 }

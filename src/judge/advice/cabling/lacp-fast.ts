@@ -13,16 +13,15 @@ import {findBetterBondMode} from './_bond-modes.ts';
 import type {DesignAsWritten, Repair, RepairKind} from '../_change.ts';
 import {serversText} from '../_names.ts';
 import {formatNamesBriefly} from '../_repair.ts';
+import {corosyncLinks, endsOfLinks} from '../../checks/_network.ts';
+import {listSettings} from '../_sections.ts';
 
 /** Sets the fast LACP rate, which detects a dead cable in 3 s. The slow rate takes 90 s, which is longer than a watchdog waits. */
-export const lacpFast: RepairKind = {
-	id: 'lacp-fast',
-	propose: design =>
-		proposeFastRate(
-			design,
-			listWrittenBonds(design.spec).filter(bond => !carriesOnlyJobsToOneSwitch(design, bond)),
-		),
-};
+export const lacpFast: RepairKind = design =>
+	proposeFastRate(
+		design,
+		listWrittenBonds(design.spec).filter(bond => !carriesOnlyJobsToOneSwitch(design, bond)),
+	);
 
 /** Whether a bond ends at one switch and carries only jobs. It cannot fail over from that switch, and no guest waits for one of its cables. */
 function carriesOnlyJobsToOneSwitch(
@@ -32,10 +31,7 @@ function carriesOnlyJobsToOneSwitch(
 	const nics = network.devices.flatMap(({id}) =>
 		id === server ? nicsBeneath(network, {device: id, port: nic}) : [],
 	);
-	const corosyncNics = nicKeysBeneath(
-		network,
-		network.cluster?.rings.flatMap(({addresses}) => addresses) ?? [],
-	);
+	const corosyncNics = nicKeysBeneath(network, endsOfLinks(corosyncLinks(network)));
 	const carriesOnlyJobs = (end: PortRef): boolean =>
 		['backup', 'migration', 'replication'].includes(portRole(network, end) ?? '') &&
 		!corosyncNics.includes(portKey(end));
@@ -66,7 +62,7 @@ export function proposeFastRate(
 			applySetting(draft, {path: [...path, 'lacpRate'], value: 'fast'});
 			applySetting(draft, {path: [...path, 'switchLacpRate'], value: undefined});
 		}
-		for (const cable of Object.values(draft.cables ?? {})) {
+		for (const cable of listSettings(draft.cables)) {
 			if (cable.lag !== undefined && lags.includes(cable.lag)) {
 				cable.lacpRate = 'fast';
 			}
@@ -76,7 +72,6 @@ export function proposeFastRate(
 		id: 'lacp-fast',
 		title: `Set the LACP rate of ${joined(parts)} to fast, ${bonds.length > 0 ? 'also on the switches' : 'at both ends'}.`,
 		costs: 'One line for each bond, and the same on the switches.',
-		weakens: null,
 		change,
 	};
 	return parts.length === 0 ? [] : [proposal];

@@ -4,44 +4,42 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isSwitch, trunksAt} from './_cabling.ts';
 import type {RepairKind, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {mlagCondition} from './_other-switch.ts';
 import {listWrittenBonds} from './_bond.ts';
+import {hasId} from '../../../core/named-items.ts';
+import {listEntries, setKeys} from '../_sections.ts';
 
 /** Makes an MLAG pair of a stack, or of two independent switches. The switches of a stack restart together, those of a pair one at a time. */
-export const mlagPair: RepairKind = {
-	id: 'mlag-pair',
-	propose({spec}, {cause, losses}) {
-		const switches = Object.entries(spec.switches ?? {});
-		if (cause === 'bonds-meet-one-switch') {
-			return proposeNewPair(spec);
+export const mlagPair: RepairKind = ({spec}, {cause, losses}) => {
+	const switches = listEntries(spec.switches);
+	if (cause === 'bonds-meet-one-switch') {
+		return proposeNewPair(spec);
+	}
+	const stacks = [...groupBy(switches, ([, {stack}]) => stack)].filter(
+		([stack, members]) => members.length === 2 && hasId(losses, `shared-risk:stack-${stack ?? ''}`),
+	);
+	const names = stacks.flatMap(([, members]) => members.map(([name]) => name));
+	if (names.length === 0) {
+		return [];
+	}
+	const change = (draft: DesignSpec): void => {
+		for (const settings of names.flatMap(name => draft.switches?.[name] ?? [])) {
+			settings.mlag = settings.stack;
+			settings.keepalive = true;
+			delete settings.stack;
 		}
-		const stacks = [...groupBy(switches, ([, {stack}]) => stack)].filter(
-			([stack, members]) =>
-				members.length === 2 && losses.some(({id}) => id === `shared-risk:stack-${stack ?? ''}`),
-		);
-		const names = stacks.flatMap(([, members]) => members.map(([name]) => name));
-		if (names.length === 0) {
-			return [];
-		}
-		const change = (draft: DesignSpec): void => {
-			for (const settings of names.flatMap(name => draft.switches?.[name] ?? [])) {
-				settings.mlag = settings.stack;
-				settings.keepalive = true;
-				delete settings.stack;
-			}
-		};
-		return [
-			defineRepair({
-				id: 'mlag-pair',
-				title: `Run ${formatNamesBriefly(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
-				change,
-				...mlagCondition(spec),
-				// The shopping list already says that the switches need MLAG, so the drawback is dropped.
-				weakens: null,
-			}),
-		];
-	},
+	};
+	return [
+		{
+			id: 'mlag-pair',
+			title: `Run ${formatNamesBriefly(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
+			change,
+			...mlagCondition(spec),
+			// The shopping list already says that the switches need MLAG, so the drawback is dropped.
+			weakens: null,
+		},
+	];
 };
 
 /** Pairs two independent switches that an aggregating bond, such as one with LACP, is cabled to. */
@@ -59,7 +57,7 @@ function proposeNewPair(spec: DesignSpec): readonly Repair[] {
 	}
 	const change = (draft: DesignSpec): void => {
 		for (const name of [first, second]) {
-			Object.assign(draft.switches?.[name] ?? {}, {mlag: `${first}-pair`, keepalive: true});
+			setKeys(draft.switches?.[name], {mlag: `${first}-pair`, keepalive: true});
 		}
 		if (!trunksAt(draft, first).some(({far}) => far === second)) {
 			joinSwitches(draft, first, second);
@@ -67,11 +65,11 @@ function proposeNewPair(spec: DesignSpec): readonly Repair[] {
 	};
 	const title = `Run ${first} and ${second} as an MLAG pair.`;
 	return [
-		defineRepair({
+		{
 			id: `mlag-pair:${first}`,
 			title,
 			change,
 			...mlagCondition(spec),
-		}),
+		},
 	];
 }

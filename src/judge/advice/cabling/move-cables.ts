@@ -11,7 +11,8 @@ import {
 	findNodeCorrections,
 } from '../misconfigurations/_corrections.ts';
 import {isWithinReach, replug} from './_other-switch.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {listKeys, listSettings} from '../_sections.ts';
 
 type Move = {readonly plug: CabledNic; readonly to: string};
 
@@ -21,23 +22,20 @@ const SERVERS_MAX = 3;
  * Moves cables that are in the wrong controller or switch, such as those of nodes that are cabled unlike the others, or the
  * only cable of a QDevice or firewall.
  */
-export const moveCables: RepairKind = {
-	id: 'move-cables',
-	propose(design, {losses}) {
-		const {spec} = design;
-		const lost = uniq(losses.flatMap(listLostDevices)).filter(id => isSwitch(spec, id));
-		return [
-			...proposeControllerSwap(spec),
-			...(lost.length === 0
-				? []
-				: [...proposeCablingLikeOtherNodes(design), ...proposeMoveOffLostSwitch(design, lost)]),
-		];
-	},
+export const moveCables: RepairKind = (design, {losses}) => {
+	const {spec} = design;
+	const lost = uniq(losses.flatMap(listLostDevices)).filter(id => isSwitch(spec, id));
+	return [
+		...proposeControllerSwap(spec),
+		...(lost.length === 0
+			? []
+			: [...proposeCablingLikeOtherNodes(design), ...proposeMoveOffLostSwitch(design, lost)]),
+	];
 };
 
 /** Swaps a cable between two nodes that each have all their direct cables in one controller of an array. */
 function proposeControllerSwap(spec: DesignSpec): readonly Repair[] {
-	const moves = Object.values(spec.arrays ?? {}).flatMap(({controllers}) => {
+	const moves = listSettings(spec.arrays).flatMap(({controllers}) => {
 		const lopsided = writtenNodes(spec)
 			.map(node =>
 				plugsOf(spec, node).filter(({far}) => Object.hasOwn(controllers, deviceOfEnd(far))),
@@ -95,7 +93,7 @@ function proposeMoveOffLostSwitch(
 		.slice(-SERVERS_MAX)
 		.toReversed()
 		.flatMap(plug => {
-			const to = Object.keys(spec.switches ?? {}).find(
+			const to = listKeys(spec.switches).find(
 				name =>
 					name !== plug.far &&
 					islandOf(name) === islandOf(plug.far) &&
@@ -113,9 +111,9 @@ function buildMoveRepair(moves: readonly Move[], ending: string): Repair {
 	const parts = [...groupBy(byNic, ({where}) => where)].map(
 		([where, nics]) => `${formatNamesBriefly(nics.map(({nic}) => nic))} ${where}`,
 	);
-	return defineRepair({
+	return {
 		id: `move-cables:${uniq(moves.map(({plug}) => plug.server)).join('+')}`,
 		title: `Plug ${formatNamesBriefly(parts)}${ending}.`,
 		change: draft => moves.forEach(({plug, to}) => replug(draft, plug, to)),
-	});
+	};
 }

@@ -9,26 +9,23 @@ import {isSwitch, leadsAt, nicKeysBeneath} from './_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {multipathDisks} from '../storage/_disk-paths.ts';
 import {replug, listOtherSwitches} from './_other-switch.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {asName} from '../../../core/text.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
 
 /** Where two corosync links, or two networks of a store, end at the same switch or stack, moves the cables of one of them to another switch. */
-export const ownSwitch: RepairKind = {
-	id: 'own-switch',
-	propose: (design, {losses}) =>
-		losses
-			// Moving corosync's link does not help users who are cut off.
-			.filter(({cause}) => cause !== 'users')
-			.filter(
-				({id, store}) =>
-					(isOfKind(id, 'switch') || isOfStack(design.network, id)) && store !== 'ceph',
-			)
-			.filter(({store}) => !multipathDisks(design).some(disk => disk.store === store))
-			.slice(0, 1)
-			.flatMap(loss => moveOnePath(design, loss)),
-};
+export const ownSwitch: RepairKind = (design, {losses}) =>
+	losses
+		// Moving corosync's link does not help users who are cut off.
+		.filter(({cause}) => cause !== 'users')
+		.filter(
+			({id, store}) =>
+				(isOfKind(id, 'switch') || isOfStack(design.network, id)) && store !== 'ceph',
+		)
+		.filter(({store}) => !multipathDisks(design).some(disk => disk.store === store))
+		.slice(0, 1)
+		.flatMap(loss => moveOnePath(design, loss));
 
 /** A path is a network of the loss's store, or a corosync link if `store` is `null`. The last one that has NICs of its own, all on lost switches, moves. */
 function moveOnePath(design: DesignAsWritten, loss: CausedLoss): readonly Repair[] {
@@ -63,7 +60,7 @@ function moveOnePath(design: DesignAsWritten, loss: CausedLoss): readonly Repair
 		isForStorage: store !== null,
 	}).map(({name, words, add}) => {
 		const isSmall = isForCorosyncAlone && !isSwitch(spec, name);
-		return defineRepair({
+		return {
 			id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
 			title: `Move ${what} on ${formatNamesBriefly(moved.map(nicOf))} from ${asName(old)} to ${isSmall ? 'a small switch of its own' : words}.`,
 			...(isSmall && {suffices: 'small-switch'}),
@@ -77,6 +74,6 @@ function moveOnePath(design: DesignAsWritten, loss: CausedLoss): readonly Repair
 				}
 				leads.forEach(lead => replug(draft, lead, name));
 			},
-		});
+		};
 	});
 }

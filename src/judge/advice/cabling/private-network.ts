@@ -15,7 +15,7 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {hasKnet, switchToKnet} from '../corosync/_knet.ts';
 import {type MovableStores, storesToMove} from '../traffic/_movable-stores.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {defineRepair} from '../_repair.ts';
+import {listEntries, setKeys} from '../_sections.ts';
 
 /** What Proxmox VE's manual asks for Ceph (pveceph, Network). */
 const STORAGE_RATE = {key: '10Gbit', text: '10 Gbit/s'} as const;
@@ -24,31 +24,28 @@ const STORAGE_RATE = {key: '10Gbit', text: '10 Gbit/s'} as const;
  * Rents a private layer-2 network on a NIC of its own (vRack, RPN, a switch in the rack). If storage shares a network with corosync, storage
  * moves there, which relieves both. Otherwise it becomes corosync's first link.
  */
-export const privateNetwork: RepairKind = {
-	id: 'private-network',
-	propose(design, problem) {
-		const {spec, network} = design;
-		const moved = storesToMove(design, problem);
-		const servers = uniq([...memberIds(network), ...moved.servers]);
-		if (!isRented(network, servers) || !canRentPrivateNetwork(design, servers)) {
-			return [];
-		}
-		const hasPrivate = Object.entries(spec.uplinks ?? {}).some(([name, {to}]) => {
-			const {preset, kind} = entryOf(spec.providers, to);
-			return (kind ?? preset) !== 'routed' && !linesOnPublicNics(design).includes(name);
-		});
-		const order = {
-			servers,
-			hasPrivate,
-			condition: linesOnPublicNics(design).length > 0 ? ', all in one rack' : '',
-		};
-		if (moved.stores.length > 0) {
-			return [proposeForStorage(design, order, moved)];
-		}
-		return network.cluster === null || !isWantedByCorosync(problem, hasPrivate)
-			? []
-			: [proposeForCorosync(design, order)];
-	},
+export const privateNetwork: RepairKind = (design, problem) => {
+	const {spec, network} = design;
+	const moved = storesToMove(design, problem);
+	const servers = uniq([...memberIds(network), ...moved.servers]);
+	if (!isRented(network, servers) || !canRentPrivateNetwork(design, servers)) {
+		return [];
+	}
+	const hasPrivate = listEntries(spec.uplinks).some(([name, {to}]) => {
+		const {preset, kind} = entryOf(spec.providers, to);
+		return (kind ?? preset) !== 'routed' && !linesOnPublicNics(design).includes(name);
+	});
+	const order = {
+		servers,
+		hasPrivate,
+		condition: linesOnPublicNics(design).length > 0 ? ', all in one rack' : '',
+	};
+	if (moved.stores.length > 0) {
+		return [proposeForStorage(design, order, moved)];
+	}
+	return network.cluster === null || !isWantedByCorosync(problem, hasPrivate)
+		? []
+		: [proposeForCorosync(design, order)];
 };
 
 type Order = {
@@ -88,27 +85,27 @@ function proposeForStorage(
 		stores.includes('ceph') && isProxmox(network)
 			? ' Or give up Ceph, and move its data to ZFS with replication.'
 			: '';
-	return defineRepair({
+	return {
 		id: 'private-network:storage',
 		title:
 			`Rent ${hasPrivate ? 'another' : 'a'} private network of ${STORAGE_RATE.text} for ${joined(users)}, ` +
 			`with a NIC of its own in each server${condition}.${alternative}`,
 		change(draft) {
 			const over = addPrivateNetwork(draft, servers, {rate: STORAGE_RATE.key});
-			stores.forEach(store => Object.assign(draft.stack[store] ?? {}, {over}));
+			stores.forEach(store => setKeys(draft.stack[store], {over}));
 			if (isSpareLink) {
 				editableLinks(draft, network).push({over});
 				switchToKnet(draft);
 			}
 		},
-	});
+	};
 }
 
 function proposeForCorosync(
 	{network}: DesignAsWritten,
 	{servers, hasPrivate, condition}: Order,
 ): Repair {
-	return defineRepair({
+	return {
 		id: 'private-network',
 		title: `Rent ${hasPrivate ? 'another' : 'a'} private network with a NIC of its own in each server${condition}, and let corosync prefer it.`,
 		change(draft) {
@@ -118,7 +115,7 @@ function proposeForCorosync(
 			links.splice(0, links.length, {over}, ...links.map(link => ({over: link.over})));
 			switchToKnet(draft);
 		},
-	});
+	};
 }
 
 /** Returns the name of the new NIC. */

@@ -32,17 +32,16 @@ import {
 	wantsMlag,
 } from './_second-switch-edit.ts';
 import {describeUsersLeft, secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
+import {joinSentences} from '../../checks/_sentences.ts';
+import {listSettings} from '../_sections.ts';
 
 /** Gives each server that depends on one switch or cable a bond with a second NIC and cable (a "leg"), to a switch that survives (the "partner"). */
-export const secondSwitch: RepairKind = withControllers({
-	id: 'second-switch',
-	propose(design, {losses}) {
-		const proposals = [true, false]
-			.map(usesNeighbours => buildPlan(design, losses, usesNeighbours))
-			.flatMap(plan => [{...plan, avoidsMlag: true}, plan])
-			.flatMap(plan => buildRepair(design, plan) ?? []);
-		return uniqBy(proposals, ({id}) => id);
-	},
+export const secondSwitch: RepairKind = withControllers((design, {losses}) => {
+	const proposals = [true, false]
+		.map(usesNeighbours => buildPlan(design, losses, usesNeighbours))
+		.flatMap(plan => [{...plan, avoidsMlag: true}, plan])
+		.flatMap(plan => buildRepair(design, plan) ?? []);
+	return uniqBy(proposals, ({id}) => id);
 });
 
 /** Plans the switches and cables for all these losses. With `usesNeighbours`, a switch that is joined to a lost one may serve in place of a new one. */
@@ -101,7 +100,7 @@ function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined
 	const isInPlaceOfMlag = plan.avoidsMlag && oldSwitches.some(old => wantsMlag(spec, old));
 	const splitBonds = listSplitAggregates(spec, plan);
 	const userSwitches = oldSwitches.filter(old =>
-		Object.values(spec.services ?? {}).some(({users = []}) => [users].flat().includes(old)),
+		listSettings(spec.services).some(({users = []}) => [users].flat().includes(old)),
 	);
 	const routerCables = countRouterCables(design, plan);
 	const place = oldSwitches.length > 0 ? oldSwitches : uniq(legs.map(({to}) => to));
@@ -123,7 +122,7 @@ function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined
 		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}${isInPlaceOfMlag ? ':without-mlag' : ''}`,
 		title: after => secondSwitchText(design, work, after),
 		...mlag,
-		weakens: drawbacks.filter(Boolean).join(' ') || null,
+		weakens: joinSentences(...drawbacks) || null,
 		outsideDesign: {cables: routerCables},
 		listLeaner: () => [
 			...listPlansWithFewerBonds(design, plan).flatMap(lean => buildRepair(design, lean) ?? []),

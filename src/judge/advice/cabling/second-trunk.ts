@@ -9,8 +9,9 @@ import {enableSpanningTree, isSwitch, siteOf, switchIslands, trunksAt} from './_
 import {type CausedLoss, isCut, isDeviceLost} from '../_caused-losses.ts';
 import {findUnusedTunnel} from '../../checks/_unused-tunnel.ts';
 import type {RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {listWrittenBonds} from './_bond.ts';
+import {listEntries} from '../_sections.ts';
 
 const SENTENCES = {
 	peer: (ends: string) => `Join ${ends} by two cables in one LAG.`,
@@ -27,34 +28,31 @@ const pairsText = (added: readonly AddedCable[], separator: string): string =>
 	uniq(added.map(({ends}) => formatNamesBriefly(ends))).join(separator);
 
 /** Adds a cable between switches that a failure separates: beside the cable that is cut, or around the switch that is lost. */
-export const secondTrunk: RepairKind = {
-	id: 'second-trunk',
-	propose({spec, network}, {cause, losses}) {
-		// Nobody buys a line between two homes that a tunnel joins.
-		if (cause === 'cluster-forms' && findUnusedTunnel(network) !== null) {
-			return [];
-		}
-		let added: readonly AddedCable[] = [];
-		const change = (draft: DesignSpec): void => {
-			added = [
-				...joinPartners(draft),
-				...losses.flatMap(loss => [
-					...doubleCables(draft, loss),
-					...doubleUplinks(draft, loss),
-					...bypassLostSwitches(draft, loss),
-				]),
-			];
-		};
-		change(copyOf(spec));
-		const route = losses.some(({id}) => isOfKind(id, 'shared-risk'))
-			? 'outside the shared risk'
-			: 'on a route of its own';
-		const sentences = [...groupBy(added, ({kind}) => kind)].map(([kind, sameKind]) =>
-			SENTENCES[kind](pairsText(sameKind, kind === 'peer' ? ', and ' : ', and between '), route),
-		);
-		const id = `second-trunk:${added.map(({ends}) => ends.join('–')).join('+')}`;
-		return added.length === 0 ? [] : [defineRepair({id, title: sentences.join(' '), change})];
-	},
+export const secondTrunk: RepairKind = ({spec, network}, {cause, losses}) => {
+	// Nobody buys a line between two homes that a tunnel joins.
+	if (cause === 'cluster-forms' && findUnusedTunnel(network) !== null) {
+		return [];
+	}
+	let added: readonly AddedCable[] = [];
+	const change = (draft: DesignSpec): void => {
+		added = [
+			...joinPartners(draft),
+			...losses.flatMap(loss => [
+				...doubleCables(draft, loss),
+				...doubleUplinks(draft, loss),
+				...bypassLostSwitches(draft, loss),
+			]),
+		];
+	};
+	change(copyOf(spec));
+	const route = losses.some(({id}) => isOfKind(id, 'shared-risk'))
+		? 'outside the shared risk'
+		: 'on a route of its own';
+	const sentences = [...groupBy(added, ({kind}) => kind)].map(([kind, sameKind]) =>
+		SENTENCES[kind](pairsText(sameKind, kind === 'peer' ? ', and ' : ', and between '), route),
+	);
+	const id = `second-trunk:${added.map(({ends}) => ends.join('–')).join('+')}`;
+	return added.length === 0 ? [] : [{id, title: sentences.join(' '), change}];
 };
 
 /** Joins switches that one bond is cabled to, and that are not connected to each other. */
@@ -74,7 +72,7 @@ function joinPartners(draft: DesignSpec): readonly AddedCable[] {
 }
 
 function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[] {
-	const trunks = Object.entries(draft.cables ?? {}).filter(
+	const trunks = listEntries(draft.cables).filter(
 		([name, {ends}]) =>
 			isCut(loss, name) && ends.every(end => isSwitch(draft, end) && !isDeviceLost(loss, end)),
 	);

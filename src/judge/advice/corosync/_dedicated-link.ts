@@ -5,7 +5,7 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writeLine} from '../../../model/edit/cables.ts';
 import {routeBetween} from '../../../model/edit/routes.ts';
 import {writtenDevices, freeName, linesAt} from '../../../model/edit/spec.ts';
-import {addNetwork, commonSpareNic, editableLinks} from '../../../model/edit/switches.ts';
+import {addNetwork, commonSpareNic} from '../../../model/edit/switches.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
@@ -14,9 +14,12 @@ import {siteOf, corosyncSwitches} from '../cabling/_cabling.ts';
 import {isDeviceLost} from '../_caused-losses.ts';
 import type {AnyRepair, DesignAsWritten, Repair} from '../_change.ts';
 import {nameGuestNetwork} from '../routing/_guest-network.ts';
-import {hasKnet, preferLink} from './_knet.ts';
+import {addLink, hasKnet} from './_knet.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
+import {toDevices} from '../../../core/named-items.ts';
+import {listKeys} from '../_sections.ts';
 
 type Wiring = {
 	readonly id: string;
@@ -56,16 +59,12 @@ export function proposeDedicatedLinks(
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
 			const over = addNetwork(draft, {servers, nic: 'ring', ...(switchOf && {to: switchOf})});
-			const count = editableLinks(draft, network).push({over});
-			if (isPreferred) {
-				preferLink(draft, network, count - 1);
-			}
+			addLink(draft, network, {over, isPreferred});
 			nameGuestNetwork(draft, network);
 		};
 		return {
 			id: `second-ring-link:${id}`,
 			title: describeNewLink(`${words}, on ${ports}`, isPreferred),
-			weakens: null,
 			namedPort,
 			suffices: 'small-switch',
 			change,
@@ -89,12 +88,12 @@ export function proposeCablesForLink(
 	const {network} = design;
 	const isBareNic = (end: PortRef): boolean =>
 		portOf(network, end).over === null && hasNoCable(network, end);
-	const ring = network.cluster?.rings.find(({addresses}) => addresses.every(isBareNic));
+	const ring = corosyncLinks(network).find(({addresses}) => addresses.every(isBareNic));
 	if (ring === undefined) {
 		return [];
 	}
 	const nics = ring.addresses.map(portKey);
-	const nodes = formatNamesBriefly(ring.addresses.map(({device}) => device));
+	const nodes = formatNamesBriefly(toDevices(ring.addresses));
 	return listWirings(design, problem).map(({id, words, switchOf, addSwitches}) => {
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
@@ -105,12 +104,12 @@ export function proposeCablesForLink(
 			lines.forEach(ends => writeLine(draft, {ends, settings: {}}));
 			nameGuestNetwork(draft, network);
 		};
-		return defineRepair({
+		return {
 			id: `rejoin-network:${id}`,
 			title: `Connect corosync link ${ring.linkNumber} (${ring.over} of ${nodes}) over ${words}.`,
 			suffices: 'small-switch',
 			change,
-		});
+		};
 	});
 }
 
@@ -125,7 +124,7 @@ function listWirings(design: DesignAsWritten, {losses}: ProblemToRepair): readon
 		return isRented ? [] : [switchAtEachSite(design)];
 	}
 	const used = corosyncSwitches(design);
-	const other = Object.keys(spec.switches ?? {}).find(
+	const other = listKeys(spec.switches).find(
 		name =>
 			siteOf(spec, name) === site &&
 			!used.includes(name) &&

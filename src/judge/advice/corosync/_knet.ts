@@ -5,6 +5,10 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {STACK_PRESETS} from '../../../model/design/presets/stacks.ts';
 import {drop} from '../../../model/edit/spec.ts';
+import type {InterfaceChoice} from '../../../model/network/interface-choice.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
+import type {Repair} from '../_change.ts';
+import {setKeys} from '../_sections.ts';
 
 /** Whether the design's corosync has knet, which came with version 3. No repair upgrades the platform to get it. */
 export const hasKnet = ({stack}: DesignSpec): boolean =>
@@ -23,7 +27,7 @@ const PRIORITY_MAX = 255;
 
 /** Gives one link a higher priority than all others have. */
 export function preferLink(draft: DesignSpec, network: Network, linkNumber: number): void {
-	const priorities = (network.cluster?.rings ?? []).map(({knetLinkPriority}) => knetLinkPriority);
+	const priorities = corosyncLinks(network).map(({knetLinkPriority}) => knetLinkPriority);
 	const priority = Math.min(PRIORITY_MAX, maxOf(priorities) + 10);
 	for (const [index, link] of editableLinks(draft, network).entries()) {
 		if (index === linkNumber) {
@@ -33,3 +37,19 @@ export function preferLink(draft: DesignSpec, network: Network, linkNumber: numb
 		}
 	}
 }
+
+export function addLink(
+	draft: DesignSpec,
+	network: Network,
+	{over, isPreferred}: {readonly over: InterfaceChoice; readonly isPreferred: boolean},
+): void {
+	const count = editableLinks(draft, network).push({over});
+	if (isPreferred) {
+		preferLink(draft, network, count - 1);
+	}
+}
+
+export const moveLinkTo =
+	(network: Network, linkNumber: number, over: InterfaceChoice): Repair['change'] =>
+	draft =>
+		setKeys(editableLinks(draft, network)[linkNumber], {over});

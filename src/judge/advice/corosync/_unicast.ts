@@ -1,8 +1,7 @@
 /** The change from multicast to `udpu`. */
-import {applySetting} from '../../../model/edit/spec.ts';
 import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {defineRepair} from '../_repair.ts';
+import {changeKey} from '../_repair.ts';
 import {hasKnet} from './_knet.ts';
 
 /** corosync 2 has no knet, and its `udpu` sends each message to every node instead of to a multicast group. */
@@ -10,11 +9,10 @@ export const proposeUnicast = ({spec, network}: DesignAsWritten): readonly Repai
 	network.cluster?.transport !== 'udp' || hasKnet(spec) || isVersionGuessed(network)
 		? []
 		: [
-				defineRepair({
+				{
 					id: 'unicast-transport',
 					title:
 						'Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together.',
-					change: draft =>
-						applySetting(draft, {path: ['stack', 'corosync', 'totem', 'transport'], value: 'udpu'}),
-				}),
+					change: changeKey(['stack', 'corosync', 'totem', 'transport'], 'udpu'),
+				},
 			];

@@ -1,7 +1,5 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {freshSubnet} from '../../../model/edit/addresses.ts';
-import {entryOf} from '../../../model/edit/spec.ts';
-import {editableLinks} from '../../../model/edit/switches.ts';
 import {portOn} from '../../../model/network/interface-choice.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
@@ -24,54 +22,56 @@ import {
 } from '../_change.ts';
 import {lacksTunnel} from '../../checks/_missing-tunnel.ts';
 import {describeNewLink, proposeDedicatedLinks} from './_dedicated-link.ts';
-import {hasKnet, preferLink, switchToKnet} from './_knet.ts';
+import {addLink, hasKnet, switchToKnet} from './_knet.ts';
 import {carriesStorage, hasLinkOn} from '../traffic/_loaded-link.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import {titleOf} from '../_repair.ts';
 import {nicKeysBeneath} from '../cabling/_cabling.ts';
+import {endsOfLinks, firstAddressAt} from '../../checks/_network.ts';
+import {interfaceOf} from '../_sections.ts';
 
 /** No further link is proposed for a design that has more links than this. */
 const LINKS_MAX = 2;
 
 /** Adds a corosync link over an existing network, a direct cable, an existing switch or a new switch. */
-export const secondRingLink: RepairKind = {
-	id: 'second-ring-link',
-	propose(design, problem) {
-		const {cluster} = design.network;
-		const isForFailure = problem.losses.length > 0;
-		const needsKnet = lacksKnet(design);
-		if (cluster === null || (!isForFailure && needsKnet) || cluster.rings.length > LINKS_MAX) {
-			return [];
-		}
-		if (lacksTunnel(design.network)) {
-			return [];
-		}
-		const {network} = design;
-		const taken = cluster.rings.flatMap(({addresses}) => nicKeysBeneath(network, addresses));
-		const unused = [
-			...listWrittenNetworks(design),
-			...listCommonNetworks(network).filter(({over}) => over === LOOPBACK),
-		].filter(({ends}) => !hasLinkOn(network, ends));
-		const losses = dropUnsurvivableRisks(design, problem, unused);
-		const addressed = unused.filter(other => survives(design, losses, other));
-		const overNics = [...addressed, ...listBridgesWithoutAddress(design)]
-			// Another VLAN on the same NIC is no second link, unless it leads to another network that survives.
-			.filter(
-				other =>
-					(isForFailure && addressed.includes(other)) ||
-					other.over === LOOPBACK ||
-					nicKeysBeneath(network, other.ends).some(nic => !taken.includes(nic)),
-			)
-			.slice(0, 2)
-			.map(other => overPresentNetwork(design, other));
-		const needsSpare = isForFailure || problem.cause === 'redundant-ring-links';
-		const all = [
-			...(needsSpare || cluster.rings.length === 1 ? overNics : []),
-			...proposeDedicatedLinks(design, problem),
-		];
-		return needsKnet ? all.map(withKnet) : all;
-	},
+export const secondRingLink: RepairKind = (design, problem) => {
+	const {network} = design;
+	const {cluster} = network;
+	const isForFailure = problem.losses.length > 0;
+	const needsKnet = lacksKnet(design);
+	if (
+		cluster === null ||
+		(!isForFailure && needsKnet) ||
+		cluster.rings.length > LINKS_MAX ||
+		lacksTunnel(network)
+	) {
+		return [];
+	}
+
+	const taken = nicKeysBeneath(network, endsOfLinks(cluster.rings));
+	const unused = [
+		...listWrittenNetworks(design),
+		...listCommonNetworks(network).filter(({over}) => over === LOOPBACK),
+	].filter(({ends}) => !hasLinkOn(network, ends));
+	const losses = dropUnsurvivableRisks(design, problem, unused);
+	const addressed = unused.filter(other => survives(design, losses, other));
+	const overNics = [...addressed, ...listBridgesWithoutAddress(design)]
+		// Another VLAN on the same NIC is no second link, unless it leads to another network that survives.
+		.filter(
+			other =>
+				(isForFailure && addressed.includes(other)) ||
+				other.over === LOOPBACK ||
+				nicKeysBeneath(network, other.ends).some(nic => !taken.includes(nic)),
+		)
+		.slice(0, 2)
+		.map(other => overPresentNetwork(design, other));
+	const needsSpare = isForFailure || problem.cause === 'redundant-ring-links';
+	const all = [
+		...(needsSpare || cluster.rings.length === 1 ? overNics : []),
+		...proposeDedicatedLinks(design, problem),
+	];
+	return needsKnet ? all.map(withKnet) : all;
 };
 
 /** Lists the bridges that join all nodes and have no address on any, as is common for the guests' bridge. */
@@ -93,7 +93,7 @@ function listBridgesWithoutAddress({network}: DesignAsWritten): readonly CommonN
 function addAddresses(draft: DesignSpec, network: Network, {ends, over}: CommonNetwork): void {
 	const subnet = freshSubnet(draft);
 	for (const [index, {device, port}] of ends.entries()) {
-		entryOf(entryOf(draft.servers, device).interfaces, port).address = `${subnet}.${index + 1}/24`;
+		interfaceOf(draft, device, port).address = `${subnet}.${index + 1}/24`;
 	}
 	for (const guest of network.workload.services) {
 		const [used, ...others] = guestPortsOf(network, guest.server).ports;
@@ -122,15 +122,11 @@ function overPresentNetwork(design: DesignAsWritten, common: CommonNetwork): Any
 	return {
 		id: `second-ring-link:${name}`,
 		title: describeNewLink(where, isPreferred),
-		weakens: null,
 		change(draft) {
 			if (isBare) {
 				addAddresses(draft, network, common);
 			}
-			const count = editableLinks(draft, network).push({over});
-			if (isPreferred) {
-				preferLink(draft, network, count - 1);
-			}
+			addLink(draft, network, {over, isPreferred});
 		},
 	};
 }
@@ -158,7 +154,6 @@ function survives(
 	losses: readonly CausedLoss[],
 	{ends}: CommonNetwork,
 ): boolean {
-	const addressOf = (end: PortRef): string => portOf(network, end).addresses[0]?.address ?? '';
 	return losses
 		.flatMap(({after}) => after ?? [])
 		.every(({removal, dead}) => {
@@ -166,7 +161,9 @@ function survives(
 			const reaches = stillReaches(network, removal);
 			return (
 				first !== undefined &&
-				others.every(other => reaches({from: first.device, address: addressOf(other)}))
+				others.every(other =>
+					reaches({from: first.device, address: firstAddressAt(network, other)}),
+				)
 			);
 		});
 }

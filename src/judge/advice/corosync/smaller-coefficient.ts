@@ -1,5 +1,5 @@
-import {applySetting} from '../../../model/edit/spec.ts';
 import type {RepairKind} from '../_change.ts';
+import {changeKey} from '../_repair.ts';
 
 /** What Proxmox VE writes for new clusters since 2026-02-12 (pve-cluster a7b1c76). */
 const SMALLER_COEFFICIENT_MS = 125;
@@ -7,25 +7,20 @@ const SMALLER_COEFFICIENT_MS = 125;
 const MEMBERS_MIN = 5;
 
 /** Lowers `token_coefficient`, the time that each further node adds to the token timeout. */
-export const smallerCoefficient: RepairKind = {
-	id: 'smaller-coefficient',
-	propose: ({network: {cluster}}) =>
-		cluster === null ||
-		cluster.members.length < MEMBERS_MIN ||
-		cluster.totem.tokenCoefficientMs <= SMALLER_COEFFICIENT_MS
-			? []
-			: [
-					{
-						id: 'smaller-coefficient',
-						title: 'Lower the token coefficient to 125 ms.',
-						costs: 'One line in corosync.conf.',
-						weakens: 'A ring that is slow by its length tolerates less jitter.',
-						change: draft => {
-							applySetting(draft, {
-								path: ['stack', 'corosync', 'totem', 'token_coefficient'],
-								value: SMALLER_COEFFICIENT_MS,
-							});
-						},
-					},
-				],
-};
+export const smallerCoefficient: RepairKind = ({network: {cluster}}) =>
+	cluster === null ||
+	cluster.members.length < MEMBERS_MIN ||
+	cluster.totem.tokenCoefficientMs <= SMALLER_COEFFICIENT_MS
+		? []
+		: [
+				{
+					id: 'smaller-coefficient',
+					title: 'Lower the token coefficient to 125 ms.',
+					costs: 'One line in corosync.conf.',
+					weakens: 'A ring that is slow by its length tolerates less jitter.',
+					change: changeKey(
+						['stack', 'corosync', 'totem', 'token_coefficient'],
+						SMALLER_COEFFICIENT_MS,
+					),
+				},
+			];

@@ -1,4 +1,4 @@
 import type {RepairKind} from '../_change.ts';
 import {proposeUnicast} from './_unicast.ts';
 
-export const unicastTransport: RepairKind = {id: 'unicast-transport', propose: proposeUnicast};
+export const unicastTransport: RepairKind = proposeUnicast;

@@ -29,6 +29,8 @@ import {takeoverVotes} from '../../impact/takeover-votes.ts';
 import type {RootCause} from '../../../outcome/causes.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {countGuestsWith} from '../../../outcome/fates.ts';
+import {toDevices, toNames} from '../../../core/named-items.ts';
+import {listWeightedNodes} from '../../checks/_network.ts';
 
 /** The token timeout that corosync has had by default since version 3.1. */
 const DEFAULT_TOKEN_MS = 3000;
@@ -104,7 +106,7 @@ export function describeManualTakeover(network: Network, rows: readonly Row[]) {
 }
 
 const namesOf = (guests: readonly Guest[]): string =>
-	formatNamesBriefly(guests.map(({name}) => name)) || 'the guests';
+	formatNamesBriefly(toNames(guests)) || 'the guests';
 
 function nestedNodeAdvice({network, isLost}: FailureFacts): string | null {
 	const nested = guestMachines(network).find(
@@ -118,7 +120,7 @@ function nestedNodeAdvice({network, isLost}: FailureFacts): string | null {
 
 function votesAdvice({network: {cluster}, rows, part, isLost}: FailureFacts): string {
 	const {members = [], qdevice = null} = cluster ?? {};
-	const weighted = members.filter(({votes}) => votes !== 1).map(({device}) => device);
+	const weighted = listWeightedNodes({members});
 	const lost = memberIds({cluster}).filter(isLost);
 	if (weighted.length > 0) {
 		const needsQdevice = qdevice === null && members.length % 2 === 0;
@@ -236,7 +238,7 @@ function usersAdvice({network, rows, isLost}: FailureFacts): string | null {
 
 function addressAdvice({network}: FailureFacts): string | null {
 	const holders = network.workload.addresses.flatMap(address => address.holders);
-	const untracked = holders.filter(({tracked}) => tracked.length === 0).map(({device}) => device);
+	const untracked = toDevices(holders.filter(({tracked}) => tracked.length === 0));
 	return untracked.length === 0
 		? null
 		: `Let ${formatNamesBriefly(untracked)} give the shared address up when an uplink fails.`;

@@ -7,6 +7,7 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import type {Repair} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import type {Arrangement} from './_room.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 /** More guests than this are no longer named with their nodes. */
 const NAMED_MAX = 8;
@@ -24,7 +25,7 @@ export function rearrange({moves, isStatic, ruled}: Arrangement): Repair {
 	};
 	const made = Object.entries(sentences).filter(([, sentence]) => sentence !== false);
 	return {
-		id: `place-guests:${[...made.map(([name]) => name), ...[...moves.keys(), ...ruled].slice(0, 1).map(({name}) => name)].join(':')}`,
+		id: `place-guests:${[...made.map(([name]) => name), ...toNames([...moves.keys(), ...ruled].slice(0, 1))].join(':')}`,
 		title: made.map(([, sentence]) => sentence).join(' '),
 		weakens:
 			ruled.length === 0
@@ -41,12 +42,16 @@ export function rearrange({moves, isStatic, ruled}: Arrangement): Repair {
 const describeTargets = (targets: readonly (readonly [Guest, string])[], word: string): string =>
 	targets.length > NAMED_MAX
 		? `${targets.length} guests ${word} nodes with room (\`advise --apply\` writes the details into the design)`
-		: joined(
-				[...groupBy(targets, ([, node]) => node)].map(
-					([node, same]) =>
-						`${formatNamesBriefly(same.map(([{name}]) => name))} ${word} ${asName(node)}`,
-				),
-			);
+		: listTargets(targets, word);
+
+/** Such as `vm1 and vm2 to node1, and vm3 to node2`. */
+export const listTargets = (targets: readonly (readonly [Guest, string])[], word: string): string =>
+	joined(
+		[...groupBy(targets, ([, node]) => node)].map(
+			([node, same]) =>
+				`${formatNamesBriefly(same.map(([{name}]) => name))} ${word} ${asName(node)}`,
+		),
+	);
 
 /** A guest that had no rule may still use every node. */
 function writeRule(written: ServiceSpec, {tiers, nodeRule}: Guest): void {

@@ -6,8 +6,10 @@ import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import type {CommonNetwork} from '../../../model/workload/common-networks.ts';
 import {listWrittenNetworks, type DesignAsWritten, type Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
+import {toNames} from '../../../core/named-items.ts';
+import {setKeys} from '../_sections.ts';
 
 /** Each further copy costs a disk and the bandwidth of every write. Larger clusters use shared storage. */
 const COPIES_MAX = 3;
@@ -31,20 +33,18 @@ export function proposeDrbdMirrors(
 	const hasGateway = ({ends}: CommonNetwork): number =>
 		Number(ends.some(end => portOf(network, end).gateway !== null));
 	const ports = listWrittenNetworks(design).toSorted((a, b) => hasGateway(a) - hasGateway(b));
-	const names = formatNamesBriefly(guests.map(({name}) => name));
-	return ports.slice(0, 1).map(({name: port, over}) =>
-		defineRepair({
-			id: 'guest-disks:drbd',
-			title: `Mirror the disks of ${names} with DRBD over ${port}, with \`${guard.text}\`.`,
-			weakens: `Every write waits for the network. ${DATA_MOVES}`,
-			change(draft: DesignSpec) {
-				const resources = (draft.stack.drbd ??= {});
-				const resource = freeName('guests', Object.keys(resources));
-				resources[resource] = {nodes: [...nodes], over, ...guard.keys};
-				for (const {name} of guests) {
-					Object.assign(draft.services?.[name] ?? {}, {storage: `drbd:${resource}`});
-				}
-			},
-		}),
-	);
+	const names = formatNamesBriefly(toNames(guests));
+	return ports.slice(0, 1).map(({name: port, over}) => ({
+		id: 'guest-disks:drbd',
+		title: `Mirror the disks of ${names} with DRBD over ${port}, with \`${guard.text}\`.`,
+		weakens: `Every write waits for the network. ${DATA_MOVES}`,
+		change(draft: DesignSpec) {
+			const resources = (draft.stack.drbd ??= {});
+			const resource = freeName('guests', Object.keys(resources));
+			resources[resource] = {nodes: [...nodes], over, ...guard.keys};
+			for (const {name} of guests) {
+				setKeys(draft.services?.[name], {storage: `drbd:${resource}`});
+			}
+		},
+	}));
 }

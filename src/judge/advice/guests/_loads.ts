@@ -16,15 +16,30 @@ export function memoryAfterFailures(
 	network: Network,
 	losses: readonly CausedLoss[],
 ): readonly Loads[] {
-	const devices = network.devices.map(device => {
-		const resources = device.kind === 'server' ? device.resources : null;
-		return typeof resources?.memoryBytes === 'number'
-			? {...device, resources: {...resources, memoryBytes: resources.memoryBytes + SURPLUS_BYTES}}
-			: device;
-	});
 	// The static scheduler goes by the nodes' real sizes.
-	const unlimited = isStatic(network) ? network : {...network, devices};
+	const unlimited = isStatic(network)
+		? network
+		: withMemory(network, (_, bytes) => bytes + SURPLUS_BYTES);
 	return losses
 		.flatMap(({after}) => after ?? [])
 		.map(after => loadsAfter(network, fatesAfter(unlimited, after)));
 }
+
+/** Gives the servers that state their memory another size. */
+export const withMemory = (
+	network: Network,
+	sizeOf: (server: DeviceId, bytes: number) => number,
+): Network => ({
+	...network,
+	devices: network.devices.map(device =>
+		device.kind === 'server' && typeof device.resources?.memoryBytes === 'number'
+			? {
+					...device,
+					resources: {
+						...device.resources,
+						memoryBytes: sizeOf(device.id, device.resources.memoryBytes),
+					},
+				}
+			: device,
+	),
+});

@@ -2,8 +2,8 @@
  * Plans by arithmetic alone where guests run and restart, and which nodes grow, so that no failure overfills a node. It is greedy, and
  * fast enough for hundreds of tries. What it finds is only a candidate, which the HA manager's own placement has to confirm.
  */
-import {uniqBy} from 'es-toolkit/array';
-import {sum} from 'es-toolkit/math';
+import {maxBy, minBy, uniqBy} from 'es-toolkit/array';
+import {sum, sumBy} from 'es-toolkit/math';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -91,13 +91,13 @@ function toItem(network: Network, guest: Guest, managed: HaGuest | undefined): I
 export function pack(
 	{network, losses, items}: Packer,
 	{moves, sizes}: Layout,
-	margins: ReadonlyMap<DeviceId, number> = new Map(),
+	margins?: ReadonlyMap<DeviceId, number>,
 ) {
 	const homeOf = (guest: Guest): DeviceId => moves.get(guest) ?? guest.server;
 	const byHome = groupBy(network.workload.services, homeOf);
 	const atRest = [...serverMemory(network)].map(([node, {totalBytes, reservedBytes}]) => {
-		const guestBytes = sum((byHome.get(node) ?? []).map(({memoryBytes}) => memoryBytes));
-		const usedBytes = reservedBytes + guestBytes + (margins.get(node) ?? 0);
+		const guestBytes = sumBy(byHome.get(node) ?? [], ({memoryBytes}) => memoryBytes);
+		const usedBytes = reservedBytes + guestBytes + (margins?.get(node) ?? 0);
 		return [node, (sizes.get(node) ?? totalBytes) - usedBytes] as const;
 	});
 	const rooms = [[], ...losses].map((lost: Lost) => ({
@@ -131,9 +131,7 @@ type Room = {readonly free: ReadonlyMap<DeviceId, number>};
 function findRoomiest(tiers: Item['tiers'], rooms: readonly Room[]): DeviceId | undefined {
 	const freeOn = (node: DeviceId): number =>
 		rooms.reduce((least, {free}) => Math.min(least, free.get(node) ?? -Infinity), Infinity);
-	return tiers
-		.find(tier => tier.some(node => freeOn(node) > -Infinity))
-		?.reduce((a, b) => (freeOn(b) > freeOn(a) ? b : a));
+	return maxBy(tiers.find(tier => tier.some(node => freeOn(node) > -Infinity)) ?? [], freeOn);
 }
 
 /** Returns a layout in which all guests fit, or `null`. It moves guests while that helps, and only then adds memory. */
@@ -145,11 +143,10 @@ export function findLayout(packer: Packer): Layout | null {
 		if (lackingBytes === 0) {
 			return withoutNeedless(layout, other => lackOf(other) === 0);
 		}
-		const bestOf = (options: readonly Option[]): Layout | undefined =>
-			options
-				.map(({next, cost}) => ({next, gain: (lackingBytes - lackOf(next)) / cost}))
-				.filter(({gain}) => gain > 0)
-				.sort((a, b) => b.gain - a.gain)[0]?.next;
+		const bestOf = (options: readonly Option[]): Layout | undefined => {
+			const best = maxBy(options, ({next, cost}) => (lackingBytes - lackOf(next)) / cost)?.next;
+			return best && lackOf(best) < lackingBytes ? best : undefined;
+		};
 		const moves: readonly Option[] =
 			layout.moves.size < GUESTS_CHANGED_MAX ? listMoves(packer, layout) : [];
 		layout = bestOf(moves) ?? bestOf(listRaises(packer, layout));
@@ -167,7 +164,7 @@ function listMoves(packer: Packer, layout: Layout): readonly Option[] {
 		return {lost, nodes: nodes.map(([node]) => node), leastBytes: nodes[0]?.[1] ?? 0};
 	});
 	const emptiest = ranked[0]?.nodes.slice(-2) ?? [];
-	const {lost = [], nodes = []} = ranked.sort((a, b) => a.leastBytes - b.leastBytes)[0] ?? {};
+	const {lost = [], nodes = []} = minBy(ranked, ({leastBytes}) => leastBytes) ?? {};
 	const movable = items.filter(
 		({guest, mayMove}) =>
 			mayMove && !layout.moves.has(guest) && [nodes[0], ...lost].includes(guest.server),

@@ -25,6 +25,7 @@ import {
 	type Lost,
 	pack,
 } from './_packing.ts';
+import {withMemory} from './_loads.ts';
 
 export type Arrangement = Layout & {
 	readonly isStatic: boolean;
@@ -46,12 +47,12 @@ export function listArrangements(
 		causedLosses.length > 0
 			? causedLosses
 			: findCausedLosses(network, violated, true).filter(({cause}) => cause === 'memory');
-	const failing = wanted.flatMap(({after}) => {
-		const reset = after && forecastResetNodes(network, after);
-		return after
-			? [memberIds(network).filter(node => after.dead.has(node) || reset?.has(node) === true)]
-			: [];
-	});
+	const failing = wanted
+		.flatMap(({after}) => after ?? [])
+		.map(after => {
+			const reset = forecastResetNodes(network, after);
+			return memberIds(network).filter(node => after.dead.has(node) || reset.has(node));
+		});
 	const known = knownArrangements(network);
 	const key = failing.join(';');
 	if (!known.has(key)) {
@@ -72,13 +73,17 @@ function arrange(design: Network, losses: readonly Lost[]): readonly Arrangement
 	// If it can, it leaves room for the most that a host may keep for itself, so that no question about that remains.
 	const margins = hostMemoryMargins(design);
 	const roomy = pack(packer, layout, margins);
-	const {targets} = roomy.lackingBytes === 0 ? roomy : pack(packer, layout);
-	const fits: Test = (network, lost) => leavesFree(network, lost, new Map());
+	const isRoomy = roomy.lackingBytes === 0;
+	const {targets} = isRoomy ? roomy : pack(packer, layout);
+
 	const fitsSafely: Test = (network, lost) =>
-		leavesFree(network, lost, roomy.lackingBytes === 0 ? margins : new Map()) &&
+		leavesFree(network, lost, isRoomy ? margins : undefined) &&
 		(isStatic(network) || fitsWhereverSent(network, lost, targets)) &&
 		overflowsInAnyOrder(network, lost).length === 0;
-	const laidOut = withLayout(design, layout);
+	const laidOut = withMemory(
+		withGuestsAt(design, layout.moves),
+		(node, bytes) => layout.sizes.get(node) ?? bytes,
+	);
 	const listBy = (test: Test): readonly Arrangement[] =>
 		[laidOut, withStaticScheduler(laidOut), addRules(laidOut, {losses, targets, test})]
 			.filter(network => network !== null)
@@ -92,7 +97,7 @@ function arrange(design: Network, losses: readonly Lost[]): readonly Arrangement
 			}))
 			.filter(({moves, ruled}) => moves.size + ruled.length <= GUESTS_CHANGED_MAX);
 	const safe = listBy(fitsSafely);
-	return safe.length > 0 ? safe : listBy(fits);
+	return safe.length > 0 ? safe : listBy(leavesFree);
 }
 
 type Test = (network: Network, lost: Lost) => boolean;
@@ -100,10 +105,10 @@ type Test = (network: Network, lost: Lost) => boolean;
 const leavesFree = (
 	network: Network,
 	lost: Lost,
-	margins: ReadonlyMap<DeviceId, number>,
+	margins?: ReadonlyMap<DeviceId, number>,
 ): boolean =>
 	[...loadsAfter(network, fatesWithout(network, lost))].every(
-		([node, {freeBytes}]) => lost.includes(node) || freeBytes >= (margins.get(node) ?? 0),
+		([node, {freeBytes}]) => lost.includes(node) || freeBytes >= (margins?.get(node) ?? 0),
 	);
 
 /** One more guest anywhere can send a guest to another of its equal nodes, so each of them has to have room for it. */
@@ -119,16 +124,6 @@ const fitsWhereverSent = (network: Network, lost: Lost, targets: Goal['targets']
 /** Only a guest without failback stays away after its node's reboot. */
 const pilesUp = (network: Network): boolean =>
 	network.workload.services.some(guest => guest.isFailbackOff) && pilesUpInRollingReboot(network);
-
-const withLayout = (network: Network, {moves, sizes}: Layout): Network => ({
-	...withGuestsAt(network, moves),
-	devices: network.devices.map(device => {
-		const memoryBytes = sizes.get(device.id);
-		return device.kind === 'server' && device.resources !== null && memoryBytes !== undefined
-			? {...device, resources: {...device.resources, memoryBytes}}
-			: device;
-	}),
-});
 
 function withStaticScheduler(network: Network): Network | null {
 	const {cluster} = network;

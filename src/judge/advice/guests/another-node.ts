@@ -1,54 +1,51 @@
 import {uniq} from 'es-toolkit/array';
-import {minOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
 import {writtenDevices, entryOf, nextName, writtenNodes} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {listKeys} from '../_sections.ts';
+import {ruleFor, withPartners} from './_replica-groups.ts';
 
 /** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
-export const anotherNode: RepairKind = {
-	id: 'another-node',
-	propose({spec, network}, {losses}) {
-		const templates = templatesFor(spec, losses);
-		if (templates.length === 0) {
-			return [];
-		}
-		const names: string[] = [];
-		for (const template of templates) {
-			// A spare is named after its site's last node, so that two problems ask for the same spare whatever the nodes are called.
-			const last = writtenNodes(spec).findLast(
-				node => spec.servers[node]?.site === spec.servers[template]?.site,
-			);
-			names.push(nextName(last ?? template, [...writtenDevices(spec), ...names]));
-		}
-		const replicated = replicatedGuests(network, losses);
-		const sentences = [
-			...templates.map(
-				(template, index) =>
-					`Add a spare node, ${names[index] ?? ''}, wired and sized like ${template}.`,
-			),
-			...(replicated.length > 0
-				? [`Replicate ${formatNamesBriefly(replicated)} to ${oneOrMany(names, 'it', 'them')} too.`]
-				: []),
-		];
-		return [
-			defineRepair({
-				id: `another-node:${names.join('+')}`,
-				title: sentences.join(' '),
-				change(draft) {
-					templates.forEach((template, index) => addServer(draft, template, names[index]));
-					replicated.forEach(guest => addReplicas(entryOf(draft.services, guest), names));
-				},
-			}),
-		];
-	},
+export const anotherNode: RepairKind = ({spec, network}, {losses}) => {
+	const templates = templatesFor(spec, losses);
+	if (templates.length === 0) {
+		return [];
+	}
+	const names: string[] = [];
+	for (const template of templates) {
+		// A spare is named after its site's last node, so that two problems ask for the same spare whatever the nodes are called.
+		const last = writtenNodes(spec).findLast(
+			node => spec.servers[node]?.site === spec.servers[template]?.site,
+		);
+		names.push(nextName(last ?? template, [...writtenDevices(spec), ...names]));
+	}
+	const replicated = replicatedGuests(network, losses);
+	const sentences = [
+		...templates.map(
+			(template, index) =>
+				`Add a spare node, ${names[index] ?? ''}, wired and sized like ${template}.`,
+		),
+		...(replicated.length > 0
+			? [`Replicate ${formatNamesBriefly(replicated)} to ${oneOrMany(names, 'it', 'them')} too.`]
+			: []),
+	];
+	return [
+		{
+			id: `another-node:${names.join('+')}`,
+			title: sentences.join(' '),
+			change(draft) {
+				templates.forEach((template, index) => addServer(draft, template, names[index]));
+				replicated.forEach(guest => addReplicas(entryOf(draft.services, guest), names));
+			},
+		},
+	];
 };
 
 /** Returns the nodes to copy: a survivor for each lost site, or else one node, if possible one whose guests are lost. */
@@ -72,7 +69,7 @@ const replicatedGuests = (network: Network, losses: readonly CausedLoss[]): read
 	uniq(
 		losses
 			.flatMap(({guests}) => guests)
-			.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])])
+			.flatMap(guest => withPartners(network, guest))
 			.filter(({replication}) => replication !== null)
 			.map(({name}) => name),
 	);
@@ -81,10 +78,5 @@ const replicatedGuests = (network: Network, losses: readonly CausedLoss[]): read
 function addReplicas(guest: ServiceSpec, nodes: readonly string[]): void {
 	const {replication, group} = guest;
 	guest.replication = {...replication, to: [...(replication?.to ?? []), ...nodes]};
-	if (Array.isArray(group)) {
-		guest.group = [...group, ...nodes];
-	} else if (group !== undefined) {
-		const lowest = minOf(Object.values(group));
-		guest.group = {...group, ...Object.fromEntries(nodes.map(node => [node, lowest]))};
-	}
+	guest.group &&= ruleFor([...(Array.isArray(group) ? group : listKeys(group)), ...nodes], group);
 }

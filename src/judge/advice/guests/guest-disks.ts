@@ -14,32 +14,29 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {eachOf, formatNamesBriefly} from '../_repair.ts';
 import {proposeDrbdMirrors} from './_drbd-mirror.ts';
-import {listAntiAffinityNodes, setGroup} from './_replica-groups.ts';
+import {listAntiAffinityNodes, listNodesAfter, setGroup} from './_replica-groups.ts';
+import {toNames} from '../../../core/named-items.ts';
+import {findInterface, setKeys} from '../_sections.ts';
 
 /** Gives other nodes a guest's disk so that it can fail over: by access to its store, by shared storage or by a replica. */
-export const guestDisks: RepairKind = {
-	id: 'guest-disks',
-	propose(design, problem) {
-		const affected = problem.losses.flatMap(({guests}) => guests);
-		const guests =
-			affected.length > 0
-				? uniq(affected)
-				: design.network.workload.services.filter(({highlyAvailable}) => highlyAvailable);
-		const local = guests.filter(({storage}) => storage === 'local');
-		// Proxmox VE can replicate with ZFS, and so can an owner who already replicates all these guests. Others get DRBD.
-		const canReplicate =
-			isProxmox(design.network) || local.every(({replication}) => replication !== null);
-		return [
-			...proposeReplicaAsOfSiblings(design, local),
-			...proposeAccess(design, guests),
-			...proposeSharedStorage(design, local),
-			...(canReplicate
-				? proposeReplicas(design, local, problem)
-				: proposeDrbdMirrors(design, local)),
-		];
-	},
+export const guestDisks: RepairKind = (design, problem) => {
+	const affected = problem.losses.flatMap(({guests}) => guests);
+	const guests =
+		affected.length > 0
+			? uniq(affected)
+			: design.network.workload.services.filter(({highlyAvailable}) => highlyAvailable);
+	const local = guests.filter(({storage}) => storage === 'local');
+	// Proxmox VE can replicate with ZFS, and so can an owner who already replicates all these guests. Others get DRBD.
+	const canReplicate =
+		isProxmox(design.network) || local.every(({replication}) => replication !== null);
+	return [
+		...proposeReplicaAsOfSiblings(design, local),
+		...proposeAccess(design, guests),
+		...proposeSharedStorage(design, local),
+		...(canReplicate ? proposeReplicas(design, local, problem) : proposeDrbdMirrors(design, local)),
+	];
 };
 
 /** A guest's replica and its node rule may name different nodes. The replica is the slip if another guest of its node has that rule, and replicas to match. */
@@ -70,17 +67,17 @@ function proposeReplicaAsOfSiblings(
 	);
 	const change = (draft: DesignSpec): void =>
 		slips.forEach(({guest, to}) =>
-			Object.assign(entryOf(draft.services, guest.name).replication ?? {}, {to: [...to]}),
+			setKeys(entryOf(draft.services, guest.name).replication, {to: [...to]}),
 		);
 	return slips.length === 0
 		? []
 		: [
-				defineRepair({
+				{
 					id: 'guest-disks:like-siblings',
 					title: sentences.join(' '),
 					correctsMisconfiguration: true,
 					change,
-				}),
+				},
 			];
 }
 
@@ -89,16 +86,15 @@ function proposeAccess(
 	guests: readonly Guest[],
 ): readonly Repair[] {
 	return uniq(guests.map(({storage}) => storage)).flatMap(store => {
-		const clients = findStore(network, store)?.clients ?? null;
-		const hosts = uniq(guests.filter(({storage}) => storage === store).flatMap(({group}) => group));
+		const {clients = null, networks = []} = findStore(network, store) ?? {};
+		const bound = guests.filter(({storage}) => storage === store);
+		const hosts = uniq(bound.flatMap(({group}) => group));
 		const withoutAccess = hosts.filter(host => clients?.includes(host) === false);
 		if (clients === null || withoutAccess.length === 0) {
 			return [];
 		}
-		const storagePort = findStore(network, store)
-			?.networks.flat()
-			.find(({device}) => hosts.includes(device))?.port;
-		const connect = defineRepair({
+		const storagePort = networks.flat().find(({device}) => hosts.includes(device))?.port;
+		const connect: Repair = {
 			id: `guest-disks:${store}`,
 			title: `Give ${formatNamesBriefly(withoutAccess)} access to ${storeText(store)}.`,
 			change(draft) {
@@ -112,17 +108,14 @@ function proposeAccess(
 					store,
 				);
 			},
-		});
-		const bound = guests.filter(({storage}) => storage === store);
-		const restrict = defineRepair({
+		};
+		const restrict: Repair = {
 			id: `guest-disks:${store}:group`,
-			title: `Restrict ${formatNamesBriefly(bound.map(({name}) => name))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
+			title: `Restrict ${formatNamesBriefly(toNames(bound))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
 			change: draft =>
 				bound.forEach(guest => setGroup(draft, guest, intersection(guest.group, clients))),
-		});
-		return withoutAccess.every(
-			host => spec.servers[host]?.interfaces[storagePort ?? ''] !== undefined,
-		)
+		};
+		return withoutAccess.every(host => findInterface(spec, host, storagePort ?? '') !== undefined)
 			? [connect, restrict]
 			: [restrict];
 	});
@@ -141,14 +134,12 @@ function proposeSharedStorage(
 	return store === undefined || plain.length === 0
 		? []
 		: [
-				defineRepair({
+				{
 					id: 'guest-disks:shared',
-					title: `Move the disks of ${formatNamesBriefly(plain.map(({name}) => name))} from local storage to ${storeText(store.name)}.`,
+					title: `Move the disks of ${formatNamesBriefly(toNames(plain))} from local storage to ${storeText(store.name)}.`,
 					change: draft =>
-						plain.forEach(({name}) =>
-							Object.assign(draft.services?.[name] ?? {}, {storage: store.name}),
-						),
-				}),
+						plain.forEach(({name}) => setKeys(draft.services?.[name], {storage: store.name})),
+				},
 			];
 }
 
@@ -161,8 +152,7 @@ function proposeReplicas(
 	const members = writtenNodes(spec);
 	const choosePartner = makePartnerChooser(network);
 	const plans = guests.flatMap(guest => {
-		const at = members.indexOf(guest.server);
-		const others = [...members.slice(at + 1), ...members.slice(0, at)];
+		const others = listNodesAfter(members, guest.server);
 		const survivalTests = losses
 			.filter(loss => loss.guests.includes(guest))
 			.map(
@@ -197,11 +187,11 @@ function proposeReplicas(
 	return plans.length === 0
 		? []
 		: [
-				defineRepair({
+				{
 					id: 'guest-disks:replicas',
 					title: isNew
 						? `Replicate the disks of ${formatNamesBriefly(copied)} to another node with ZFS, and restrict ${restricted} to the nodes that have its disk.`
-						: `Restrict ${oneOrMany(plans, '', 'each of ')}${names} to the nodes that have a replica of its disk, with a strict node rule.`,
+						: `Restrict ${eachOf(plans.map(({guest}) => guest.name))} to the nodes that have a replica of its disk, with a strict node rule.`,
 					...(isNew && {
 						weakens:
 							'A failover loses what was written since the last replication. Data that is not on ZFS has to move there.',
@@ -209,11 +199,11 @@ function proposeReplicas(
 					change(draft) {
 						for (const {guest, to} of plans) {
 							const entry = draft.services?.[guest.name];
-							Object.assign(entry ?? {}, {replication: {...entry?.replication, to}});
+							setKeys(entry, {replication: {...entry?.replication, to}});
 							setGroup(draft, guest, [guest.server, ...to]);
 						}
 					},
-				}),
+				},
 			];
 }
 

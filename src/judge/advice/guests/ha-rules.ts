@@ -1,35 +1,26 @@
 import {uniq} from 'es-toolkit/array';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
-import {writtenNodes} from '../../../model/edit/spec.ts';
+import {entryOf, writtenNodes} from '../../../model/edit/spec.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {memoryAfterFailures} from './_loads.ts';
+import {withPartners} from './_replica-groups.ts';
 
 /** Removes node rules that leave a guest no node to restart on or none with room, and resolves affinity rules that the HA manager refuses. */
-export const haRules: RepairKind = {
-	id: 'ha-rules',
-	propose: (design, problem) =>
-		problem.cause === 'ha-rules-valid'
-			? (ruleConflicts(design.network) ?? [])
-					.slice(0, 1)
-					.flatMap(conflict => resolveConflict(design, conflict))
-			: proposeAnyNode(design, problem),
-};
+export const haRules: RepairKind = (design, problem) =>
+	problem.cause === 'ha-rules-valid'
+		? (ruleConflicts(design.network) ?? [])
+				.slice(0, 1)
+				.flatMap(conflict => resolveConflict(design, conflict))
+		: proposeAnyNode(design, problem);
 
 const editEachGuest =
 	(names: readonly string[], change: (guest: ServiceSpec, name: string) => void) =>
-	(draft: DesignSpec) => {
-		for (const name of names) {
-			const guest = draft.services?.[name];
-			if (guest !== undefined) {
-				change(guest, name);
-			}
-		}
-	};
+	(draft: DesignSpec) =>
+		names.forEach(name => change(entryOf(draft.services, name), name));
 
 const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
 
@@ -56,7 +47,7 @@ function proposeAnyNode(design: DesignAsWritten, problem: ProblemToRepair): read
 	const isForMemory = problem.cause === 'memory';
 	const affected = (
 		isForMemory ? listOddlyRuled(design, problem) : problem.losses.flatMap(({guests}) => guests)
-	).flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])]);
+	).flatMap(guest => withPartners(network, guest));
 	const names = uniq(affected)
 		.filter(({storage, tiers}) => storage !== 'local' && (tiers[0]?.length ?? 0) < members.length)
 		.map(({name}) => name)
@@ -67,11 +58,11 @@ function proposeAnyNode(design: DesignAsWritten, problem: ProblemToRepair): read
 	return names.length === 0
 		? []
 		: [
-				defineRepair({
+				{
 					id: `ha-rules:any-node:${names[0] ?? ''}`,
 					title: `Let ${formatNamesBriefly(names)} run on any node: remove the node affinity rule.`,
 					change: editEachGuest(names, guest => Object.assign(guest, NO_NODE_RULE)),
-				}),
+				},
 			];
 }
 
@@ -92,12 +83,12 @@ function resolveConflict(
 				Object.assign(guest, NO_NODE_RULE, allowsAllNodes(name) ? {} : {group: groupOf(name)}),
 			);
 			return [
-				defineRepair({
+				{
 					id,
 					title: `Remove the node priorities and the failback of ${names}.`,
 					weakens: 'They stay where a failover has put them.',
 					change,
-				}),
+				},
 			];
 		}
 		case 'different-node-rules':
@@ -115,7 +106,7 @@ function resolveConflict(
 				? `Give ${names} the same nodes, ${formatNamesBriefly(group)}, with a replica on each.`
 				: `Let ${names} run on any node: remove their node affinity rules.`;
 			return guests.some(name => spec.services?.[name]?.group !== undefined)
-				? [defineRepair({id, title, change})]
+				? [{id, title, change}]
 				: [];
 		}
 		// These get no repair: none upgrades the platform, and only the author of two contradicting rules knows which one is meant.

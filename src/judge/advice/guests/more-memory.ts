@@ -8,11 +8,12 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {formatGiB, memoryLoads, serverMemory} from '../../../model/workload/capacity.ts';
 import type {AnyRepair, RepairKind} from '../_change.ts';
-import {formatNamesBriefly, titleOf} from '../_repair.ts';
+import {eachOf, followedBy} from '../_repair.ts';
 import {rearrange} from './_arrangement.ts';
 import {type Loads, memoryAfterFailures} from './_loads.ts';
 import {installedGiB, orderableGiB} from './_modules.ts';
 import {type Arrangement, listArrangements} from './_room.ts';
+import {setKeys} from '../_sections.ts';
 
 const GIB = 2 ** 30;
 
@@ -20,14 +21,11 @@ const GIB = 2 ** 30;
  * Buys the least memory with which free changes make the guests fit. The other offer changes nothing else, and gives each node enough for its own
  * guests and for those that a failover may bring to it.
  */
-export const moreMemory: RepairKind = {
-	id: 'more-memory',
-	propose({network}, {losses}) {
-		const atRest = memoryLoads(network, ({server}) => server);
-		const whole = buyMemory(network, [atRest, ...memoryAfterFailures(network, losses)]);
-		const least = listArrangements(network, losses).find(({sizes}) => sizes.size > 0);
-		return [whole, least && buyLeast(least)].filter(repair => repair !== undefined);
-	},
+export const moreMemory: RepairKind = ({network}, {losses}) => {
+	const atRest = memoryLoads(network, ({server}) => server);
+	const whole = buyMemory(network, [atRest, ...memoryAfterFailures(network, losses)]);
+	const least = listArrangements(network, losses).find(({sizes}) => sizes.size > 0);
+	return [whole, least && buyLeast(least)].filter(repair => repair !== undefined);
 };
 
 function buyLeast(arrangement: Arrangement): AnyRepair {
@@ -37,19 +35,8 @@ function buyLeast(arrangement: Arrangement): AnyRepair {
 			.map(([server, bytes]) => ({server, sizeGiB: bytes / GIB, needGiB: bytes / GIB})),
 	);
 	const free = rearrange(arrangement);
-	return {
-		id: `${raise.id}:least`,
-		title: (after, before) => `${titleOf(raise, after, before)} ${free.title}`.trim(),
-		weakens: free.weakens,
-		change(draft) {
-			raise.change(draft);
-			free.change(draft);
-		},
-	};
+	return {...followedBy(raise, free), id: `${raise.id}:least`, weakens: free.weakens};
 }
-
-const memoryOf = (network: Network, server: DeviceId): number =>
-	serverMemory(network).get(server)?.totalBytes ?? Infinity;
 
 /** Returns `undefined` if no node is short of memory in these situations. */
 function buyMemory(network: Network, situations: readonly Loads[]): AnyRepair | undefined {
@@ -61,7 +48,8 @@ function buyMemory(network: Network, situations: readonly Loads[]): AnyRepair | 
 		// The node that the HA manager picks depends on what else runs, so one of the same size may get the same guests.
 		const needs = overloads.flatMap(([other, {bytes, arrived}]) =>
 			other === server ||
-			(memoryOf(network, other) === totalBytes && arrived.some(guest => canMoveTo(guest, server)))
+			(memory.get(other)?.totalBytes === totalBytes &&
+				arrived.some(guest => canMoveTo(guest, server)))
 				? bytes
 				: [],
 		);
@@ -90,7 +78,6 @@ function raiseMemory(short: readonly Shortage[]): AnyRepair {
 	return {
 		id: `more-memory:${Math.max(...short.map(({sizeGiB}) => sizeGiB))}GiB`,
 		title: (_, before) => describeRaise(short, before),
-		weakens: null,
 		listLeaner: () =>
 			(alike.length > 1 ? alike : []).map(spared => ({
 				...raiseMemory(difference(short, spared)),
@@ -98,7 +85,7 @@ function raiseMemory(short: readonly Shortage[]): AnyRepair {
 			})),
 		change: draft =>
 			short.forEach(({server, sizeGiB}) =>
-				Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),
+				setKeys(draft.servers[server]?.resources, {memory: `${sizeGiB}GiB`}),
 			),
 	};
 }
@@ -113,8 +100,7 @@ function describeRaise(short: readonly Shortage[], {servers}: DesignSpec): strin
 		const needGiB = Math.max(...same.map(other => other.needGiB));
 		const need =
 			sizeGiB > needGiB ? `; ${oneOrMany(same, 'it', 'a node')} needs ${needGiB} GiB` : '';
-		const names = formatNamesBriefly(same.map(({server}) => server));
-		return `Raise the memory ${from}to ${sizeGiB} GiB on ${oneOrMany(same, '', 'each of ')}${names}${need}.`;
+		return `Raise the memory ${from}to ${sizeGiB} GiB on ${eachOf(same.map(({server}) => server))}${need}.`;
 	});
 	return sentences.join(' ');
 }

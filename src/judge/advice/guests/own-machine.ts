@@ -7,45 +7,43 @@ import {type GuestMachine, guestMachines} from '../../../model/workload/guest-ma
 import {isDeviceLost} from '../_caused-losses.ts';
 import {isSwitch, type Lead, leadsBeneath} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {listThirdVotes} from '../votes/_third-votes.ts';
 import {isOnlyWitness} from '../votes/_witness-hosts.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 /** Moves a node, firewall or NAS from a guest to hardware of its own, since a guest stops with its node. A server that only votes is left to `witness`. */
-export const ownMachine: RepairKind = {
-	id: 'own-machine',
-	propose(design, problem) {
-		const {cause, losses} = problem;
-		const witnesses = listThirdVotes(design, problem).map(({holder}) => holder);
-		const guests = guestMachines(design.network)
-			.filter(({machine}) => !witnesses.includes(machine) || !isOnlyWitness(design, machine))
-			.filter(
-				({server}) =>
-					cause === 'circular' ||
-					cause === 'cold-start-order' ||
-					losses.some(loss => isDeviceLost(loss, server)),
-			);
-		const names = guests.map(({name}) => name);
-		const links = guests.flatMap(guest => listVirtualLinks(design, guest));
-		const switches = formatNamesBriefly(links.map(({like}) => like.far));
-		const cabling =
-			links.length === 0 ? '' : ` Cable ${oneOrMany(guests, 'it', 'them')} to ${switches}.`;
-		return names.length === 0
-			? []
-			: [
-					defineRepair({
-						id: 'own-machine',
-						title: `Run ${formatNamesBriefly(guests.map(({machine}) => machine))} on hardware of its own, not as a guest of the cluster.${cabling}`,
-						// The guest stays, since it may do other work too.
-						change(draft) {
-							names.forEach(name => drop(draft.services?.[name], 'machine'));
-							links.forEach(link => makeReal(draft, link));
-						},
-					}),
-				];
-	},
+export const ownMachine: RepairKind = (design, problem) => {
+	const {cause, losses} = problem;
+	const witnesses = listThirdVotes(design, problem).map(({holder}) => holder);
+	const guests = guestMachines(design.network)
+		.filter(({machine}) => !witnesses.includes(machine) || !isOnlyWitness(design, machine))
+		.filter(
+			({server}) =>
+				cause === 'circular' ||
+				cause === 'cold-start-order' ||
+				losses.some(loss => isDeviceLost(loss, server)),
+		);
+	const names = toNames(guests);
+	const links = guests.flatMap(guest => listVirtualLinks(design, guest));
+	const switches = formatNamesBriefly(links.map(({like}) => like.far));
+	const cabling =
+		links.length === 0 ? '' : ` Cable ${oneOrMany(guests, 'it', 'them')} to ${switches}.`;
+	return names.length === 0
+		? []
+		: [
+				{
+					id: 'own-machine',
+					title: `Run ${formatNamesBriefly(guests.map(({machine}) => machine))} on hardware of its own, not as a guest of the cluster.${cabling}`,
+					// The guest stays, since it may do other work too.
+					change(draft) {
+						names.forEach(name => drop(draft.services?.[name], 'machine'));
+						links.forEach(link => makeReal(draft, link));
+					},
+				},
+			];
 };
 
 /** A cable from a guest to a port (`tap`) of a bridge in its host. `like` leads from that bridge to a switch, in the VLAN `tag`. */

@@ -3,10 +3,7 @@ import {rearrange} from './_arrangement.ts';
 import {listArrangements} from './_room.ts';
 
 /** Makes the guests fit into the memory that is there: with the static scheduler, with another spread, or with node rules. */
-export const placeGuests: RepairKind = {
-	id: 'place-guests',
-	propose: ({network}, {losses}) =>
-		listArrangements(network, losses)
-			.filter(({sizes}) => sizes.size === 0)
-			.map(rearrange),
-};
+export const placeGuests: RepairKind = ({network}, {losses}) =>
+	listArrangements(network, losses)
+		.filter(({sizes}) => sizes.size === 0)
+		.map(rearrange);

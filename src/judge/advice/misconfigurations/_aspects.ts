@@ -26,6 +26,7 @@ import {
 } from './_endpoint.ts';
 import {directSwapAspect, rateAspect, swapAspect, switchAspect} from './_cable-aspects.ts';
 import {deadEndAspect} from './_dead-end-aspect.ts';
+import {findInterface, withoutPrefix} from '../_sections.ts';
 
 /** The VLAN that the endpoint's frames are in behind this cable, or `null` if the switch drops them. */
 function vlanBehind({design, end}: Endpoint, {cable: {vlans}}: CabledNic): number | null {
@@ -143,7 +144,7 @@ const address: EndpointAspect = {
 		if (segment !== segmentAt(network, model.end) || (isInside && like.gateway === undefined)) {
 			return undefined;
 		}
-		const host = (present.address ?? '').replace(/\/.*/, '');
+		const host = withoutPrefix(present.address ?? '');
 		return {
 			words: `Give ${port} ${isInside ? `the gateway ${like.gateway ?? ''}` : `an address in ${subnet}`}`,
 			ports: [endpoint.end.port],
@@ -221,7 +222,7 @@ type Setting = (typeof SETTINGS)[number];
 function settingAspect({id, kind, keys, words, usual}: Setting): EndpointAspect {
 	const layerOf = ({layers}: Endpoint) => layers.find(({over}) => over?.kind === kind)?.name;
 	const writtenOf = (endpoint: Endpoint): InterfaceSpec | undefined =>
-		endpoint.design.spec.servers[endpoint.server]?.interfaces[layerOf(endpoint) ?? ''];
+		findInterface(endpoint.design.spec, endpoint.server, layerOf(endpoint) ?? '');
 	const valueOf = (endpoint: Endpoint) =>
 		writtenOf(endpoint) && String(writtenOf(endpoint)?.[keys[0]] ?? usual);
 	return {

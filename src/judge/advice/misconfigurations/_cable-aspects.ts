@@ -2,7 +2,6 @@
 import {memoize} from '../../../core/memoize.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {asName, capital, joined} from '../../../core/text.ts';
-import {parseRateBps} from '../../../core/units.ts';
 import {addCableLike} from '../../../model/edit/cables.ts';
 import {copyOf, entryOf, applySetting} from '../../../model/edit/spec.ts';
 import {findSlowCables} from '../../../model/edit/speeds.ts';
@@ -23,6 +22,7 @@ import {
 	describeEndpointPorts,
 } from './_endpoint.ts';
 import {type CabledNic, plugsOf} from '../cabling/_cabling.ts';
+import {writtenRateBps} from '../_sections.ts';
 
 /** Returns the plugs without a counterpart in `others`, each of which matches only once. For the keys `a, a, b` and `a, b`, one `a` is left. */
 function unmatched(
@@ -180,10 +180,10 @@ export const rateAspect: EndpointAspect = {
 		if (slow === undefined || rate === undefined) {
 			return undefined;
 		}
-		const needsNic = (parseRateBps(slow.cable.rate ?? '') ?? 0) >= GIGABIT_BPS;
+		const needsNic = writtenRateBps(slow.cable.rate) >= GIGABIT_BPS;
 		const parts = needsNic ? 'NIC and cable' : 'cable or NIC';
 		return {
-			words: `Replace the ${parts} of ${describeEndpointPorts(endpoint, [slow.nic])}, so that it runs at ${formatRateBps(parseRateBps(rate) ?? 0)}`,
+			words: `Replace the ${parts} of ${describeEndpointPorts(endpoint, [slow.nic])}, so that it runs at ${formatRateBps(writtenRateBps(rate))}`,
 			ports: [slow.nic],
 			needsNic,
 			change: draft => void (entryOf(draft.cables, slow.name).rate = rate),

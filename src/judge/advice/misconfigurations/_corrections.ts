@@ -15,8 +15,10 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {ENDPOINT_ASPECTS} from './_aspects.ts';
 import {siteOf, switchIslands} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {defineRepair} from '../_repair.ts';
 import {type EndpointAspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
+import {toDevices} from '../../../core/named-items.ts';
+import {listEntries} from '../_sections.ts';
 
 type Correction = {
 	readonly setting: EndpointAspect['id'];
@@ -61,7 +63,7 @@ export function isPlacedApart(
 function networksOfNodes({spec, network}: DesignAsWritten): readonly (readonly PortRef[])[] {
 	const nodes = memberIds(network);
 	const usedPorts = nodes.flatMap(device =>
-		Object.entries(spec.servers[device]?.interfaces ?? {})
+		listEntries(spec.servers[device]?.interfaces)
 			.filter(
 				([, {kind = '', address}]) =>
 					address !== undefined || KINDS_USED_WITHOUT_ADDRESS.includes(kind),
@@ -69,12 +71,12 @@ function networksOfNodes({spec, network}: DesignAsWritten): readonly (readonly P
 			.map(([port]) => ({device, port})),
 	);
 	const uses = [
-		...(network.cluster?.rings.map(({addresses}) => addresses) ?? []),
+		...corosyncLinks(network).map(({addresses}) => addresses),
 		...sharedStores(network).flatMap(({networks}) => networks),
 		nodes.flatMap(node => guestPortsOf(network, node).ports),
 	]
 		.map(ends => ends.filter(({device}) => nodes.includes(device)))
-		.filter(ends => uniq(ends.map(({device}) => device)).length === ends.length);
+		.filter(ends => uniq(toDevices(ends)).length === ends.length);
 	const all = [...groupBy(usedPorts, ({port}) => port).values(), ...uses];
 	return [...new Map(all.map(ends => [ends.map(portKey).join(), ends])).values()];
 }
@@ -131,12 +133,12 @@ function findCorrectionsInAspect(
 			const ports = fixes.flatMap(({endpoint, ports: fixedPorts}) =>
 				fixedPorts.map(port => `${endpoint.server}.${port}`),
 			);
-			const proposal = defineRepair({
+			const proposal: Repair = {
 				id: `${aspect.id}:${ports.toSorted().join('+')}`,
 				title: `${uniq(fixes.map(({words}) => words)).join('. ')}, as on ${model}.`,
 				...(!fixes.some(({needsNic}) => needsNic === true) && {suffices: 'cable'}),
 				change,
-			});
+			};
 			return {setting: aspect.id, odd: fixes.map(({endpoint}) => endpoint), models, proposal};
 		});
 }

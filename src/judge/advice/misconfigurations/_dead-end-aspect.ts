@@ -13,6 +13,7 @@ import {
 	describeEndpointPorts,
 } from './_endpoint.ts';
 import {formatNamesBriefly} from '../_repair.ts';
+import {findInterface} from '../_sections.ts';
 
 /** The empty value marks an endpoint as broken. The fix copies the missing part from `model`, the same attachment on a server that is taken to be correct. */
 export const deadEndAspect: EndpointAspect = {
@@ -49,7 +50,7 @@ function withPorts(endpoint: Endpoint, bridge: string, model: Endpoint): Fix | u
 	const {design, server} = endpoint;
 	const ports = namesBelow(model.layers.find(({over}) => over?.kind === 'bridge')?.over);
 	const isFree = (port: string): boolean => {
-		const written = design.spec.servers[server]?.interfaces[port];
+		const written = findInterface(design.spec, server, port);
 		const isTaken = lookupOf(design.network).masters.has(`${server}.${port}`);
 		return written !== undefined && written.address === undefined && !isTaken;
 	};

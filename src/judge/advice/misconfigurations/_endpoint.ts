@@ -1,11 +1,11 @@
 /** How one server is attached to a network, and what it takes to compare that with another server. */
 import type {DesignSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
-import {entryOf} from '../../../model/edit/spec.ts';
 import type {Port, PortRef} from '../../../model/network/network.types.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {isSwitch, type CabledNic, plugsOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {portsText} from '../_names.ts';
+import {findInterface, interfaceOf} from '../_sections.ts';
 
 /** A server's interface on a network, with all that is beneath it. */
 export type Endpoint = {
@@ -50,7 +50,7 @@ export type Fix = {
 
 /** Returns `undefined` for a tunnel's interface. */
 export function endpointAt(design: DesignAsWritten, end: PortRef): Endpoint | undefined {
-	if (design.spec.servers[end.device]?.interfaces[end.port] === undefined) {
+	if (findInterface(design.spec, end.device, end.port) === undefined) {
 		return undefined;
 	}
 	const layers = portsBeneath(design.network, end);
@@ -79,6 +79,6 @@ export const endpointInterfaceOf = (
 	spec: DesignSpec,
 	{server}: Endpoint,
 	port: string,
-): InterfaceSpec => entryOf(entryOf(spec.servers, server).interfaces, port);
+): InterfaceSpec => interfaceOf(spec, server, port);
 
 export const farOf = ({far}: CabledNic): string => far;

@@ -18,7 +18,7 @@ import {listBrokenRoutes, listDeadLegs, portsOfLeg} from '../../checks/_broken-r
 import {siteOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {findCorrectionsAmong, correctionAsRepair} from './_corrections.ts';
-import {defineRepair} from '../_repair.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 /** How many far ends are proposed for one interface. Each costs a forecast. */
 const CHOICES_MAX = 2;
@@ -98,7 +98,7 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 		portOf(network, end).gateway === null
 			? []
 			: network.devices.filter(({kind}) => kind === 'router');
-	return [...direct, ...routers.map(({id}) => id)].map(far => ({far}));
+	return [...direct, ...toIds(routers)].map(far => ({far}));
 }
 
 /** Proposes to connect these NICs to the candidates in order, so that each NIC of a bond gets a different far end. */
@@ -120,11 +120,11 @@ function proposeConnection(
 	});
 	const change = (draft: DesignSpec): void => lines.forEach(line => writeLine(draft, copyOf(line)));
 	const kind = lines.some(({ends}) => isProvider(spec, ends[1])) ? 'uplink' : 'cable';
-	return defineRepair({
+	return {
 		id: `correct-slip:line:${lines.flatMap(({ends}) => ends).join('+')}`,
 		title: `Connect ${joined(lines.map(({ends}) => ends.map(endText).join(' to ')))}: its ${oneOrMany(lines, `${kind} is`, `${kind}s are`)} missing.`,
 		change,
-	});
+	};
 }
 
 const endText = (end: string): string =>

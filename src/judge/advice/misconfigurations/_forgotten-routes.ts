@@ -12,7 +12,7 @@ import {routeOf} from '../../../model/network/queries/routes.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {listBrokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {defineRepair} from '../_repair.ts';
+import {changeKey} from '../_repair.ts';
 
 /** Proposes all missing routes as one repair, since a route is of no use without the route back. */
 export function proposeForgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
@@ -25,14 +25,14 @@ export function proposeForgottenRoutes({network}: DesignAsWritten): readonly Rep
 	}
 	const words = routes.map(({at, subnet, hop}) => `to ${subnet} via ${hop} on ${asName(at)}`);
 	return [
-		defineRepair({
+		{
 			id: `correct-slip:route:${uniq(routes.map(({at}) => at)).join('+')}`,
 			title: `Add the missing ${oneOrMany(routes, 'route', 'routes')} ${joined(words)}.`,
 			change: draft =>
 				routes.forEach(({at, subnet, hop}) =>
 					applySetting(draft, {path: ['servers', at, 'routes', subnet], value: hop}),
 				),
-		}),
+		},
 	];
 }
 
@@ -52,17 +52,11 @@ export function proposeForgottenGateways({network}: DesignAsWritten): readonly R
 		const value = `${gateway}/${addressNearGateway.prefixLength}`;
 		return (segmentAt(network, {device: from, port: port.name})?.ports ?? [])
 			.filter(({device}) => device !== from && forwards(network, device))
-			.map(end =>
-				defineRepair({
-					id: `correct-slip:gateway:${end.device}.${end.port}`,
-					title: `Give ${asName(end.port)} of ${asName(end.device)} the address ${value}, which ${asName(from)} has as its gateway.`,
-					change: draft =>
-						applySetting(draft, {
-							path: ['servers', end.device, 'interfaces', end.port, 'address'],
-							value,
-						}),
-				}),
-			);
+			.map(end => ({
+				id: `correct-slip:gateway:${end.device}.${end.port}`,
+				title: `Give ${asName(end.port)} of ${asName(end.device)} the address ${value}, which ${asName(from)} has as its gateway.`,
+				change: changeKey(['servers', end.device, 'interfaces', end.port, 'address'], value),
+			}));
 	});
 	return uniqBy(all, ({id}) => id);
 }

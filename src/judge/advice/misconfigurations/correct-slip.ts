@@ -1,6 +1,5 @@
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {asName, joined} from '../../../core/text.ts';
-import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addCableLike, spareNics} from '../../../model/edit/cables.ts';
 import {joinsSites} from '../../../model/edit/routes.ts';
@@ -13,30 +12,27 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {correctionAsRepair, isPlacedApart, findNodeCorrections} from './_corrections.ts';
 import {proposeForgottenLines} from './_forgotten-lines.ts';
 import {proposeForgottenGateways, proposeForgottenRoutes} from './_forgotten-routes.ts';
-import {defineRepair} from '../_repair.ts';
+import {listEntries, writtenRateBps} from '../_sections.ts';
 
 /** The most corrections that are proposed. Nodes that differ in more ways than this were not meant to be the same. */
 const CORRECTIONS_MAX = 8;
 
 /** Restores a forgotten line or route, and makes a node like the others where it alone differs. The forecast shows which of these matter. */
-export const correctMisconfiguration: RepairKind = {
-	id: 'correct-slip',
-	propose(design) {
-		const corrections = findNodeCorrections(design)
-			.filter(correction => correction.odd.length === 1 && !isPlacedApart(design, correction))
-			.map(correction => correctionAsRepair('correct-slip', correction));
-		return [
-			...proposeForgottenLines(design),
-			...proposeForgottenGateways(design),
-			...proposeForgottenRoutes(design),
-			...corrections,
-			...proposeMissingDirectCable(design),
-			...proposeLargerCableMtu(design),
-			...proposeSlowCableRepairs(design),
-		]
-			.slice(0, CORRECTIONS_MAX)
-			.map(proposal => ({...proposal, correctsMisconfiguration: true}));
-	},
+export const correctMisconfiguration: RepairKind = design => {
+	const corrections = findNodeCorrections(design)
+		.filter(correction => correction.odd.length === 1 && !isPlacedApart(design, correction))
+		.map(correction => correctionAsRepair('correct-slip', correction));
+	return [
+		...proposeForgottenLines(design),
+		...proposeForgottenGateways(design),
+		...proposeForgottenRoutes(design),
+		...corrections,
+		...proposeMissingDirectCable(design),
+		...proposeLargerCableMtu(design),
+		...proposeSlowCableRepairs(design),
+	]
+		.slice(0, CORRECTIONS_MAX)
+		.map(proposal => ({...proposal, correctsMisconfiguration: true}));
 };
 
 /** Finds a missing direct cable: exactly two nodes each have a NIC without a cable, although it is configured or other nodes use theirs. */
@@ -62,9 +58,7 @@ function proposeMissingDirectCable({spec, network}: DesignAsWritten): readonly R
 			spec.cables?.[like?.name ?? ''],
 		);
 	const title = `Cable ${asName(first.nic)} of ${asName(first.node)} to ${asName(second.nic)} of ${asName(second.node)}, like the other direct cables.`;
-	return like === undefined || isSwitched
-		? []
-		: [defineRepair({id: 'correct-slip:direct', title, change})];
+	return like === undefined || isSwitched ? [] : [{id: 'correct-slip:direct', title, change}];
 }
 
 /**
@@ -83,22 +77,22 @@ function proposeLargerCableMtu({spec, network}: DesignAsWritten): readonly Repai
 		const ports = [a, b].map(({device, port}) => `${asName(port)} of ${asName(device)}`);
 		const title = `Raise the MTU of the cable between ${joined(ports)} to ${bytes}, as on those ports.`;
 		const change = (draft: DesignSpec): void => void (entryOf(draft.cables, id).mtu = bytes);
-		return mtu < bytes ? defineRepair({id: `correct-slip:mtu:${id}`, title, change}) : [];
+		return mtu < bytes ? {id: `correct-slip:mtu:${id}`, title, change} : [];
 	});
 }
 
 /** Replaces a trunk, or the cable of an array or another server, that is slower than its peers. A node's is found by comparing the nodes. */
 function proposeSlowCableRepairs({spec}: DesignAsWritten): readonly Repair[] {
 	const [slow, nodes] = [findSlowCables(spec), writtenNodes(spec)];
-	return Object.entries(spec.cables ?? {}).flatMap(([name, cable]) => {
+	return listEntries(spec.cables).flatMap(([name, cable]) => {
 		const rate = slow.get(cable);
 		return rate === undefined || cable.ends.some(end => nodes.includes(deviceOfEnd(end)))
 			? []
-			: defineRepair({
+			: {
 					id: `correct-slip:rate:${name}`,
-					title: `Replace the cable ${asName(name)} or its port, so that it runs at ${formatRateBps(parseRateBps(rate) ?? 0)} like the others.`,
+					title: `Replace the cable ${asName(name)} or its port, so that it runs at ${formatRateBps(writtenRateBps(rate))} like the others.`,
 					suffices: 'cable',
 					change: draft => void (entryOf(draft.cables, name).rate = rate),
-				});
+				};
 	});
 }

@@ -13,33 +13,28 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {findCorrectionsAmong, correctionAsRepair} from './_corrections.ts';
 import {proposeCablesForLink} from '../corosync/_dedicated-link.ts';
 import {withControllers} from '../cabling/_machines.ts';
-import {withInterfaces, rewriteOvers} from '../_over.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {replaceInterfaces} from '../_over.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {toDevices, toNames} from '../../../core/named-items.ts';
 
 /**
  * Reconnects the servers that a needed path does not reach, by correcting whatever drops their frames. Unlike `correct-slip`, it may correct
  * several servers at once, and servers that are not nodes.
  */
-export const rejoinNetwork: RepairKind = withControllers({
-	id: 'rejoin-network',
-	propose(design, problem) {
-		const {network} = design;
-		const [path] = [
-			...missingPathsOf(network, problem.cause),
-			...missingPaths(network, 'corosync'),
-		];
-		const ends = path?.ends ?? [];
-		const moved = proposeAddressMoves(network, ends);
-		return moved.length > 0
-			? moved
-			: [
-					...findCorrectionsAmong(design, ends).map(correction =>
-						correctionAsRepair('rejoin-network', correction),
-					),
-					...proposeVlanOnTrunks(design, ends),
-					...(path?.use === 'corosync' ? proposeCablesForLink(design, problem) : []),
-				];
-	},
+export const rejoinNetwork: RepairKind = withControllers((design, problem) => {
+	const {network} = design;
+	const [path] = [...missingPathsOf(network, problem.cause), ...missingPaths(network, 'corosync')];
+	const ends = path?.ends ?? [];
+	const moved = proposeAddressMoves(network, ends);
+	return moved.length > 0
+		? moved
+		: [
+				...findCorrectionsAmong(design, ends).map(correction =>
+					correctionAsRepair('rejoin-network', correction),
+				),
+				...proposeVlanOnTrunks(design, ends),
+				...(path?.use === 'corosync' ? proposeCablesForLink(design, problem) : []),
+			];
 });
 
 /** If another interface receives the frames that are meant for an address, moves the address there, with everything that runs over it. */
@@ -50,7 +45,7 @@ function proposeAddressMoves(network: Network, ends: readonly PortRef[]): readon
 		return isFree ? {...end, to} : [];
 	});
 	const words = [...groupBy(moves, ({port, to}) => `${port} to ${to}`)].map(
-		([what, portMoves]) => `${what} on ${formatNamesBriefly(portMoves.map(({device}) => device))}`,
+		([what, portMoves]) => `${what} on ${formatNamesBriefly(toDevices(portMoves))}`,
 	);
 	const change = (draft: DesignSpec): void => {
 		for (const {device, port, to} of moves) {
@@ -59,13 +54,10 @@ function proposeAddressMoves(network: Network, ends: readonly PortRef[]): readon
 			Object.assign(entryOf(interfaces, to), copyOf({address, moreAddresses, gateway}));
 			drop(interfaces, port);
 		}
-		const targets = new Map(moves.map(move => [portKey(move), move.to]));
-		rewriteOvers(draft, (over, users) =>
-			withInterfaces(over, users, (server, port) => targets.get(`${server}.${port ?? ''}`) ?? port),
-		);
+		replaceInterfaces(draft, new Map(moves.map(move => [portKey(move), move.to])));
 	};
 	const title = `Move the address of ${formatNamesBriefly(words)}, and remove the interface that had it.`;
-	return moves.length === 0 ? [] : [defineRepair({id: 'rejoin-network:address', title, change})];
+	return moves.length === 0 ? [] : [{id: 'rejoin-network:address', title, change}];
 }
 
 /** Allows the path's VLAN on the trunks between its switches. */
@@ -78,15 +70,15 @@ function proposeVlanOnTrunks(design: DesignAsWritten, ends: readonly PortRef[]):
 	const trunks = switches
 		.flatMap(name => trunksAt(design.spec, name))
 		.filter(({far}) => switches.includes(far));
-	const names = uniq(trunks.map(({name}) => name));
+	const names = uniq(toNames(trunks));
 	const title = `Allow VLAN ${vlan} between ${formatNamesBriefly(trunks.map(({far}) => far).toSorted())}.`;
 	return names.length === 0
 		? []
 		: [
-				defineRepair({
+				{
 					id: 'rejoin-network:trunk',
 					title,
 					change: draft => allowTag(draft, names, vlan),
-				}),
+				},
 			];
 }

@@ -1,6 +1,5 @@
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
-import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {
 	FAILOVER_IP_MOVES_IN,
@@ -14,25 +13,24 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {joinsProviders} from '../../../model/network/queries/peering.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {eachOf, formatNamesBriefly} from '../_repair.ts';
 import {findGuestsWithTiedAddress} from './_stranded.ts';
+import {toNames} from '../../../core/named-items.ts';
+import {listEntries, listSettings} from '../_sections.ts';
 
 /** Gives guests addresses that work on any of the rented servers. A public subnet comes first, since no address has to be moved after a restart. */
-export const failoverAddress: RepairKind = {
-	id: 'failover-address',
-	propose(design) {
-		const guests = findGuestsWithTiedAddress(design.network);
-		const moved =
-			spansScalewayZones(design) || spansHosters(design.network)
-				? []
-				: failoverIps(design.network, guests);
-		return guests.length === 0 ? [] : [...publicSubnets(design, namesOf(guests)), ...moved];
-	},
+export const failoverAddress: RepairKind = design => {
+	const guests = findGuestsWithTiedAddress(design.network);
+	const moved =
+		spansScalewayZones(design) || spansHosters(design.network)
+			? []
+			: failoverIps(design.network, guests);
+	return guests.length === 0 ? [] : [...publicSubnets(design, toNames(guests)), ...moved];
 };
 
 /** Whether the nodes are in several Scaleway zones. A flexible IP moves only within one (scaleway.com/en/developers/api/elastic-metal-flexible-ip). */
 const spansScalewayZones = ({spec, network}: DesignAsWritten): boolean =>
-	Object.values(spec.providers ?? {}).some(({preset}) => preset === 'scaleway-elastic-metal') &&
+	listSettings(spec.providers).some(({preset}) => preset === 'scaleway-elastic-metal') &&
 	uniq(memberIds(network).map(node => spec.servers[node]?.site)).length > 1;
 
 /** A failover IP stays with the hoster that sold it. */
@@ -44,7 +42,7 @@ const spansHosters = (network: Network): boolean =>
 
 /** Proposes a public subnet in each private network that can carry one, such as Hetzner's vSwitch, if all nodes are on it with the same interface. */
 function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string[]) {
-	const uplinks = Object.values(spec.uplinks ?? {});
+	const uplinks = listSettings(spec.uplinks);
 	const switched = network.devices.flatMap(device =>
 		device.kind === 'switch' && device.carriesPublicSubnets === true ? device.id : [],
 	);
@@ -54,7 +52,7 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 				uplink => uplink.to === provider && deviceOfEnd(uplink.from) === node,
 			)?.from;
 			const nic = from === undefined ? undefined : nicOf(from);
-			const interfaces = Object.entries(spec.servers[node]?.interfaces ?? {});
+			const interfaces = listEntries(spec.servers[node]?.interfaces);
 			return interfaces.find(([, above]) => above.ports?.includes(nic ?? '') === true)?.[0] ?? nic;
 		});
 		const [port, ...others] = uniq(ports);
@@ -63,7 +61,7 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 		}
 		const bridge = guestBridgeName(spec, port);
 		const place = bridge === port ? port : `a new bridge ${bridge} on ${port}`;
-		return defineRepair({
+		return {
 			id: `failover-address:subnet-in-${provider}`,
 			title:
 				`Have the hoster route a public subnet into the private network ${provider}, as a vSwitch or vRack allows. ` +
@@ -75,11 +73,9 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 					Object.assign(entryOf(draft.services, name), {users: provider, network: bridge});
 				}
 			},
-		});
+		};
 	});
 }
-
-const namesOf = (guests: readonly Guest[]): readonly string[] => guests.map(({name}) => name);
 
 /**
  * Proposes failover IPs. Guests that share an address need only one, but then have to restart on the same node. An IP for each guest is the
@@ -92,7 +88,7 @@ function failoverIps(network: Network, guests: readonly Guest[]): readonly Repai
 	const forEach = buildMovingAddressRepair(guests, {
 		id: 'failover-address',
 		title:
-			`Order a failover IP for ${oneOrMany(guests, '', 'each of ')}${formatNamesBriefly(namesOf(guests))}, ` +
+			`Order a failover IP for ${eachOf(toNames(guests))}, ` +
 			'and let a script move the address by the provider’s API when its guest starts.',
 		together: [],
 	});
@@ -116,7 +112,7 @@ function sharedIps(
 		.filter(({server, tiers}) => tiers.some(tier => tier.filter(id => id !== server).length > 1));
 	const whose =
 		guestsByAddress.length === nodes.length
-			? `the guests of ${oneOrMany(nodes, '', 'each of ')}${formatNamesBriefly(nodes)}`
+			? `the guests of ${eachOf(nodes)}`
 			: 'each group of guests that restart together';
 	const rule =
 		together.length > 0 ? ' Rank the nodes in HA, so that they restart on the same one.' : '';
@@ -134,19 +130,21 @@ type Order = Pick<Repair, 'id' | 'title'> & {
 	readonly together: readonly Guest[];
 };
 
-const buildMovingAddressRepair = (guests: readonly Guest[], {together, ...words}: Order): Repair =>
-	defineRepair({
-		...words,
-		weakens: `Moving an address adds about ${formatDurationMs(FAILOVER_IP_MOVES_MS)} to the restart, and depends on your script.`,
-		change(draft) {
-			for (const {name} of guests) {
-				entryOf(draft.services, name).addressMovesIn = FAILOVER_IP_MOVES_IN;
-			}
-			for (const guest of together) {
-				const order = hostsInOrder(guest);
-				entryOf(draft.services, guest.name).group = Object.fromEntries(
-					order.map((node, index) => [node, order.length - index]),
-				);
-			}
-		},
-	});
+const buildMovingAddressRepair = (
+	guests: readonly Guest[],
+	{together, ...words}: Order,
+): Repair => ({
+	...words,
+	weakens: `Moving an address adds about ${formatDurationMs(FAILOVER_IP_MOVES_MS)} to the restart, and depends on your script.`,
+	change(draft) {
+		for (const {name} of guests) {
+			entryOf(draft.services, name).addressMovesIn = FAILOVER_IP_MOVES_IN;
+		}
+		for (const guest of together) {
+			const order = hostsInOrder(guest);
+			entryOf(draft.services, guest.name).group = Object.fromEntries(
+				order.map((node, index) => [node, order.length - index]),
+			);
+		}
+	},
+});

@@ -11,53 +11,49 @@ import {
 } from '../../../model/edit/spec.ts';
 import {type CausedLoss, isCut, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {deviceKindInSpec} from '../shared-risks/_supplies.ts';
 import {asName} from '../../../core/text.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {type GuestMachine, guestMachines} from '../../../model/workload/guest-machines.ts';
+import {listKeys, listSettings} from '../_sections.ts';
 
 /** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
-export const secondFirewall: RepairKind = {
-	id: 'second-firewall',
-	propose({spec, network}, {losses}) {
-		const hostOf = (name: string): string =>
-			guestMachines(network).find(({machine}) => machine === name)?.server ?? name;
-		const first = Object.keys(spec.servers).find(
-			name =>
-				deviceKindInSpec(spec, name) === 'firewall' &&
-				!Object.values(spec.addresses ?? {}).some(({holders}) => Object.hasOwn(holders, name)) &&
-				losses.some(
-					loss =>
-						isDeviceLost(loss, name) ||
-						isDeviceLost(loss, hostOf(name)) ||
-						linesAt(spec, name).some(line => isCut(loss, line.name)),
-				),
-		);
-		if (first === undefined) {
-			return [];
-		}
-		const guest = guestMachines(network).find(({machine}) => machine === first);
-		if (guest !== undefined) {
-			return secondGuest({spec, network}, guest, losses);
-		}
-		return [
-			{
-				id: `second-firewall:${first}`,
-				title: after => describeStandby(after, first),
-				weakens: null,
-				change: draft => void addSecondFirewall(draft, first),
-			},
-		];
-	},
+export const secondFirewall: RepairKind = ({spec, network}, {losses}) => {
+	const hostOf = (name: string): string =>
+		guestMachines(network).find(({machine}) => machine === name)?.server ?? name;
+	const first = Object.keys(spec.servers).find(
+		name =>
+			deviceKindInSpec(spec, name) === 'firewall' &&
+			!listSettings(spec.addresses).some(({holders}) => Object.hasOwn(holders, name)) &&
+			losses.some(
+				loss =>
+					isDeviceLost(loss, name) ||
+					isDeviceLost(loss, hostOf(name)) ||
+					linesAt(spec, name).some(line => isCut(loss, line.name)),
+			),
+	);
+	if (first === undefined) {
+		return [];
+	}
+	const guest = guestMachines(network).find(({machine}) => machine === first);
+	if (guest !== undefined) {
+		return secondGuest({spec, network}, guest, losses);
+	}
+	return [
+		{
+			id: `second-firewall:${first}`,
+			title: after => describeStandby(after, first),
+			change: draft => void addSecondFirewall(draft, first),
+		},
+	];
 };
 
 /** Writes the title from the edited design, because the standby is cabled like the first firewall, whose cables another step may change. */
 function describeStandby(after: DesignSpec, first: string): string {
 	const {holders = {}} =
-		Object.values(after.addresses ?? {}).find(address => Object.hasOwn(address.holders, first)) ??
-		{};
+		listSettings(after.addresses).find(address => Object.hasOwn(address.holders, first)) ?? {};
 	const [, second = ''] = Object.keys(holders);
 	const lines = linesAt(after, second);
 	const cables = lines.filter(({section}) => section === 'cables');
@@ -94,7 +90,7 @@ function secondGuest(
 	const needsLine =
 		!isRented(network) && uplinks.some(line => losses.some(loss => isCut(loss, line.name)));
 	return [
-		defineRepair({
+		{
 			id: `second-firewall:${machine}`,
 			sparesGuests: true,
 			title:
@@ -107,18 +103,18 @@ function secondGuest(
 				}),
 			change(draft) {
 				addSecondFirewall(draft, machine);
-				for (const address of Object.values(draft.addresses ?? {})) {
+				for (const address of listSettings(draft.addresses)) {
 					if (needsUnicast && Object.hasOwn(address.holders, second)) {
 						address.unicast = true;
 					}
 				}
 				const {memory, disk} = entryOf(draft.services, name);
-				const standby = nextName(name, Object.keys(draft.services ?? {}));
+				const standby = nextName(name, listKeys(draft.services));
 				applySetting(draft, {
 					path: ['services', standby],
 					value: copyOf({machine: second, server: host, memory, disk}),
 				});
 			},
-		}),
+		},
 	];
 }

@@ -7,6 +7,7 @@ import {poweredDevices, setSupplies, suppliesOf} from '../../../model/edit/power
 import {deviceOfEnd, drop} from '../../../model/edit/spec.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
 import {asName, joined} from '../../../core/text.ts';
+import {hasKey, listEntries, listKeys} from '../_sections.ts';
 
 const poweredDevicesByName = (spec: DesignSpec) => Object.fromEntries(poweredDevices(spec));
 
@@ -19,8 +20,8 @@ export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string
 	const on = (feed: string): readonly string[] =>
 		devices.filter(([, device]) => String(uniq(suppliesOf(device))) === feed).map(([name]) => name);
 	return new Map([
-		...Object.keys(spec.power ?? {}).map(feed => [feed, on(feed)] as const),
-		...Object.entries(spec.sharedRisks ?? {})
+		...listKeys(spec.power).map(feed => [feed, on(feed)] as const),
+		...listEntries(spec.sharedRisks)
 			.filter(([name]) => isPowerRisk(spec, name))
 			.map(([name, risk]) => [name, risk.devices ?? []] as const),
 	]);
@@ -48,11 +49,11 @@ export function feedsAt(spec: DesignSpec, site: string | undefined): readonly st
  */
 export function plugInto(draft: DesignSpec, device: string, feeds: readonly string[]): void {
 	const [first = ''] = feeds;
-	if (Object.hasOwn(draft.power ?? {}, first)) {
+	if (hasKey(draft.power, first)) {
 		setSupplies(poweredDevices(draft).get(device) ?? {}, feeds);
 		return;
 	}
-	for (const [name, risk] of Object.entries(draft.sharedRisks ?? {})) {
+	for (const [name, risk] of listEntries(draft.sharedRisks)) {
 		if (isPowerRisk(draft, name)) {
 			const others = (risk.devices ?? []).filter(other => other !== device);
 			risk.devices = String(feeds) === name ? [...others, device] : others;
@@ -123,7 +124,7 @@ function bestFeed(draft: DesignSpec, device: string): string | undefined {
 		(single.get(feed) ?? []).filter(
 			other => other !== device && deviceKindInSpec(draft, other) === kindToAvoid,
 		).length;
-	const partners = listSwitchPairs(draft, Object.keys(draft.switches ?? {})).flatMap(pair =>
+	const partners = listSwitchPairs(draft, listKeys(draft.switches)).flatMap(pair =>
 		pair.includes(device) ? pair.filter(other => other !== device) : [],
 	);
 	const hasPartner = (feed: string): number => Number(intersects(single.get(feed) ?? [], partners));

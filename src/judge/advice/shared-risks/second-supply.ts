@@ -1,11 +1,10 @@
 import {difference} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
-import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
 import {copyOf, nextName} from '../../../model/edit/spec.ts';
 import type {DesignAsWritten, RepairKind, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {eachOf, formatNamesBriefly} from '../_repair.ts';
 import {
 	feedsAt,
 	deviceKindInSpec,
@@ -14,20 +13,18 @@ import {
 	plugInto,
 	singlyFed,
 } from './_supplies.ts';
+import {hasId} from '../../../core/named-items.ts';
+import {hasKey} from '../_sections.ts';
+import {joinSentences} from '../../checks/_sentences.ts';
 
 /**
  * Repairs a power feed whose loss stops too much. One device of each pair moves to another feed, and a device without a standby
  * gets a supply on both. One that has both plugs in that feed only moves a plug.
  */
-export const secondSupply: RepairKind = {
-	id: 'second-supply',
-	propose(design, {losses}) {
-		const {spec} = design;
-		const lost = [...singlyFed(spec).keys()].find(feed =>
-			losses.some(({id}) => id === `shared-risk:${feed}`),
-		);
-		return lost === undefined ? [] : listPlans(spec, lost).map(plan => rewire(design, plan));
-	},
+export const secondSupply: RepairKind = (design, {losses}) => {
+	const {spec} = design;
+	const lost = [...singlyFed(spec).keys()].find(feed => hasId(losses, `shared-risk:${feed}`));
+	return lost === undefined ? [] : listPlans(spec, lost).map(plan => rewire(design, plan));
 };
 
 function listPlans(spec: DesignSpec, lost: string): readonly Plan[] {
@@ -36,7 +33,7 @@ function listPlans(spec: DesignSpec, lost: string): readonly Plan[] {
 	const replugged = onLost.filter(device => hasTwoSupplies(spec, device));
 	const devices = difference(onLost, replugged);
 	const {site} = poweredDevices(spec).get(onLost[0] ?? '') ?? {};
-	const isDeclared = (feed: string): boolean => Object.hasOwn(spec.power ?? {}, feed);
+	const isDeclared = (feed: string): boolean => hasKey(spec.power, feed);
 	const nodesOn = (feed: string): readonly string[] =>
 		(single.get(feed) ?? []).filter(
 			device => deviceKindInSpec(spec, device) === 'member' && !hasTwoSupplies(spec, device),
@@ -123,25 +120,17 @@ function listLeanerPlans({spec, network}: DesignAsWritten, plan: Plan): readonly
 function rewire(design: DesignAsWritten, plan: Plan): Repair {
 	const {spec} = design;
 	const {lost, other, isNew, replugged, moved, dual} = plan;
-	const sentences = [
-		...(isNew ? [`Add a second power feed, ${other}, beside ${lost}.`] : []),
-		...(replugged.length > 0
-			? [
-					`Move one plug of ${oneOrMany(replugged, '', 'each of ')}${formatNamesBriefly(replugged)} to ${other}: both are in ${lost}.`,
-				]
-			: []),
-		...(dual.length > 0
-			? [
-					`Give ${oneOrMany(dual, '', 'each of ')}${formatNamesBriefly(dual)} a second power supply, with one on ${lost} and one on ${other}.`,
-				]
-			: []),
-		...(moved.length > 0
-			? [`Plug ${formatNamesBriefly(moved)} into ${other} instead of ${lost}.`]
-			: []),
-	];
-	return defineRepair({
+	const title = joinSentences(
+		isNew && `Add a second power feed, ${other}, beside ${lost}.`,
+		replugged.length > 0 &&
+			`Move one plug of ${eachOf(replugged)} to ${other}: both are in ${lost}.`,
+		dual.length > 0 &&
+			`Give ${eachOf(dual)} a second power supply, with one on ${lost} and one on ${other}.`,
+		moved.length > 0 && `Plug ${formatNamesBriefly(moved)} into ${other} instead of ${lost}.`,
+	);
+	return {
 		id: `second-supply:${dual[0] ?? `move-${[...replugged, ...moved].join('+')}`}`,
-		title: sentences.join(' '),
+		title,
 		listLeaner: () =>
 			listLeanerPlans(design, plan).map(lean => ({...rewire(design, lean), mustDoAsWell: true})),
 		// A feed that is a shared risk appears in the design only if some device depends on it alone. Otherwise its purchase has to be stated here.
@@ -163,5 +152,5 @@ function rewire(design: DesignAsWritten, plan: Plan): Repair {
 			moved.forEach(device => plugInto(draft, device, [other]));
 			[...replugged, ...dual].forEach(device => plugInto(draft, device, [lost, other]));
 		},
-	});
+	};
 }

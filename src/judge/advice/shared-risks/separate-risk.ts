@@ -3,55 +3,52 @@ import {intersects} from '../../../core/lists.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
-import type {RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import type {Repair, RepairKind} from '../_change.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {isPowerRisk} from './_supplies.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
+import {hasId} from '../../../core/named-items.ts';
+import {listKeys} from '../_sections.ts';
 
 /** The number of groups. With three, no group has half of the votes, or two of three monitors. */
 const GROUPS = 3;
 
 /** Spreads the parts that share a rack, a power feed or a duct over several of them. Each of those can still fail. */
-export const separateRisk: RepairKind = {
-	id: 'separate-risk',
-	propose({spec, network}, {losses}) {
-		const name = Object.keys(spec.sharedRisks ?? {}).find(risk =>
-			losses.some(({id}) => id === `shared-risk:${risk}`),
-		);
-		const {devices = [], cables = []} = spec.sharedRisks?.[name ?? ''] ?? {};
-		// The controllers of one array cannot be taken apart.
-		const isArray = findFailure(network, `shared-risk:${name ?? ''}`)?.class === 'array';
-		if (name === undefined || isArray || devices.length + cables.length < 2) {
-			return [];
-		}
-		const parts = [
-			...devices.filter(device => !isSwitch(spec, device)),
-			...devices.filter(device => isSwitch(spec, device)),
-			...cables,
-		];
-		const count = Math.min(GROUPS, parts.length);
-		const groups = Array.from({length: count}, (_, group) =>
-			parts.filter(part => parts.indexOf(part) % count === group),
-		);
-		const spread = defineRepair({
-			id: `separate-risk:${name}`,
-			title: titleOf(spec, name, groups),
-			change(draft) {
-				const risks = (draft.sharedRisks ??= {});
-				for (const [index, group] of groups.entries()) {
-					const only = (list: readonly string[]) =>
-						intersects(list, group) ? intersection(list, group) : undefined;
-					const riskName = index === 0 ? name : freeName(name, Object.keys(risks));
-					const before =
-						index === 0
-							? risks[name]
-							: {kind: risks[name]?.kind, reliability: risks[name]?.reliability};
-					risks[riskName] = {...before, devices: only(devices), cables: only(cables)};
-				}
-			},
-		});
-		return [spread];
-	},
+export const separateRisk: RepairKind = ({spec, network}, {losses}) => {
+	const name = listKeys(spec.sharedRisks).find(risk => hasId(losses, `shared-risk:${risk}`));
+	const {devices = [], cables = []} = spec.sharedRisks?.[name ?? ''] ?? {};
+	// The controllers of one array cannot be taken apart.
+	const isArray = findFailure(network, `shared-risk:${name ?? ''}`)?.class === 'array';
+	if (name === undefined || isArray || devices.length + cables.length < 2) {
+		return [];
+	}
+	const parts = [
+		...devices.filter(device => !isSwitch(spec, device)),
+		...devices.filter(device => isSwitch(spec, device)),
+		...cables,
+	];
+	const count = Math.min(GROUPS, parts.length);
+	const groups = Array.from({length: count}, (_, group) =>
+		parts.filter(part => parts.indexOf(part) % count === group),
+	);
+	const spread: Repair = {
+		id: `separate-risk:${name}`,
+		title: titleOf(spec, name, groups),
+		change(draft) {
+			const risks = (draft.sharedRisks ??= {});
+			for (const [index, group] of groups.entries()) {
+				const only = (list: readonly string[]) =>
+					intersects(list, group) ? intersection(list, group) : undefined;
+				const riskName = index === 0 ? name : freeName(name, Object.keys(risks));
+				const before =
+					index === 0
+						? risks[name]
+						: {kind: risks[name]?.kind, reliability: risks[name]?.reliability};
+				risks[riskName] = {...before, devices: only(devices), cables: only(cables)};
+			}
+		},
+	};
+	return [spread];
 };
 
 /** What keeps the parts of a shared risk apart. */

@@ -11,6 +11,7 @@ import type {Store} from '../../../model/workload/storage/kind.ts';
 import {nicsBeneath} from '../cabling/_cabling.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {DesignAsWritten} from '../_change.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
 
 /** The block devices that get their redundancy from multipath: those on an array, and those with several paths. */
 export function multipathDisks({spec, network}: DesignAsWritten): readonly SharedDisk[] {
@@ -45,7 +46,7 @@ export function diskPortsByMachine(
  */
 export function usesBonds({spec, network}: DesignAsWritten, disk: SharedDisk): boolean {
 	const ports = diskPortsByMachine(spec, disk);
-	const corosync = (network.cluster?.rings ?? []).map(({addresses}) => addresses.map(portKey));
+	const corosync = corosyncLinks(network).map(({addresses}) => addresses.map(portKey));
 	const isOnlyNetwork = (end: PortRef): boolean =>
 		ports.get(end.device)?.length === 1 &&
 		corosync.length === 1 &&

@@ -8,34 +8,33 @@ import {lacksReporters} from '../../../model/network/queries/ceph-pool.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {workerNodes} from '../guests/_workers.ts';
+import {toDevices} from '../../../core/named-items.ts';
+import {setKeys} from '../_sections.ts';
 
 const COPIES = 3;
 
 /** Gives Ceph three copies on separate hosts or sites, of which a write needs two. Surviving the loss of one of two sites is left to `witness`. */
-export const cephRule: RepairKind = {
-	id: 'ceph-rule',
-	propose(design, {losses}) {
-		const {ceph} = design.network.workload;
-		const settings = proposeFewerReporters(design);
-		// There is no other rule to propose without Ceph, or in stretch mode, which has a `tiebreaker`.
-		if (ceph?.tiebreaker !== null || settings.length > 0) {
-			return settings;
-		}
-		const sites = uniq(ceph.osdHosts.map(({device}) => siteOf(design.spec, device)));
-		const losesSite = losses.some(({id}) => isOfKind(id, 'site'));
-		if (losesSite && sites.length === 2) {
-			return [];
-		}
-		if (ceph.osdHosts.length > 0 && ceph.osdHosts.length < COPIES) {
-			return proposeThirdHost(design, ceph);
-		}
-		return proposeThreeCopies(
-			ceph,
-			sites.length >= COPIES && (losesSite || ceph.failureDomain === 'site') ? 'site' : 'host',
-		);
-	},
+export const cephRule: RepairKind = (design, {losses}) => {
+	const {ceph} = design.network.workload;
+	const settings = proposeFewerReporters(design);
+	// There is no other rule to propose without Ceph, or in stretch mode, which has a `tiebreaker`.
+	if (ceph?.tiebreaker !== null || settings.length > 0) {
+		return settings;
+	}
+	const sites = uniq(ceph.osdHosts.map(({device}) => siteOf(design.spec, device)));
+	const losesSite = losses.some(({id}) => isOfKind(id, 'site'));
+	if (losesSite && sites.length === 2) {
+		return [];
+	}
+	if (ceph.osdHosts.length > 0 && ceph.osdHosts.length < COPIES) {
+		return proposeThirdHost(design, ceph);
+	}
+	return proposeThreeCopies(
+		ceph,
+		sites.length >= COPIES && (losesSite || ceph.failureDomain === 'site') ? 'site' : 'host',
+	);
 };
 
 /** Proposes that the hosts that are left get a lost one marked down, where they hold enough copies to write safely. */
@@ -55,14 +54,14 @@ function proposeFewerReporters({network}: DesignAsWritten): readonly Repair[] {
 		isUp => lacksReporters(ceph, isUp) && findCopyShortage(layout, isUp) === null,
 	)
 		? [
-				defineRepair({
+				{
 					id: 'ceph-rule:reporters',
 					title: `Set \`mon_osd_min_down_reporters: ${left}\`, so that the OSDs of a lost node are marked down.`,
 					...(left === 1 && {
 						weakens: 'A node with a faulty link can then get healthy OSDs marked down.',
 					}),
-					change: ({stack}) => Object.assign(stack.ceph ?? {}, {mon_osd_min_down_reporters: left}),
-				}),
+					change: ({stack}) => setKeys(stack.ceph, {mon_osd_min_down_reporters: left}),
+				},
 			]
 		: [];
 }
@@ -84,17 +83,17 @@ function proposeThreeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Repai
 	return isAlreadySo
 		? []
 		: [
-				defineRepair({
+				{
 					id: 'ceph-rule',
 					title,
 					...weakens,
 					change: draft => setRule(draft, size, domain),
-				}),
+				},
 			];
 }
 
 function setRule({stack: {ceph}}: DesignSpec, size: number, domain: 'host' | 'site'): void {
-	Object.assign(ceph ?? {}, {
+	setKeys(ceph, {
 		size,
 		min_size: 2,
 		failure_domain: domain === 'host' ? undefined : domain,
@@ -106,13 +105,12 @@ function proposeThirdHost(
 	{spec, network}: DesignAsWritten,
 	{osdHosts, publicNetwork, clusterNetwork}: Ceph,
 ): readonly Repair[] {
-	const hosts: readonly string[] = osdHosts.map(({device}) => device);
+	const hosts: readonly string[] = toDevices(osdHosts);
 	const missing = COPIES - hosts.length;
 	const withoutOsds =
 		clusterNetwork.length > 0
 			? []
-			: publicNetwork
-					.map(({device}) => device)
+			: toDevices(publicNetwork)
 					.filter(id => workerNodes(network).includes(id) && !hosts.includes(id))
 					.slice(0, missing);
 	const template = findNodeToCopy(spec, hosts);
@@ -130,8 +128,8 @@ function proposeThirdHost(
 		for (let added = 0; added < bought; added += 1) {
 			addServer(draft, template ?? '');
 		}
-		Object.assign(
-			draft.stack.ceph?.osds ?? {},
+		setKeys(
+			draft.stack.ceph?.osds,
 			Object.fromEntries(withoutOsds.map(host => [host, osdHosts[0]?.osds ?? 1])),
 		);
 		setRule(draft, COPIES, 'host');
@@ -143,5 +141,5 @@ function proposeThirdHost(
 		only === undefined
 			? ''
 			: ` Disks that you move there from ${formatNamesBriefly([only.device])} will do, if the data still fits.`;
-	return [defineRepair({id: 'ceph-rule:third-host', title: title + moving, change})];
+	return [{id: 'ceph-rule:third-host', title: title + moving, change}];
 }

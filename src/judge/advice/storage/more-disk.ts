@@ -11,13 +11,15 @@ import {
 	usableBytes,
 	usableWithoutOneOsd,
 } from '../../../model/workload/storage/_ceph-capacity.ts';
-import {oneOrMany} from '../../../core/text.ts';
 import {capacityWithOneNodeDown} from '../../checks/storage/capacity-with-one-node-down.ts';
 import {type RepairKind, type DesignAsWritten, isHome, type AnyRepair} from '../_change.ts';
 import {applyEditToDesign} from '../_edited.ts';
 import {type ProblemToRepair, NO_PROBLEM} from '../_problems.ts';
 import {formatTerabytes} from '../_purchase.ts';
-import {formatNamesBriefly, defineRepair, titleOf} from '../_repair.ts';
+import {eachOf, followedBy} from '../_repair.ts';
+import {statedDiskBytes} from '../../checks/_network.ts';
+import {toDevices, toNames} from '../../../core/named-items.ts';
+import {setKeys} from '../_sections.ts';
 
 const GIB = 2 ** 30;
 const TB = 1e12;
@@ -26,44 +28,36 @@ const ID_STEP_GIB = 500;
 const FILL_RATIO = 0.8;
 
 /** Raises the disk space of the servers or arrays that are too small for what the failed check needs. */
-export const moreDisk = {
-	id: 'more-disk',
-	propose({spec, network}, {cause}) {
-		const disks = new Map(
-			network.devices.flatMap(device => {
-				const bytes = device.kind === 'server' ? device.resources?.diskBytes : null;
-				return typeof bytes === 'number' ? [[device.id, bytes] as const] : [];
-			}),
-		);
-		const small = (NEEDS[cause] ?? sizeForCeph)(network, disks).flatMap(({server, ...size}) => {
-			const oldBytes = disks.get(server) ?? Infinity;
-			// The controllers of an array have one capacity.
-			const name = arrayWithController(spec, server) ?? server;
-			return oldBytes < size.bytes ? {...size, name, oldBytes} : [];
-		});
-		const sentences = [...groupBy(small, ({bytes}) => bytes)].map(([bytes, same]) => {
-			const names = uniq(same.map(({name}) => name));
-			const [old, ...otherSizes] = uniq(same.map(({oldBytes}) => formatTerabytes(oldBytes)));
-			const from = otherSizes.length === 0 ? `from ${old ?? ''} ` : '';
-			return `Raise the disk space ${from}to ${formatTerabytes(bytes)} on ${oneOrMany(names, '', 'each of ')}${formatNamesBriefly(names)}.`;
-		});
-		return small.length === 0
-			? []
-			: [
-					defineRepair({
-						id: `more-disk:${Math.max(...small.map(({idGiB}) => idGiB))}GiB`,
-						title: sentences.join(' '),
-						change(draft) {
-							for (const {name, bytes} of small) {
-								const size = `${bytes / TB}TB`;
-								Object.assign(draft.servers[name]?.resources ?? {}, {disk: size});
-								Object.assign(draft.arrays?.[name] ?? {}, {capacity: size});
-							}
-						},
-					}),
-				];
-	},
-} satisfies RepairKind;
+export const moreDisk: RepairKind = ({spec, network}, {cause}) => {
+	const disks = statedDiskBytes(network);
+	const small = (NEEDS[cause] ?? sizeForCeph)(network, disks).flatMap(({server, ...size}) => {
+		const oldBytes = disks.get(server) ?? Infinity;
+		// The controllers of an array have one capacity.
+		const name = arrayWithController(spec, server) ?? server;
+		return oldBytes < size.bytes ? {...size, name, oldBytes} : [];
+	});
+	const sentences = [...groupBy(small, ({bytes}) => bytes)].map(([bytes, same]) => {
+		const names = uniq(toNames(same));
+		const [old, ...otherSizes] = uniq(same.map(({oldBytes}) => formatTerabytes(oldBytes)));
+		const from = otherSizes.length === 0 ? `from ${old ?? ''} ` : '';
+		return `Raise the disk space ${from}to ${formatTerabytes(bytes)} on ${eachOf(names)}.`;
+	});
+	return small.length === 0
+		? []
+		: [
+				{
+					id: `more-disk:${Math.max(...small.map(({idGiB}) => idGiB))}GiB`,
+					title: sentences.join(' '),
+					change(draft) {
+						for (const {name, bytes} of small) {
+							const size = `${bytes / TB}TB`;
+							setKeys(draft.servers[name]?.resources, {disk: size});
+							setKeys(draft.arrays?.[name], {capacity: size});
+						}
+					},
+				},
+			];
+};
 
 /**
  * Adds the disks that a repair needs if it makes Ceph keep more copies. A home cluster is only warned of the risk, and a shortage that blocks
@@ -74,19 +68,8 @@ export function withRoomForCopies(design: DesignAsWritten, proposal: AnyRepair):
 		proposal.addsCopies === true && !isHome(design) ? applyEditToDesign(design, proposal) : null;
 	const room = changed && capacityWithOneNodeDown.judge({network: changed.network, runs: []});
 	const [disks] =
-		changed && room?.status === 'fail' && room.gate === false
-			? moreDisk.propose(changed, NO_PROBLEM)
-			: [];
-	return disks === undefined
-		? proposal
-		: {
-				...proposal,
-				title: (after, before) => `${titleOf(proposal, after, before)} ${disks.title}`,
-				change(draft) {
-					proposal.change(draft);
-					disks.change(draft);
-				},
-			};
+		changed && room?.status === 'fail' && room.gate === false ? moreDisk(changed, NO_PROBLEM) : [];
+	return disks === undefined ? proposal : followedBy(proposal, disks);
 }
 
 /** `idGiB` is the size in the repair's id, which programs may look for. */
@@ -127,9 +110,7 @@ function sizeForFullDisks(network: Network): readonly Need[] {
 /** Returns the disk size at which equal OSD hosts would hold all the data. Usable space is proportional to that size. */
 function sizeForCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): readonly Need[] {
 	const {ceph, services} = network.workload;
-	const servers = (ceph?.osdHosts ?? [])
-		.map(({device}) => device)
-		.filter(device => disks.has(device));
+	const servers = toDevices(ceph?.osdHosts ?? []).filter(device => disks.has(device));
 	const dataBytes = sum(
 		services.map(({storage, diskBytes}) => (storage === 'ceph' ? diskBytes : 0)),
 	);

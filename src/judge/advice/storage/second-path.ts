@@ -7,7 +7,7 @@ import {asName} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addDiskPath} from '../../../model/edit/arrays.ts';
 import {freeInterface} from '../../../model/edit/cables.ts';
-import {copyOf, entryOf} from '../../../model/edit/spec.ts';
+import {copyOf} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import {writtenDisks} from '../../../model/design/storage.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
@@ -31,35 +31,35 @@ import {multipathDisks, diskPortsByMachine, usesBonds} from './_disk-paths.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {replug, listOtherSwitches} from '../cabling/_other-switch.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {toDevices} from '../../../core/named-items.ts';
+import {findInterface, interfaceOf, listSettings, withoutPrefix} from '../_sections.ts';
 
 /** Every host and every controller gets a path through another switch: by a setting, by moving cables, or by a second network. */
-export const secondPath: RepairKind = withControllers({
-	id: 'second-path',
-	propose: (design, {losses}) =>
-		multipathDisks(design)
-			// `losses` are what the failure to be repaired costs. A failed check has none, and then every disk is considered.
-			.filter(disk => losses.length === 0 || losses.some(({store}) => store === disk.store))
-			.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))
-			.flatMap(disk => {
-				const ports = diskPortsByMachine(design.spec, disk);
-				const hasOneNetwork = disk.initiators.every(({device}) => ports.get(device)?.length === 1);
-				return hasOneNetwork
-					? [...overOtherNetwork(design, disk), ...overNewNetwork(design, disk)]
-					: [...proposeRecabling(design, disk), ...withSecondPorts(design, disk)];
-			}),
-});
+export const secondPath: RepairKind = withControllers((design, {losses}) =>
+	multipathDisks(design)
+		// `losses` are what the failure to be repaired costs. A failed check has none, and then every disk is considered.
+		.filter(disk => losses.length === 0 || losses.some(({store}) => store === disk.store))
+		.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))
+		.flatMap(disk => {
+			const ports = diskPortsByMachine(design.spec, disk);
+			const hasOneNetwork = disk.initiators.every(({device}) => ports.get(device)?.length === 1);
+			return hasOneNetwork
+				? [...overOtherNetwork(design, disk), ...overNewNetwork(design, disk)]
+				: [...proposeRecabling(design, disk), ...withSecondPorts(design, disk)];
+		}),
+);
 
 const isOverTunnel = (spec: DesignSpec, disk: SharedDisk): boolean =>
 	[...diskPortsByMachine(spec, disk).values()]
 		.flat()
-		.some(({device, port}) => spec.servers[device]?.interfaces[port] === undefined);
+		.some(({device, port}) => findInterface(spec, device, port) === undefined);
 
 const subnetAt = (network: Network, end: PortRef): string =>
 	portOf(network, end).addresses.map(subnetOf)[0] ?? '';
 
 const isHbaAt = ({spec}: DesignAsWritten, {device, port}: PortRef): boolean =>
-	spec.servers[device]?.interfaces[port]?.kind === 'hba';
+	findInterface(spec, device, port)?.kind === 'hba';
 
 function addPath(draft: DesignSpec, store: string, over: InterfaceChoice): void {
 	for (const {kind, name, disk} of writtenDisks(draft)) {
@@ -72,11 +72,11 @@ function addPath(draft: DesignSpec, store: string, over: InterfaceChoice): void 
 /** Proposes a second path over a subnet that hosts and controllers already share, and that the disk does not use yet. */
 function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
-	const hosts = disk.initiators.map(({device}) => device);
+	const hosts = toDevices(disk.initiators);
 	const [first] = disk.initiators;
 	const hasPortIn = (controller: string, subnet: string): boolean =>
-		Object.values(spec.servers[controller]?.interfaces ?? {}).some(
-			({address}) => address !== undefined && isInSubnet(address.replace(/\/.*/, ''), subnet),
+		listSettings(spec.servers[controller]?.interfaces).some(
+			({address}) => address !== undefined && isInSubnet(withoutPrefix(address), subnet),
 		);
 	return listWrittenNetworks(design, hosts)
 		.filter(({ends}) => ends[0]?.port !== first?.port && !hasLinkOn(network, ends))
@@ -84,13 +84,11 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly R
 			controllersOf(disk).every(id => end !== undefined && hasPortIn(id, subnetAt(network, end))),
 		)
 		.slice(0, 1)
-		.map(({name, over}) =>
-			defineRepair({
-				id: `second-path:${disk.store}:${name}`,
-				title: `Log ${serversText(network, hosts)} in to ${storeText(disk.store)} over ${networkText(network, over)} too, with multipath.`,
-				change: draft => addPath(draft, disk.store, over),
-			}),
-		);
+		.map(({name, over}) => ({
+			id: `second-path:${disk.store}:${name}`,
+			title: `Log ${serversText(network, hosts)} in to ${storeText(disk.store)} over ${networkText(network, over)} too, with multipath.`,
+			change: draft => addPath(draft, disk.store, over),
+		}));
 }
 
 /** Proposes a second path for a disk that is on one switch: one more port in each host and controller, cabled to another switch. */
@@ -102,7 +100,7 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Rep
 	if (old === undefined || others.length > 0 || targetLead === undefined) {
 		return [];
 	}
-	const {kind, mtu} = spec.servers[disk.target.device]?.interfaces[disk.target.port] ?? {};
+	const {kind, mtu} = findInterface(spec, disk.target.device, disk.target.port) ?? {};
 	const nicSettings = copyOf({kind: kind === 'hba' ? kind : undefined, mtu});
 	const [hostNic] = disk.initiators.flatMap(end => nicsBeneath(design.network, end));
 	return listOtherSwitches(design, {
@@ -128,11 +126,11 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Rep
 				}),
 			);
 		};
-		return defineRepair({
+		return {
 			id: `second-path:${disk.store}:${name}`,
 			title: `Give ${storeText(disk.store)} a second path through ${words}: one more port in ${serversText(design.network, [...ports.keys()])}, with multipath.`,
 			change,
-		});
+		};
 	});
 }
 
@@ -171,11 +169,11 @@ function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly R
 	if (miscabled.length > 0) {
 		const moves = miscabled.map(({lead, to}) => ({lead, target: switchText(design, to)}));
 		return [
-			defineRepair({
+			{
 				id: `second-path:${disk.store}:recable`,
 				title: movesText(network, moves),
 				change: draft => miscabled.forEach(({lead, to}) => replug(draft, lead, to)),
-			}),
+			},
 		];
 	}
 	const second = (byFabric[1] ?? []).map(({end}) => end);
@@ -191,15 +189,14 @@ function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly R
 	const ports = second.map(({device, port}) => ({server: device, nic: port}));
 	const mayExist = !second.some(end => isHbaAt(design, end));
 	return listOtherSwitches(design, {old, moved, mayExist, isForStorage: true}).map(
-		({name, words, add}) =>
-			defineRepair({
-				id: `second-path:${disk.store}:${name}`,
-				title: `Move ${portsText(network, ports)} from ${asName(old)} to ${words}.`,
-				change(draft) {
-					add(draft);
-					moved.forEach(lead => replug(draft, lead, name));
-				},
-			}),
+		({name, words, add}) => ({
+			id: `second-path:${disk.store}:${name}`,
+			title: `Move ${portsText(network, ports)} from ${asName(old)} to ${words}.`,
+			change(draft) {
+				add(draft);
+				moved.forEach(lead => replug(draft, lead, name));
+			},
+		}),
 	);
 }
 
@@ -224,7 +221,7 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Re
 	);
 	const change = (draft: DesignSpec): void => {
 		for (const {controller, end, lead} of missing) {
-			const hostInterface = entryOf(entryOf(spec.servers, end.device).interfaces, end.port);
+			const hostInterface = interfaceOf(spec, end.device, end.port);
 			addPortLike(draft, {
 				server: controller,
 				name: end.port,
@@ -237,10 +234,10 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Re
 	return missing.length === 0
 		? []
 		: [
-				defineRepair({
+				{
 					id: `second-path:${disk.store}:ports`,
 					title: `Give ${formatNamesBriefly(missing.map(({controller}) => controller))} a port on each of ${formatNamesBriefly(switchesBeneath(design, hostEnds))}.`,
 					change,
-				}),
+				},
 			];
 }

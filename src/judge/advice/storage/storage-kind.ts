@@ -26,39 +26,36 @@ import {
 import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {chooseReplicaGroups} from '../guests/_replica-groups.ts';
 import {COST_TIERS} from '../_purchase.ts';
 import {workerNodes} from '../guests/_workers.ts';
+import {isProxmox} from '../../checks/_vendor-rules.ts';
 
 /** Ceph needs at least three servers and a network of 10 Gbit/s (pve-docs, pveceph). */
 const CEPH_MIN = {nodes: 3, rateBps: 10e9} as const;
 
 /** Moves guests to ZFS replication or Ceph, from a store that no setting or spare part can make redundant. */
-export const storageKind: RepairKind = {
-	id: 'storage-kind',
-	propose(design, problem) {
-		const {network} = design;
-		const stores = sharedStores(network).filter(
-			store =>
-				guestsOn(network.workload, store.name).length > 0 && isUnfit(network, store, problem),
-		);
-		const isProxmox = network.cluster?.preset.startsWith('proxmox') === true;
-		const nodes = memberIds(network).length;
-		if (!isProxmox || nodes < 2 || stores.length === 0) {
-			return [];
-		}
-		const ceph = stores.some(({name}) => name === 'ceph') ? [] : toCeph(design, stores);
-		// With a fourth node to rebuild on, Ceph is preferred to replication, because it loses no writes.
-		const prefersCeph = ceph.length > 0 && nodes > CEPH_MIN.nodes;
-		return [
-			...ceph.map(proposal => ({...proposal, costTierMin: COST_TIERS.redesign})),
-			{
-				...toReplication(design, stores),
-				costTierMin: prefersCeph ? COST_TIERS.lastResort : COST_TIERS.redesign,
-			},
-		];
-	},
+export const storageKind: RepairKind = (design, problem) => {
+	const {network} = design;
+	const stores = sharedStores(network).filter(
+		store => guestsOn(network.workload, store.name).length > 0 && isUnfit(network, store, problem),
+	);
+
+	const nodes = memberIds(network).length;
+	if (!isProxmox(network) || nodes < 2 || stores.length === 0) {
+		return [];
+	}
+	const ceph = stores.some(({name}) => name === 'ceph') ? [] : toCeph(design, stores);
+	// With a fourth node to rebuild on, Ceph is preferred to replication, because it loses no writes.
+	const prefersCeph = ceph.length > 0 && nodes > CEPH_MIN.nodes;
+	return [
+		...ceph.map(proposal => ({...proposal, costTierMin: COST_TIERS.redesign})),
+		{
+			...toReplication(design, stores),
+			costTierMin: prefersCeph ? COST_TIERS.lastResort : COST_TIERS.redesign,
+		},
+	];
 };
 
 const LOAD_CAUSES: ReadonlySet<ProblemToRepair['cause']> = new Set([
@@ -139,7 +136,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repai
 		),
 	];
 	const hosts = new Set([...groups.values()].flat());
-	return defineRepair({
+	return {
 		id: 'storage-kind:replication',
 		title:
 			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
@@ -160,7 +157,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repai
 			}
 			stores.forEach(({name}) => dropStore(draft, name));
 		},
-	});
+	};
 }
 
 function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Repair[] {
@@ -178,14 +175,14 @@ function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Rep
 	}
 	if (network.workload.ceph !== null) {
 		const title = `Move the guests’ disks to Ceph, and remove ${namesOf(stores)}.`;
-		return [defineRepair({id, title, weakens: DATA_MOVES, change: move})];
+		return [{id, title, weakens: DATA_MOVES, change: move}];
 	}
 	const over = storagePort(design, stores);
 	if (over === undefined || slowestStorageBps(network) < CEPH_MIN.rateBps) {
 		return [];
 	}
 	return [
-		defineRepair({
+		{
 			id,
 			title: `Replace ${namesOf(stores)} with Ceph over ${interfaceNames(over)}, with ${ADDED_OSDS_PER_NODE} OSDs on each node.`,
 			weakens: `Ceph takes memory on every node, and three times the space of the data. ${DATA_MOVES}`,
@@ -193,6 +190,6 @@ function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Rep
 				move(draft);
 				addCeph(draft, nodes, over);
 			},
-		}),
+		},
 	];
 }

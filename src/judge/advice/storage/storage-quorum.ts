@@ -1,34 +1,31 @@
-import {applySetting} from '../../../model/edit/spec.ts';
 import type {DrbdResource} from '../../../model/network/workload.types.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {changeKey, formatNamesBriefly} from '../_repair.ts';
+import {setKeys} from '../_sections.ts';
 
 /** Sets the quorum or fencing of Gluster and DRBD, so that two partitions never both write, and a write does not need every copy. */
-export const storageQuorum: RepairKind = {
-	id: 'storage-quorum',
-	propose(design) {
-		const {gluster, drbd} = design.network.workload;
-		const volumes = gluster
-			.filter(({bricks, quorum}) => bricks.length > 2 && quorum.type !== 'auto')
-			.map(({name}) => name);
-		const auto = defineRepair({
-			id: 'storage-quorum:gluster',
-			title: `Set \`cluster.quorum-type auto\` on ${formatNamesBriefly(volumes)}.`,
-			change({stack}) {
-				for (const name of volumes) {
-					Object.assign(stack.gluster?.volumes[name]?.options ?? {}, {
-						'cluster.quorum-type': 'auto',
-						'cluster.quorum-count': undefined,
-					});
-				}
-			},
-		});
-		return [
-			...(volumes.length > 0 ? [auto] : []),
-			...drbd.flatMap(withStonith).slice(0, 1),
-			...drbd.flatMap(resource => withMajority(design, resource)).slice(0, 1),
-		];
-	},
+export const storageQuorum: RepairKind = design => {
+	const {gluster, drbd} = design.network.workload;
+	const volumes = gluster
+		.filter(({bricks, quorum}) => bricks.length > 2 && quorum.type !== 'auto')
+		.map(({name}) => name);
+	const auto: Repair = {
+		id: 'storage-quorum:gluster',
+		title: `Set \`cluster.quorum-type auto\` on ${formatNamesBriefly(volumes)}.`,
+		change({stack}) {
+			for (const name of volumes) {
+				setKeys(stack.gluster?.volumes[name]?.options, {
+					'cluster.quorum-type': 'auto',
+					'cluster.quorum-count': undefined,
+				});
+			}
+		},
+	};
+	return [
+		...(volumes.length > 0 ? [auto] : []),
+		...drbd.flatMap(withStonith).slice(0, 1),
+		...drbd.flatMap(resource => withMajority(design, resource)).slice(0, 1),
+	];
 };
 
 /** Proposes that DRBD uses Pacemaker's fencing, if the cluster has that (`hasStonith`). Two copies then need no third vote. */
@@ -36,12 +33,12 @@ function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly
 	const value = 'resource-and-stonith';
 	return hasStonith && fencing !== value
 		? [
-				defineRepair({
+				{
 					id: `storage-quorum:${store}:fencing`,
 					title: `Set \`fencing ${value}\` on the DRBD resource ${name}, with the handler crm-fence-peer.9.sh.`,
 					weakens: 'Writes pause until a lost peer is fenced.',
-					change: draft => applySetting(draft, {path: ['stack', 'drbd', name, 'fencing'], value}),
-				}),
+					change: changeKey(['stack', 'drbd', name, 'fencing'], value),
+				},
 			]
 		: [];
 }
@@ -55,11 +52,10 @@ function withMajority(
 	return needsWitness || spec.stack.drbd?.[name]?.quorum === 'majority'
 		? []
 		: [
-				defineRepair({
+				{
 					id: `storage-quorum:${store}`,
 					title: `Set \`quorum majority\` on the DRBD resource ${name}.`,
-					change: draft =>
-						applySetting(draft, {path: ['stack', 'drbd', name, 'quorum'], value: 'majority'}),
-				}),
+					change: changeKey(['stack', 'drbd', name, 'quorum'], 'majority'),
+				},
 			];
 }

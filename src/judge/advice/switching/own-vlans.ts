@@ -9,50 +9,49 @@ import {isInSubnet} from '../../../model/network/subnet.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {allowTag, findFreeVlans, isSwitch, type Lead, leadsBeneath} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {toNames} from '../../../core/named-items.ts';
+import {findInterface, listEntries, withoutPrefix} from '../_sections.ts';
 
 /** Subnets that share a broadcast domain get a VLAN each, on the switch ports of their NICs. */
-export const ownVlans: RepairKind = {
-	id: 'own-vlans',
-	propose(design) {
-		const {spec, network} = design;
-		const segments = uniq(sharedSegments(network).map(({segment}) => segment));
-		const moves = segments.flatMap(segment => subnetsToMove(design, segment));
-		const cables = moves.flatMap(({leads}) => leads.map(({name}) => name));
-		const isManaged = ({far}: Lead): boolean =>
-			isSwitch(spec, far) && spec.switches?.[far]?.kind !== 'unmanaged';
-		if (
-			moves.length === 0 ||
-			uniq(cables).length < cables.length ||
-			!moves.every(({leads}) => leads.length > 0 && leads.every(isManaged))
-		) {
-			return [];
+export const ownVlans: RepairKind = design => {
+	const {spec, network} = design;
+	const segments = uniq(sharedSegments(network).map(({segment}) => segment));
+	const moves = segments.flatMap(segment => subnetsToMove(design, segment));
+	const cables = moves.flatMap(({leads}) => toNames(leads));
+	const isManaged = ({far}: Lead): boolean =>
+		isSwitch(spec, far) && spec.switches?.[far]?.kind !== 'unmanaged';
+	if (
+		moves.length === 0 ||
+		uniq(cables).length < cables.length ||
+		!moves.every(({leads}) => leads.length > 0 && leads.every(isManaged))
+	) {
+		return [];
+	}
+	const vlans = findFreeVlans(network, moves.length);
+	const words = moves.map(({subnet}, index) => `${subnet} into VLAN ${vlans[index] ?? ''}`);
+	const vlanOf = (address: string): number | undefined =>
+		vlans[moves.findIndex(({subnet}) => isInSubnet(withoutPrefix(address), subnet))];
+	const furtherAddresses = segments
+		.flatMap(({ports}) => ports)
+		.flatMap(port => secondAddresses(design, port, vlanOf));
+	const tags = furtherAddresses.map(
+		({device, port, address, tag}) =>
+			` Move ${address} of ${device} to the tagged VLAN ${tag} on its ${port}.`,
+	);
+	const change = (draft: DesignSpec): void => {
+		for (const [index, {leads}] of moves.entries()) {
+			moveInto(draft, leads, vlans[index] ?? DEFAULT_VLAN);
 		}
-		const vlans = findFreeVlans(network, moves.length);
-		const words = moves.map(({subnet}, index) => `${subnet} into VLAN ${vlans[index] ?? ''}`);
-		const vlanOf = (address: string): number | undefined =>
-			vlans[moves.findIndex(({subnet}) => isInSubnet(address.replace(/\/.*/, ''), subnet))];
-		const furtherAddresses = segments
-			.flatMap(({ports}) => ports)
-			.flatMap(port => secondAddresses(design, port, vlanOf));
-		const tags = furtherAddresses.map(
-			({device, port, address, tag}) =>
-				` Move ${address} of ${device} to the tagged VLAN ${tag} on its ${port}.`,
-		);
-		const change = (draft: DesignSpec): void => {
-			for (const [index, {leads}] of moves.entries()) {
-				moveInto(draft, leads, vlans[index] ?? DEFAULT_VLAN);
-			}
-			furtherAddresses.forEach(second => moveToTag(draft, second));
-		};
-		return [
-			defineRepair({
-				id: 'own-vlans',
-				title: `On the switches, put ${formatNamesBriefly(words)}.${tags.join('')}`,
-				change,
-			}),
-		];
-	},
+		furtherAddresses.forEach(second => moveToTag(draft, second));
+	};
+	return [
+		{
+			id: 'own-vlans',
+			title: `On the switches, put ${formatNamesBriefly(words)}.${tags.join('')}`,
+			change,
+		},
+	];
 };
 
 /** Returns all subnets of a segment except the one that stays, which has a gateway or Proxmox VE's default bridge, or else the most servers. */
@@ -87,13 +86,13 @@ function secondAddresses(
 	vlanOf: (address: string) => number | undefined,
 ): readonly SecondAddress[] {
 	const {address: first = '', moreAddresses = []} =
-		design.spec.servers[end.device]?.interfaces[end.port] ?? {};
+		findInterface(design.spec, end.device, end.port) ?? {};
 	return moreAddresses
 		.filter(address => vlanOf(address) !== vlanOf(first))
 		.map(address => {
 			const leads = leadsBeneath(design, end);
 			const tag = vlanOf(address) ?? leads[0]?.cable.vlans?.untagged ?? DEFAULT_VLAN;
-			return {...end, address, tag, cables: leads.map(({name}) => name)};
+			return {...end, address, tag, cables: toNames(leads)};
 		});
 }
 
@@ -118,7 +117,7 @@ function moveInto(draft: DesignSpec, leads: readonly Lead[], vlan: number): void
 	const hasTags = Object.values(draft.servers).some(({interfaces}) =>
 		Object.values(interfaces).some(({kind, vlans}) => kind === 'vlan' || vlans !== undefined),
 	);
-	for (const [name, cable] of Object.entries(draft.cables ?? {})) {
+	for (const [name, cable] of listEntries(draft.cables)) {
 		const {ends, vlans} = cable;
 		if (leads.some(lead => lead.name === name)) {
 			cable.vlans = {...(vlans ?? (hasTags && {tagged: 'all'})), untagged: vlan};

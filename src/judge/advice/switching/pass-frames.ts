@@ -5,22 +5,20 @@ import type {PortRef} from '../../../model/network/network.types.ts';
 import {isSwitch, leadsBeneath} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {portsText} from '../_names.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {listEntries, setKeys} from '../_sections.ts';
 
 /** Corrects settings that drop frames which the cluster needs: a VLAN that is missing from a port, or a filter or limit on multicast. */
-export const passFrames: RepairKind = {
-	id: 'pass-frames',
-	propose: (design, {cause}) => [
-		...missingVlans(design),
-		...(cause === 'address-held-once' || cause === 'address-vs-tunnel' ? unicastVrrp(design) : []),
-		...(cause === 'address-held-once' || design.network.cluster?.transport === 'udp'
-			? multicast(design)
-			: []),
-	],
-};
+export const passFrames: RepairKind = (design, {cause}) => [
+	...missingVlans(design),
+	...(cause === 'address-held-once' || cause === 'address-vs-tunnel' ? unicastVrrp(design) : []),
+	...(cause === 'address-held-once' || design.network.cluster?.transport === 'udp'
+		? multicast(design)
+		: []),
+];
 
 function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
-	const trunks = Object.entries(spec.cables ?? {}).filter(([, {ends}]) =>
+	const trunks = listEntries(spec.cables).filter(([, {ends}]) =>
 		ends.every(end => isSwitch(spec, end)),
 	);
 	const lacksTag = ({vlans}: CableSpec, tag: number): boolean =>
@@ -61,17 +59,17 @@ function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
 		...(switches.length === 0 ? [] : [`between ${formatNamesBriefly(switches)}`]),
 	];
 	const title = `Allow VLAN ${formatNamesBriefly(missing.map(({tag}) => String(tag)))} ${places.join(', and ')}.`;
-	return missing.length === 0 ? [] : [defineRepair({id: 'pass-frames:vlans', title, change})];
+	return missing.length === 0 ? [] : [{id: 'pass-frames:vlans', title, change}];
 }
 
 function multicast({spec}: DesignAsWritten): readonly Repair[] {
-	const switches = Object.entries(spec.switches ?? {})
+	const switches = listEntries(spec.switches)
 		.filter(
 			([, settings]) =>
 				settings.multicast === false || settings.stormControl?.multicast !== undefined,
 		)
 		.map(([name]) => name);
-	const cables = Object.entries(spec.cables ?? {})
+	const cables = listEntries(spec.cables)
 		.filter(([, cable]) => cable.multicast === false)
 		.map(([name]) => name);
 	const change = (draft: DesignSpec): void => {
@@ -84,15 +82,15 @@ function multicast({spec}: DesignAsWritten): readonly Repair[] {
 	const title = `Let ${formatNamesBriefly([...switches, ...cables])} forward multicast without a limit.`;
 	return switches.length + cables.length === 0
 		? []
-		: [defineRepair({id: 'pass-frames:multicast', title, change})];
+		: [{id: 'pass-frames:multicast', title, change}];
 }
 
 function unicastVrrp({spec}: DesignAsWritten): readonly Repair[] {
-	const names = Object.entries(spec.addresses ?? {})
+	const names = listEntries(spec.addresses)
 		.filter(([, {kind, unicast}]) => kind === 'keepalived' && unicast !== true)
 		.map(([name]) => name);
 	const change = (draft: DesignSpec): void =>
-		names.forEach(name => Object.assign(draft.addresses?.[name] ?? {}, {unicast: true}));
+		names.forEach(name => setKeys(draft.addresses?.[name], {unicast: true}));
 	const title = `Let keepalived advertise ${formatNamesBriefly(names)} by unicast (\`unicast_peer\`).`;
-	return names.length === 0 ? [] : [defineRepair({id: 'pass-frames:unicast', title, change})];
+	return names.length === 0 ? [] : [{id: 'pass-frames:unicast', title, change}];
 }

@@ -1,6 +1,5 @@
 import {uniq} from 'es-toolkit/array';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf, portOf} from '../../../model/network/queries/lookup.ts';
@@ -11,33 +10,30 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed} from '../cabling/_lines.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {portsText} from '../_names.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {changeKey, formatNamesBriefly} from '../_repair.ts';
+import {toIds} from '../../../core/named-items.ts';
+import {findInterface, setKeys} from '../_sections.ts';
 
 /** Repairs storage paths that drop large packets, by raising the path's MTU or lowering the senders'. */
-export const pathMtuRepair: RepairKind = withControllers({
-	id: 'path-mtu',
-	propose(design) {
-		const narrowPaths = findNarrowPaths(design.network);
-		return [
-			...withoutJumboFrames(design),
-			...(narrowPaths.length === 0
-				? []
-				: [...raise(design, narrowPaths), lower(design, narrowPaths)]),
-		];
-	},
+export const pathMtuRepair: RepairKind = withControllers(design => {
+	const narrowPaths = findNarrowPaths(design.network);
+	return [
+		...withoutJumboFrames(design),
+		...(narrowPaths.length === 0
+			? []
+			: [...raise(design, narrowPaths), lower(design, narrowPaths)]),
+	];
 });
 
 /** Lowers the MTU of each tunnel whose software carries less. */
 const withoutJumboFrames = ({network}: DesignAsWritten): readonly Repair[] =>
 	network.overlays
 		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
-		.map(({id}) =>
-			defineRepair({
-				id: `path-mtu:tunnel:${id}`,
-				title: `Lower the MTU of ${id} to 1500.`,
-				change: draft => applySetting(draft, {path: ['overlays', id, 'mtu'], value: 1500}),
-			}),
-		);
+		.map(({id}) => ({
+			id: `path-mtu:tunnel:${id}`,
+			title: `Lower the MTU of ${id} to 1500.`,
+			change: changeKey(['overlays', id, 'mtu'], 1500),
+		}));
 
 type NarrowPaths = ReturnType<typeof findNarrowPaths>;
 
@@ -61,7 +57,7 @@ function raise({spec, network}: DesignAsWritten, narrowPaths: NarrowPaths): read
 	const switches = uniq(crossed.flatMap(({a, b}) => [a.device, b.device])).filter(
 		name => isSwitch(spec, name) && (spec.switches?.[name]?.mtu ?? 1500) < mtu,
 	);
-	const cables = crossed.map(({id}) => id).filter(id => (lineNamed(spec, id).mtu ?? mtu) < mtu);
+	const cables = toIds(crossed).filter(id => (lineNamed(spec, id).mtu ?? mtu) < mtu);
 	const isOwnersHardware =
 		crossed.every(({kind}) => kind === 'cable') &&
 		narrowPaths.every(({path}) => path.steps.every(({kind}) => kind === 'cable'));
@@ -73,7 +69,7 @@ function raise({spec, network}: DesignAsWritten, narrowPaths: NarrowPaths): read
 	};
 	const title = `Raise the MTU of ${formatNamesBriefly([...switches, ...cables])} to ${mtu}.`;
 	return isOwnersHardware && switches.length + cables.length > 0
-		? [defineRepair({id: 'path-mtu:raise', title, change})]
+		? [{id: 'path-mtu:raise', title, change}]
 		: [];
 }
 
@@ -83,7 +79,7 @@ function lower({network}: DesignAsWritten, narrowPaths: NarrowPaths): Repair {
 	const all = storagePaths(network).filter(({title}) => titles.has(title));
 	const ends: readonly PortRef[] = uniq(all.flatMap(({from, to}) => [from, to]));
 	const ports = ends.map(({device, port}) => ({server: device, nic: port}));
-	return defineRepair({
+	return {
 		id: 'path-mtu:lower',
 		title: `Lower the MTU of ${portsText(network, ports)} to ${mtu}.`,
 		weakens: 'Smaller packets take more processor time for the same throughput.',
@@ -94,10 +90,10 @@ function lower({network}: DesignAsWritten, narrowPaths: NarrowPaths): Repair {
 				const lowered = over?.kind === 'bond' ? [end, ...nicsBeneath(network, end)] : [end];
 				const parts =
 					overlay === null
-						? lowered.map(({device, port}) => draft.servers[device]?.interfaces[port])
+						? lowered.map(({device, port}) => findInterface(draft, device, port))
 						: [draft.overlays?.[overlay]];
-				parts.forEach(part => Object.assign(part ?? {}, {mtu}));
+				parts.forEach(part => setKeys(part, {mtu}));
 			}
 		},
-	});
+	};
 }

@@ -10,10 +10,11 @@ import {
 } from '../../../model/workload/traffic/round-trips.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
 
 /** Returns the round trip under load on the link in use, or else on the first loaded link that corosync may fall back to. */
 export function loadedTrip(network: Network): LoadedRoundTrip | null {
-	const trips = linksByPriority(network.cluster?.rings ?? []).flatMap(
+	const trips = linksByPriority(corosyncLinks(network)).flatMap(
 		ring => healthyRoundTrips(network).get(ring) ?? [],
 	);
 	return roundTripInUse(network) ?? trips[0] ?? null;
@@ -23,7 +24,7 @@ export function loadedTrip(network: Network): LoadedRoundTrip | null {
 export function hasLinkOn(
 	network: Network,
 	ends: readonly PortRef[],
-	links = network.cluster?.rings ?? [],
+	links = corosyncLinks(network),
 ): boolean {
 	return links.some(({addresses}) => {
 		const onNodes = ends.flatMap(({device, port}) =>

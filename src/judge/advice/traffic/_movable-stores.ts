@@ -4,6 +4,8 @@ import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {carriesStorage} from './_loaded-link.ts';
 import type {ProblemToRepair} from '../_problems.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
+import {listKeys, listSettings} from '../_sections.ts';
 
 type StoreName = 'ceph' | 'gluster';
 
@@ -16,7 +18,7 @@ export type MovableStores = {
 /** Returns the stores that share a network or all NICs with corosync, or else those that cross a public network. */
 export function storesToMove(design: DesignAsWritten, {cause}: ProblemToRepair): MovableStores {
 	const {spec, network} = design;
-	const rings = network.cluster?.rings ?? [];
+	const rings = corosyncLinks(network);
 	const sharesEveryLink =
 		rings.length > 0 && rings.every(({addresses}) => carriesStorage(network, addresses));
 	const stores = (['ceph', 'gluster'] as const).filter(store => {
@@ -39,13 +41,10 @@ function storageServers(
 	const {ceph, gluster} = spec.stack;
 	const named = new Set([
 		...(stores.includes('ceph')
-			? [...(ceph?.monitors ?? []), ...Object.keys(ceph?.osds ?? {}), ...cephClients]
+			? [...(ceph?.monitors ?? []), ...listKeys(ceph?.osds), ...cephClients]
 			: []),
 		...(stores.includes('gluster')
-			? Object.values(gluster?.volumes ?? {}).flatMap(({bricks, clients = []}) => [
-					...bricks,
-					...clients,
-				])
+			? listSettings(gluster?.volumes).flatMap(({bricks, clients = []}) => [...bricks, ...clients])
 			: []),
 	]);
 	return Object.keys(spec.servers).filter(server => named.has(server));

@@ -1,10 +1,9 @@
 /** Moves migration, replication or backup to another network, by a setting that the design's release has. */
-import {applySetting} from '../../../model/edit/spec.ts';
 import {type InterfaceChoice, interfaceNames} from '../../../model/network/interface-choice.ts';
 import {hasReplicationNetwork} from '../../../model/network/queries/release.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {defineRepair} from '../_repair.ts';
+import {changeKey} from '../_repair.ts';
 
 type Move = {
 	readonly id: string;
@@ -19,9 +18,9 @@ export function proposeTrafficMove({network}: DesignAsWritten, {id, kind, over}:
 		kind === 'backup'
 			? `the backup server’s address on ${interfaceNames(over)}`
 			: networkText(network, over);
-	return defineRepair({
+	return {
 		id,
 		title: `Move ${setting} to ${target}.${followsMigration ? ' Before Proxmox VE 9, replication follows it.' : ''}`,
-		change: draft => applySetting(draft, {path: ['traffic', setting, 'over'], value: over}),
-	});
+		change: changeKey(['traffic', setting, 'over'], over),
+	};
 }

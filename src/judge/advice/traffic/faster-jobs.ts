@@ -1,5 +1,4 @@
 import {uniq} from 'es-toolkit/array';
-import {applySetting} from '../../../model/edit/spec.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {proxmoxVersion} from '../../../model/network/queries/release.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
@@ -14,7 +13,7 @@ import {
 	type Repair,
 } from '../_change.ts';
 import {proposeTrafficMove} from './_move-traffic.ts';
-import {defineRepair} from '../_repair.ts';
+import {changeKey} from '../_repair.ts';
 import {proposeFasterCables} from '../cabling/_upgrade.ts';
 
 type Kind = 'backup' | 'replication';
@@ -24,38 +23,34 @@ const SPEEDS_GBIT = [1, 2.5, 10, 25, 100];
 const MARGIN = 1.25;
 
 /** Speeds up a backup or replication that takes longer than its interval, with a higher limit, another network or faster cables. */
-export const fasterJobs: RepairKind = {
-	id: 'faster-jobs',
-	propose: design =>
-		listLongestJobs(design.network).flatMap(({kind, bottleneck, repeat}) => {
-			if (
-				(kind !== 'backup' && kind !== 'replication') ||
-				!repeat ||
-				repeat.durationMs <= repeat.everyMs
-			) {
-				return [];
-			}
-			const factor = (MARGIN * repeat.durationMs) / repeat.everyMs;
-			// Without a bottleneck, the job's own limit is what slows it.
-			if (bottleneck === null) {
-				return [higherLimit(design, kind, factor)];
-			}
-			const neededBps = factor * (bottleneck.rateBps ?? Infinity);
-			return [...otherNetworks(design, kind), ...fasterCables(design, kind, neededBps)];
-		}),
-};
+export const fasterJobs: RepairKind = design =>
+	listLongestJobs(design.network).flatMap(({kind, bottleneck, repeat}) => {
+		if (
+			(kind !== 'backup' && kind !== 'replication') ||
+			!repeat ||
+			repeat.durationMs <= repeat.everyMs
+		) {
+			return [];
+		}
+		const factor = (MARGIN * repeat.durationMs) / repeat.everyMs;
+		// Without a bottleneck, the job's own limit is what slows it.
+		if (bottleneck === null) {
+			return [higherLimit(design, kind, factor)];
+		}
+		const neededBps = factor * (bottleneck.rateBps ?? Infinity);
+		return [...otherNetworks(design, kind), ...fasterCables(design, kind, neededBps)];
+	});
 
 function higherLimit({network}: DesignAsWritten, kind: Kind, factor: number): Repair {
 	const megabits = Number(((factor * (network.traffic[kind]?.limitBps ?? 0)) / 1e6).toPrecision(2));
 	const inBits = `${megabits} Mbit/s`;
 	const limit =
 		proxmoxVersion(network) === 0 ? inBits : `${formatRateLimit(kind, megabits * 1e6)} (${inBits})`;
-	return defineRepair({
+	return {
 		id: `faster-jobs:${kind}:limit`,
 		title: `Raise the limit of ${LIMIT_FIELDS[kind].what} to ${limit}.`,
-		change: draft =>
-			applySetting(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`}),
-	});
+		change: changeKey(['traffic', kind, 'limit'], `${megabits}Mbit`),
+	};
 }
 
 function otherNetworks(design: DesignAsWritten, kind: Kind): readonly Repair[] {

@@ -9,7 +9,6 @@ import {
 } from '../../../model/network/interface-choice.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {pathFigures, type PathFigures} from '../../../model/network/queries/figures.ts';
-import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {readableAt} from '../../../model/network/queries/readable.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
@@ -28,9 +27,10 @@ import {
 import {rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {COST_TIERS} from '../_purchase.ts';
-import {defineRepair} from '../_repair.ts';
 import {nicsBeneath} from '../cabling/_cabling.ts';
 import {hasLinkOn, isPreferredLink} from './_loaded-link.ts';
+import {firstAddressAt, pathToPort} from '../../checks/_network.ts';
+import {toDevices} from '../../../core/named-items.ts';
 
 /** Moves Ceph's public network, if it is slow, to the fastest network that its servers have. Every read and write of a guest crosses it. */
 function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
@@ -61,7 +61,7 @@ function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
 	}
 	const {over} = fastest;
 	return [
-		defineRepair({
+		{
 			id: 'storage-elsewhere:ceph',
 			title:
 				`Move Ceph’s public network, which carries all disk traffic, to the faster ${asName(interfaceNames(over))}. ` +
@@ -72,7 +72,7 @@ function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
 					applySetting(draft, {path: ['stack', 'ceph', 'cluster_network'], value: undefined});
 				}
 			},
-		}),
+		},
 	];
 }
 
@@ -83,10 +83,9 @@ function rateOver(
 	over: InterfaceChoice,
 ): number {
 	const rates = others.map(({device}) => {
-		const port = lookupOf(network).ports.get(`${device}.${portOn(over, device) ?? ''}`);
-		const address = port?.addresses[0]?.address;
-		const path =
-			first && address !== undefined ? pathTo(network, {from: first.device, address}) : null;
+		const path = first
+			? pathToPort(network, first.device, {device, port: portOn(over, device) ?? ''})
+			: null;
 		if (path === null || readableAt(network, path).length > 0) {
 			return 0;
 		}
@@ -100,43 +99,38 @@ function rateOver(
 const LOCAL_DELAY_MS = 1;
 
 /** Moves storage to a private network that its servers already have and that is no slower. If the problem is a failure, that network has to be bonded. */
-export const storageElsewhere: RepairKind = {
-	id: 'storage-elsewhere',
-	propose(design, problem) {
-		const {network} = design;
-		const isOfLoad = problem.cause === 'ring-under-load' || problem.cause === 'ring-and-storage';
-		const faster =
-			isOfLoad || problem.cause === 'storage-rate' ? proposeFasterCephNetwork(design) : [];
-		if (isOfLoad || faster.length > 0) {
-			return faster;
-		}
-		const stores = sharedStores(network).filter(
-			({name, networks}) =>
-				networks.length === 1 &&
-				(problem.losses.length === 0 || problem.losses.some(({store}) => store === name)),
-		);
-		return stores.flatMap(({name, networks: [ends = []]}) =>
-			listWrittenNetworks(design, uniq(ends.map(({device}) => device)))
-				.filter(other => !isPreferredLink(network, other.ends))
-				.filter(({over}) => ends.every(({device, port}) => port !== portOn(over, device)))
-				.filter(({over}) => isBetter(network, {ends, over}, problem))
-				.filter(
-					other =>
-						problem.losses.length === 0 ||
-						other.ends.every(end => nicsBeneath(network, end).length > 1),
-				)
-				.slice(0, 1)
-				.map(other =>
-					defineRepair({
-						id: `storage-elsewhere:${name}`,
-						title: `Move ${storeText(name)} to ${networkText(network, other.over)}.`,
-						weakens: describeSharing(network, other),
-						...(hasLinkOn(network, other.ends) && {costTierMin: COST_TIERS.lastResort}),
-						change: draft => rewriteStorageOvers(draft, () => other.over, name),
-					}),
-				),
-		);
-	},
+export const storageElsewhere: RepairKind = (design, problem) => {
+	const {network} = design;
+	const isOfLoad = problem.cause === 'ring-under-load' || problem.cause === 'ring-and-storage';
+	const faster =
+		isOfLoad || problem.cause === 'storage-rate' ? proposeFasterCephNetwork(design) : [];
+	if (isOfLoad || faster.length > 0) {
+		return faster;
+	}
+	const stores = sharedStores(network).filter(
+		({name, networks}) =>
+			networks.length === 1 &&
+			(problem.losses.length === 0 || problem.losses.some(({store}) => store === name)),
+	);
+	return stores.flatMap(({name, networks: [ends = []]}) =>
+		listWrittenNetworks(design, uniq(toDevices(ends)))
+			.filter(other => !isPreferredLink(network, other.ends))
+			.filter(({over}) => ends.every(({device, port}) => port !== portOn(over, device)))
+			.filter(({over}) => isBetter(network, {ends, over}, problem))
+			.filter(
+				other =>
+					problem.losses.length === 0 ||
+					other.ends.every(end => nicsBeneath(network, end).length > 1),
+			)
+			.slice(0, 1)
+			.map(other => ({
+				id: `storage-elsewhere:${name}`,
+				title: `Move ${storeText(name)} to ${networkText(network, other.over)}.`,
+				weakens: describeSharing(network, other),
+				...(hasLinkOn(network, other.ends) && {costTierMin: COST_TIERS.lastResort}),
+				change: draft => rewriteStorageOvers(draft, () => other.over, name),
+			})),
+	);
 };
 
 /** Returns `null` for a network that nothing uses. */
@@ -162,9 +156,7 @@ function isBetter(
 			.filter(({device}) => device !== first?.device)
 			.every(other => {
 				const from = first?.device ?? other.device;
-				const address =
-					lookupOf(network).ports.get(`${other.device}.${portOn(over, other.device) ?? ''}`)
-						?.addresses[0]?.address ?? '';
+				const address = firstAddressAt(network, {...other, port: portOn(over, other.device) ?? ''});
 				const [path, before] = [
 					pathTo(network, {from, address}, removal),
 					pathTo(network, {from, address: other.address}),

@@ -7,26 +7,23 @@ import {isRented} from '../../../model/network/queries/rented.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import type {DesignAsWritten, RepairKind} from '../_change.ts';
 import {type MovableStores, storesToMove} from './_movable-stores.ts';
+import {setKeys} from '../_sections.ts';
 
 /** Gives storage its own switch, so that its traffic no longer delays corosync's token. Rented servers get a private network instead. */
-export const storageNetwork: RepairKind = {
-	id: 'storage-network',
-	propose(design, problem) {
-		const moved = storesToMove(design, problem);
-		const {stores, servers} = moved;
-		if (servers.length === 0 || isRented(design.network, servers)) {
-			return [];
-		}
-		const rate = rateFor(design, moved);
-		return [
-			{
-				id: 'storage-network',
-				title: `Give ${stores.map(storeText).join(' and ')} a network of its own, with a NIC in each of ${servers.length} servers.`,
-				weakens: null,
-				change: draft => addStorageNetwork(draft, moved, rate),
-			},
-		];
-	},
+export const storageNetwork: RepairKind = (design, problem) => {
+	const moved = storesToMove(design, problem);
+	const {stores, servers} = moved;
+	if (servers.length === 0 || isRented(design.network, servers)) {
+		return [];
+	}
+	const rate = rateFor(design, moved);
+	return [
+		{
+			id: 'storage-network',
+			title: `Give ${stores.map(storeText).join(' and ')} a network of its own, with a NIC in each of ${servers.length} servers.`,
+			change: draft => addStorageNetwork(draft, moved, rate),
+		},
+	];
 };
 
 /** The storage keeps the speed that most of its ports have. */
@@ -51,5 +48,5 @@ function addStorageNetwork(
 	const [site] = servers.map(server => draft.servers[server]?.site);
 	(draft.switches ??= {})[name] = {site, title: 'Storage, separate from corosync'};
 	const over = addNetwork(draft, {servers, nic: 'store', to: () => name, settings: {rate}});
-	stores.forEach(store => Object.assign(draft.stack[store] ?? {}, {over}));
+	stores.forEach(store => setKeys(draft.stack[store], {over}));
 }

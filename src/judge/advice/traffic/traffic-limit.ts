@@ -13,37 +13,33 @@ import {applySetting} from '../../../model/edit/spec.ts';
 import type {RepairKind} from '../_change.ts';
 import {crossesSlowMedium} from '../../checks/latency/_slow-medium.ts';
 import {kindsIn, loadedTrip} from './_loaded-link.ts';
-import {defineRepair} from '../_repair.ts';
 import {COST_TIERS} from '../_purchase.ts';
 
 /**
  * Limits the bandwidth of bulk traffic. That lets a queue drain between bursts, but makes no burst smaller than the queue. Limits add up, so
  * each kind of traffic gets a share.
  */
-export const trafficLimit: RepairKind = {
-	id: 'traffic-limit',
-	propose({network}) {
-		const causes = kindsIn(loadedTrip(network));
-		if (!intersects(LIMITABLE, causes) || crossesSlowMedium(network)) {
-			return [];
-		}
-		const limits = fittingLimits(network);
-		return limits.length === 0
-			? []
-			: [
-					defineRepair({
-						id: 'traffic-limit',
-						title: titleOf(network, limits),
-						weakens: 'That traffic then takes longer.',
-						...(limits.some(({kind}) => kind === 'guests') && {costTierMin: COST_TIERS.lastResort}),
-						change: draft => {
-							for (const {kind, megabits} of limits) {
-								applySetting(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`});
-							}
-						},
-					}),
-				];
-	},
+export const trafficLimit: RepairKind = ({network}) => {
+	const causes = kindsIn(loadedTrip(network));
+	if (!intersects(LIMITABLE, causes) || crossesSlowMedium(network)) {
+		return [];
+	}
+	const limits = fittingLimits(network);
+	return limits.length === 0
+		? []
+		: [
+				{
+					id: 'traffic-limit',
+					title: titleOf(network, limits),
+					weakens: 'That traffic then takes longer.',
+					...(limits.some(({kind}) => kind === 'guests') && {costTierMin: COST_TIERS.lastResort}),
+					change: draft => {
+						for (const {kind, megabits} of limits) {
+							applySetting(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`});
+						}
+					},
+				},
+			];
 };
 
 /** Gives the limits in Mbit/s, as the design has them. On Proxmox VE (the version is 0 elsewhere), it also gives them in the bytes that its fields take. */

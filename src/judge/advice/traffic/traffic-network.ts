@@ -3,8 +3,7 @@ import {minOf} from '../../../core/lists.ts';
 import type {InterfaceChoice} from '../../../model/network/interface-choice.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {overlaysOn, pathFigures} from '../../../model/network/queries/figures.ts';
-import {cableOf, portKey, portOf, memberIds} from '../../../model/network/queries/lookup.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
+import {cableOf, memberIds, portKey} from '../../../model/network/queries/lookup.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
 import {queuesOf} from '../../../model/network/queries/shared-queues.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -13,23 +12,22 @@ import {type RepairKind, listWrittenNetworks, type DesignAsWritten} from '../_ch
 import {kindsIn, loadedTrip} from './_loaded-link.ts';
 import {proposeTrafficMove} from './_move-traffic.ts';
 import {cablesOfLinks, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
+import {corosyncLinks, endsOfLinks, pathToPort} from '../../checks/_network.ts';
+import {difference} from 'es-toolkit/array';
 
 /** Moves migration, replication or backup traffic to another network that its servers already have. */
-export const trafficNetwork: RepairKind = {
-	id: 'traffic-network',
-	propose(design) {
-		const trip = loadedTrip(design.network);
-		const full = trip?.queues ?? [];
-		return kindsIn(trip).flatMap(kind => {
-			if (kind !== 'migration' && kind !== 'replication' && kind !== 'backup') {
-				return [];
-			}
-			const over = findFreePort(design, {full, isBackup: kind === 'backup'});
-			return over === undefined
-				? []
-				: proposeTrafficMove(design, {id: `traffic-network:${kind}`, kind, over});
-		});
-	},
+export const trafficNetwork: RepairKind = design => {
+	const trip = loadedTrip(design.network);
+	const full = trip?.queues ?? [];
+	return kindsIn(trip).flatMap(kind => {
+		if (kind !== 'migration' && kind !== 'replication' && kind !== 'backup') {
+			return [];
+		}
+		const over = findFreePort(design, {full, isBackup: kind === 'backup'});
+		return over === undefined
+			? []
+			: proposeTrafficMove(design, {id: `traffic-network:${kind}`, kind, over});
+	});
 };
 
 type Wanted = {readonly full: readonly RouteChannel[]; readonly isBackup: boolean};
@@ -43,7 +41,7 @@ function findFreePort(
 	const backupServer = network.traffic.backup?.ends.slice(0, 1).map(({device}) => device) ?? [];
 	const members = memberIds(network);
 	const receivers = isBackup ? backupServer : members;
-	const onRings = new Set(network.cluster?.rings.flatMap(({addresses}) => addresses.map(portKey)));
+	const onRings = new Set(endsOfLinks(corosyncLinks(network)).map(portKey));
 	const isFull = (id: CableId): boolean =>
 		(['aToB', 'bToA'] as const)
 			.flatMap(direction => queuesOf(network, {cable: cableOf(network, id), direction}))
@@ -78,8 +76,5 @@ function findFreePort(
 
 /** The paths to a port from every other member. */
 function pathsTo(network: Network, to: PortRef): readonly (Path | null)[] {
-	const address = portOf(network, to).addresses[0]?.address ?? '';
-	return (network.cluster?.members ?? [])
-		.filter(({device}) => device !== to.device)
-		.map(({device: from}) => pathTo(network, {from, address}));
+	return difference(memberIds(network), [to.device]).map(from => pathToPort(network, from, to));
 }

@@ -4,27 +4,25 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {broadcastRelays} from '../../../model/network/queries/broadcast-relays.ts';
 import {overlayKindOf} from '../../../model/overlays/index.ts';
 import type {RepairKind} from '../_change.ts';
+import {listEntries} from '../_sections.ts';
 
-export const tunnelSettings: RepairKind = {
-	id: 'tunnel-settings',
-	propose: ({spec, network}, {cause}) =>
-		Object.entries(spec.overlays ?? {}).flatMap(([name, overlay]) =>
-			(overlayKindOf(overlay).betterSettings ?? [])
-				.map(setting => (relaysCarp(network, name) ? {...setting, ...setting.forCarp} : setting))
-				.filter(({id, isMissing}) => isMissing(overlay) && helps(id, cause))
-				.map(({id, title, costs, weakens, keys}) => ({
-					id: `${id}:${name}`,
-					title: title(name),
-					costs,
-					weakens,
-					change: draft => {
-						for (const [key, value] of Object.entries(keys)) {
-							applySetting(draft, {path: ['overlays', name, key], value: copyOf(value)});
-						}
-					},
-				})),
-		),
-};
+export const tunnelSettings: RepairKind = ({spec, network}, {cause}) =>
+	listEntries(spec.overlays).flatMap(([name, overlay]) =>
+		(overlayKindOf(overlay).betterSettings ?? [])
+			.map(setting => (relaysCarp(network, name) ? {...setting, ...setting.forCarp} : setting))
+			.filter(({id, isMissing}) => isMissing(overlay) && helps(id, cause))
+			.map(({id, title, costs, weakens, keys}) => ({
+				id: `${id}:${name}`,
+				title: title(name),
+				costs,
+				weakens,
+				change: draft => {
+					for (const [key, value] of Object.entries(keys)) {
+						applySetting(draft, {path: ['overlays', name, key], value: copyOf(value)});
+					}
+				},
+			})),
+	);
 
 /**
  * Whether this tunnel relays CARP, which needs other timers. It depends on the design and not on the finding, so that no step undoes the

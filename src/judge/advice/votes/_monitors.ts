@@ -11,6 +11,7 @@ import {formatNamesBriefly} from '../_repair.ts';
 import {tableFailuresOf} from '../../../outcome/catalogue/failures.ts';
 import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
 import {demandOn} from '../../../outcome/catalogue/demand.ts';
+import {toDevices} from '../../../core/named-items.ts';
 
 /**
  * Returns the hosts for the monitors of stretch mode, without the tie-breaker. Returns `null` unless Ceph has to survive the loss of one of
@@ -22,7 +23,7 @@ export function chooseStretchMonitors(
 ): readonly string[] | null {
 	const {osdHosts = [], monitors = []} = network.workload.ceph ?? {};
 	const hasMonitor = (host: string): number => Number(monitors.some(({device}) => device === host));
-	const hosts = osdHosts.map(({device}) => device).sort((a, b) => hasMonitor(b) - hasMonitor(a));
+	const hosts = toDevices(osdHosts).sort((a, b) => hasMonitor(b) - hasMonitor(a));
 	const sites = [...groupBy(hosts, host => siteOf(spec, host)).values()];
 	const isWanted =
 		network.requirements.survival.survive.site !== 'accept' ||
@@ -71,7 +72,7 @@ function listLostServerSets(
 }
 
 export function removalText({network}: DesignAsWritten, kept: readonly string[]): string {
-	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
+	const monitors = toDevices(network.workload.ceph?.monitors ?? []);
 	const removed = difference(monitors, kept);
 	return removed.length === 0
 		? ''

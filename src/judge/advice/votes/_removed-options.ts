@@ -2,6 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {listEntries} from '../_sections.ts';
 
 /** Returns the sentence for the options that an edit deletes and its title does not name. */
 export function describeRemovedOptions(
@@ -26,7 +27,7 @@ function optionsOf({stack}: DesignSpec): ReadonlyMap<string, readonly string[]> 
 		['quorum', keysOf({...corosync?.quorum, device: undefined})],
 		['totem', keysOf(corosync?.totem)],
 		['fencing', keysOf(fencing).filter(key => /^(pcmk_|stonith-|SBD_)/.test(key))],
-		...Object.entries(gluster?.volumes ?? {}).map(
+		...listEntries(gluster?.volumes).map(
 			([name, {options}]) => [`volume ${name}`, keysOf(options)] as const,
 		),
 	]);

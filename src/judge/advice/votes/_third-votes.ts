@@ -15,6 +15,10 @@ import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {addressedPorts} from '../_ports.ts';
+import {toDevices} from '../../../core/named-items.ts';
+import {findInterface, hasKey} from '../_sections.ts';
+import {listWeightedNodes} from '../../checks/_network.ts';
+import {adviseOneVote} from '../../checks/_words.ts';
 
 export type ThirdVote = {
 	/** What runs on the witness, without an article. */
@@ -77,7 +81,7 @@ function qdeviceVote(design: DesignAsWritten, problem: ProblemToRepair): readonl
 		return [];
 	}
 	// A QDevice does not start unless every node has one vote.
-	const weighted = cluster.members.filter(({votes}) => votes !== 1).map(({device}) => device);
+	const weighted = listWeightedNodes(cluster);
 	const rings = cluster.rings.map(({addresses}) => addresses);
 	return [
 		{
@@ -89,8 +93,7 @@ function qdeviceVote(design: DesignAsWritten, problem: ProblemToRepair): readonl
 			mayBeOn: 'file-server',
 			further: () =>
 				[
-					weighted.length > 0 &&
-						`Give ${formatNamesBriefly(weighted)} one vote, like every other node.`,
+					weighted.length > 0 && adviseOneVote(formatNamesBriefly(weighted)),
 					// A preset may set it although the design does not.
 					cluster.quorum.twoNode && 'Remove `two_node`.',
 				]
@@ -129,7 +132,7 @@ function rankNetworks(
 		machine =>
 			ports.find(
 				({device, port}) =>
-					device === machine && spec.servers[device]?.interfaces[port]?.gateway !== undefined,
+					device === machine && findInterface(spec, device, port)?.gateway !== undefined,
 			) ?? [],
 	);
 	const byPortName = uniq(ports.map(({port}) => port)).map(name =>
@@ -156,7 +159,7 @@ const connect = (draft: DesignSpec, store: string, {host, port}: Record<'host' |
 	);
 
 function stretchModeText({spec}: DesignAsWritten): string {
-	const replaced = SET_BY_STRETCH_MODE.filter(key => Object.hasOwn(spec.stack.ceph ?? {}, key));
+	const replaced = SET_BY_STRETCH_MODE.filter(key => hasKey(spec.stack.ceph, key));
 	const instead =
 		replaced.length === 0 ? '' : ` in place of your ${joined(replaced.map(key => `\`${key}\``))}`;
 	return `Run Ceph in stretch mode${instead}, with two copies and two monitors at each site. Stretch mode needs SSDs.`;
@@ -168,8 +171,8 @@ function cephMonitorVote(design: DesignAsWritten, problem: ProblemToRepair): rea
 	if (ceph === null) {
 		return [];
 	}
-	const monitors: readonly string[] = ceph.monitors.map(({device}) => device);
-	const hosts = uniq([...writtenNodes(design.spec), ...ceph.osdHosts.map(({device}) => device)]);
+	const monitors: readonly string[] = toDevices(ceph.monitors);
+	const hosts = uniq([...writtenNodes(design.spec), ...toDevices(ceph.osdHosts)]);
 	const holder = ceph.tiebreaker ?? monitors.find(monitor => !hosts.includes(monitor));
 	const others = monitors.filter(monitor => monitor !== holder);
 	// `further` has the extra instructions for a vote that is missing, and is empty for one that exists.
@@ -220,7 +223,7 @@ function drbdTieBreaker(
 ): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.drbd.flatMap(({name, store, nodes, copies, hasStonith, fencing}) => {
-		const [holder, ...more] = nodes.slice(copies).map(({device}) => device);
+		const [holder, ...more] = toDevices(nodes.slice(copies));
 		const isFenced =
 			hasStonith && (fencing === 'resource-and-stonith' || !STORAGE_CAUSES.has(cause));
 		const isSettled = holder === undefined ? isFenced : writtenNodes(spec).includes(holder);
@@ -229,7 +232,7 @@ function drbdTieBreaker(
 		}
 		const ends = nodes.slice(0, copies);
 		const hasMajority = spec.stack.drbd?.[name]?.quorum === 'majority';
-		const machines = ends.map(({device}) => device);
+		const machines = toDevices(ends);
 		return {
 			name: 'diskless DRBD tie-breaker',
 			holder,

@@ -15,6 +15,9 @@ import type {DesignAsWritten} from '../_change.ts';
 import {deviceKindInSpec} from '../shared-risks/_supplies.ts';
 import type {WitnessAccess, ThirdVote} from './_third-votes.ts';
 import {addressedPorts} from '../_ports.ts';
+import {isProxmox} from '../../checks/_vendor-rules.ts';
+import {toDevices, toNames} from '../../../core/named-items.ts';
+import {findInterface, interfaceOf, listKeys, listSettings, setKeys} from '../_sections.ts';
 
 /** The servers that may hold these votes: those that hold one already, then idle nodes, spare servers and file servers. */
 export function listWitnessHosts(
@@ -22,12 +25,12 @@ export function listWitnessHosts(
 	votes: readonly ThirdVote[],
 ): readonly string[] {
 	const {spec, network} = design;
-	const voters = votes.flatMap(({networks}) => networks[0] ?? []).map(({device}) => device);
+	const voters = toDevices(votes.flatMap(({networks}) => networks[0] ?? []));
 	const sites = uniq(voters.map(voter => deviceOf(network, voter).site));
 	const busy = new Set<string>([
 		...voters,
 		...guestMachines(network).map(({machine}) => machine),
-		...Object.values(spec.services ?? {}).flatMap(({users = []}) => users),
+		...listSettings(spec.services).flatMap(({users = []}) => users),
 	]);
 	const storageServers = targetNames(spec);
 	const spare = Object.keys(spec.servers).filter(
@@ -54,7 +57,7 @@ export function isOnlyWitness({spec}: DesignAsWritten, server: string): boolean 
 	const workers = [
 		...writtenNodes(spec),
 		...targetNames(spec),
-		...Object.keys(spec.stack.ceph?.osds ?? {}),
+		...listKeys(spec.stack.ceph?.osds),
 		spec.traffic?.backup?.to,
 	];
 	return !workers.includes(server) && deviceKindInSpec(spec, server) !== 'firewall';
@@ -99,7 +102,7 @@ export function findWitnessAccess(
  */
 function fileServers({spec, network}: DesignAsWritten): readonly string[] {
 	const {sharedDisks} = network.workload;
-	const isProxmox = network.cluster?.preset.startsWith('proxmox') === true;
+
 	const {accepted} = network.requirements.survival;
 	return uniq(sharedDisks.map(({target}) => target.device)).filter(
 		server =>
@@ -107,7 +110,7 @@ function fileServers({spec, network}: DesignAsWritten): readonly string[] {
 				({target, protection}) => target.device !== server || protection === 'files',
 			) &&
 			linesAt(spec, server).some(({section}) => section === 'cables') &&
-			(isProxmox || Object.hasOwn(accepted, `server:${server}`)),
+			(isProxmox(network) || Object.hasOwn(accepted, `server:${server}`)),
 	);
 }
 
@@ -124,7 +127,7 @@ function planJoiningNetwork(
 		return undefined;
 	}
 	const islandOf = switchIslands(spec);
-	const {address, mtu} = spec.servers[like.device]?.interfaces[like.port] ?? {};
+	const {address, mtu} = findInterface(spec, like.device, like.port) ?? {};
 	const [tag] = writtenPlugsBeneath(spec, like).map(plug => plug.tag ?? plug.cable.vlans?.untagged);
 	const isBeside = (port: PortRef): boolean =>
 		leadsBeneath(design, port).some(
@@ -150,10 +153,9 @@ function withVlan(
 	hostPort: PortRef,
 	{tag, address, mtu}: Vlan,
 ): JoinedAccess {
-	const {of = hostPort.port} =
-		design.spec.servers[hostPort.device]?.interfaces[hostPort.port] ?? {};
+	const {of = hostPort.port} = findInterface(design.spec, hostPort.device, hostPort.port) ?? {};
 	const port = `vlan${tag}`;
-	const cables = leadsBeneath(design, hostPort).map(({name}) => name);
+	const cables = toNames(leadsBeneath(design, hostPort));
 	return {
 		port,
 		how: `Give it VLAN ${tag} on its ${of}.`,
@@ -161,7 +163,7 @@ function withVlan(
 			const {interfaces} = entryOf(draft.servers, hostPort.device);
 			interfaces[port] = {kind: 'vlan', of, tag, address: nextAddress(draft, address)};
 			for (const lower of [port, of, ...(interfaces[of]?.ports ?? [])]) {
-				Object.assign(interfaces[lower] ?? {}, mtu !== undefined && {mtu});
+				setKeys(interfaces[lower], mtu !== undefined && {mtu});
 			}
 			allowTag(draft, cables, tag);
 		},
@@ -180,10 +182,7 @@ function withSecondAddress(
 				port: hostPort.port,
 				how: `Give it a second address on its ${hostPort.port}.`,
 				join(draft) {
-					const written = entryOf(
-						entryOf(draft.servers, hostPort.device).interfaces,
-						hostPort.port,
-					);
+					const written = interfaceOf(draft, hostPort.device, hostPort.port);
 					written.moreAddresses = [written.address ?? [], written.moreAddresses ?? []].flat();
 					written.address = nextAddress(draft, like);
 					applySetting(draft, {

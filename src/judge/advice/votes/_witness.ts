@@ -19,7 +19,7 @@ import {siteOf} from '../cabling/_cabling.ts';
 import {isDeviceLost} from '../_caused-losses.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {
 	QDEVICE_VOTE_NAME,
 	type WitnessAccess,
@@ -28,6 +28,9 @@ import {
 } from './_third-votes.ts';
 import {isOnlyWitness, listWitnessHosts, findWitnessAccess} from './_witness-hosts.ts';
 import {allowsManualTakeover} from '../../impact/demands.ts';
+import {joinSentences} from '../../checks/_sentences.ts';
+import {toNames} from '../../../core/named-items.ts';
+import {hasKey} from '../_sections.ts';
 
 /** Proposes a server that the design has first, and then one that has to be bought or moved. */
 export function proposeWitnessRepairs(
@@ -110,13 +113,13 @@ function buildWitnessRepair(votes: readonly ThirdVote[], {host, sentences, ...st
 	const missing = votes.filter(({isMissing}) => isMissing);
 	const weakens = uniq(missing.flatMap(vote => vote.weakens ?? [])).join(' ');
 	const title = uniq([...sentences, ...missing.map(({further}) => further?.(host))]);
-	return defineRepair({
+	return {
 		...step,
-		title: title.filter(Boolean).join(' '),
+		title: joinSentences(...title),
 		namedOptions: missing.flatMap(({namedOptions = []}) => namedOptions),
 		weakens: weakens || null,
 		...(missing.some(({addsCopies}) => addsCopies === true) && {addsCopies: true}),
-	});
+	};
 }
 
 /** Returns `null` if the voters cannot reach this server. */
@@ -235,7 +238,7 @@ function proposeOtherLocation(
 }
 
 const siteText = ({spec}: DesignAsWritten, site: string): string =>
-	Object.hasOwn(spec.sites ?? {}, site) ? asName(site) : 'a third site';
+	hasKey(spec.sites, site) ? asName(site) : 'a third site';
 
 function movedText(
 	design: DesignAsWritten,
@@ -280,7 +283,7 @@ function machineText(
 		const emptySite = siteWithoutNodes(design.spec);
 		return `the smallest VPS at ${emptySite === undefined ? (kind === 'vps' ? 'another location' : 'a third site') : asName(emptySite)}`;
 	}
-	const isSeveral = uniq(votes.map(({name}) => name)).length > 1;
+	const isSeveral = uniq(toNames(votes)).length > 1;
 	return `${isSeveral ? 'one' : 'a'} small server${isElsewhere ? ` at ${siteText(design, site)}` : ''}`;
 }
 

@@ -12,20 +12,16 @@ import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {planNodeCopy} from './_new-node.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {defineRepair} from '../_repair.ts';
 import {proposeWitnessRepairs} from './_witness.ts';
 
 /** Balances a site or rack that has most of the votes, with as many nodes outside it and a witness that decides between the halves. */
-export const balanceVotes: RepairKind = {
-	id: 'balance-votes',
-	propose: (design, problem) =>
-		problem.cause === 'even-votes'
-			? evenOutSites(design)
-			: problem.losses
-					.filter(loss => votesAhead(design, loss) > 0 && !isOfKind(loss.id, 'server', 'daemon'))
-					.slice(0, 1)
-					.flatMap(loss => proposeNodesOutside(design, problem, loss)),
-};
+export const balanceVotes: RepairKind = (design, problem) =>
+	problem.cause === 'even-votes'
+		? evenOutSites(design)
+		: problem.losses
+				.filter(loss => votesAhead(design, loss) > 0 && !isOfKind(loss.id, 'server', 'daemon'))
+				.slice(0, 1)
+				.flatMap(loss => proposeNodesOutside(design, problem, loss));
 
 /** Returns the votes of the members that a failure takes, minus the votes of those that survive. */
 function votesAhead({network}: DesignAsWritten, loss: CausedLoss): number {
@@ -45,14 +41,14 @@ function evenOutSites({spec, network}: DesignAsWritten): readonly Repair[] {
 		return [];
 	}
 	return [
-		defineRepair({
+		{
 			id: 'balance-votes',
 			title: `${template.preparation}Add a node at ${site}, wired like ${template.node}, so that both sites have the same number of votes.`,
 			change(draft) {
 				template.prepare(draft);
 				addServer(draft, template.node);
 			},
-		}),
+		},
 	];
 }
 
@@ -95,7 +91,7 @@ function proposeNodesOutside(
 	const where = placeText(loss, siteOf(spec, template.node));
 	const nodes = `${oneOrMany(count, 'a node', `${count} nodes`)} ${where}`;
 	return [
-		defineRepair({
+		{
 			id: 'balance-votes',
 			title:
 				`${template.preparation}Add ${nodes}, wired like ${template.node}. ${title ?? ''}`.trim(),
@@ -106,6 +102,6 @@ function proposeNodesOutside(
 				addNodes(draft);
 				witness?.change(draft);
 			},
-		}),
+		},
 	];
 }

@@ -1,4 +1,4 @@
-import {difference, uniq} from 'es-toolkit/array';
+import {difference, maxBy, uniq} from 'es-toolkit/array';
 import {oneOrMany} from '../../../core/text.ts';
 import {intersects} from '../../../core/lists.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
@@ -16,62 +16,61 @@ import {cableAdvice, copyingAdvice, slowMediumOf} from '../../checks/latency/_di
 import {asksToSurviveSite} from '../../checks/latency/_rented-apart.ts';
 import type {RepairKind} from '../_change.ts';
 import {cablesOn, RTT_MS_MAX} from '../cabling/_lines.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {findNodesToRentNearby} from './_rental-move.ts';
 import {COST_TIERS} from '../_purchase.ts';
 import {linkBudgets, ringBudgets} from '../../checks/latency/_round-trips.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
+import {listSettings} from '../_sections.ts';
 
 /**
  * Takes a distant minority of nodes out of the cluster, because no line can shorten the distance. One of them can become the
  * QDevice, which tolerates delay. Behind a radio or a power line, this is the choice for those who cannot lay a cable.
  */
-export const farNodes: RepairKind = {
-	id: 'far-nodes',
-	propose({spec, network}, {cause}) {
-		const needsCable = cableAdvice(network) !== null;
-		if (!needsCable && (cause === 'ring-under-load' || mayMeetLimits(network))) {
-			return [];
-		}
-		const near = largestNearGroup(network, needsCable);
-		const far: readonly string[] = difference(memberIds(network), near);
-		const [first] = far;
-		if (first === undefined || !canLeave(network, {far, near}, needsCable)) {
-			return [];
-		}
-		// Renting a node somewhere else keeps it in the cluster, so that is tried first.
-		const canBeRented = findNodesToRentNearby(network) !== null;
-		const hasQdevice = spec.stack.corosync?.quorum?.device !== undefined;
-		const becomesQdevice = near.length % 2 === 0 && !hasQdevice;
-		const sentences = [
-			removalText(far, needsCable),
-			`Run ${oneOrMany(far, 'it as a single node', 'them as single nodes or a separate cluster')}, and ${copyingAdvice(network)}.`,
-			...(becomesQdevice ? [`Let ${first} be the QDevice of the others.`] : []),
-			...guestSentences(network, {far, near}),
-		];
-		return [
-			defineRepair({
-				id: 'far-nodes',
-				title: sentences.join(' '),
-				...(canBeRented && {costTierMin: COST_TIERS.smallParts}),
-				...(needsCable && {costTierMin: COST_TIERS.lastResort}),
-				weakens: `No guest can fail over to ${formatNamesBriefly(far)} any more.`,
-				change(draft) {
-					far.forEach(node => takeOut(draft, node, near));
-					for (const {name, server} of guestsAt(network, far).filter(
-						farGuest => !needsCluster(farGuest),
-					)) {
-						const guest = entryOf(draft.services, name);
-						guest.server = server;
-						drop(guest, 'group');
-					}
-					if (becomesQdevice) {
-						entryOf(draft.servers, first).role = 'arbiter';
-						useQdevice(draft, first);
-					}
-				},
-			}),
-		];
-	},
+export const farNodes: RepairKind = ({spec, network}, {cause}) => {
+	const needsCable = cableAdvice(network) !== null;
+	if (!needsCable && (cause === 'ring-under-load' || mayMeetLimits(network))) {
+		return [];
+	}
+	const near = largestNearGroup(network, needsCable);
+	const far: readonly string[] = difference(memberIds(network), near);
+	const [first] = far;
+	if (first === undefined || !canLeave(network, {far, near}, needsCable)) {
+		return [];
+	}
+	// Renting a node somewhere else keeps it in the cluster, so that is tried first.
+	const canBeRented = findNodesToRentNearby(network) !== null;
+	const hasQdevice = spec.stack.corosync?.quorum?.device !== undefined;
+	const becomesQdevice = near.length % 2 === 0 && !hasQdevice;
+	const sentences = [
+		removalText(far, needsCable),
+		`Run ${oneOrMany(far, 'it as a single node', 'them as single nodes or a separate cluster')}, and ${copyingAdvice(network)}.`,
+		...(becomesQdevice ? [`Let ${first} be the QDevice of the others.`] : []),
+		...guestSentences(network, {far, near}),
+	];
+	return [
+		{
+			id: 'far-nodes',
+			title: sentences.join(' '),
+			...(canBeRented && {costTierMin: COST_TIERS.smallParts}),
+			...(needsCable && {costTierMin: COST_TIERS.lastResort}),
+			weakens: `No guest can fail over to ${formatNamesBriefly(far)} any more.`,
+			change(draft) {
+				far.forEach(node => takeOut(draft, node, near));
+				for (const {name, server} of guestsAt(network, far).filter(
+					farGuest => !needsCluster(farGuest),
+				)) {
+					const guest = entryOf(draft.services, name);
+					guest.server = server;
+					drop(guest, 'group');
+				}
+				if (becomesQdevice) {
+					entryOf(draft.servers, first).role = 'arbiter';
+					useQdevice(draft, first);
+				}
+			},
+		},
+	];
 };
 
 /** Whether the round trips meet the limits at the low end of their ranges. No node then has to leave, even if the cluster misses 2 ms. */
@@ -137,7 +136,7 @@ function largestNearGroup(network: Network, needsCable: boolean): readonly strin
 		...idleLimitsOf(network.requirements).map(({value}) => value),
 	);
 	const isNear = (node: string, other: string): boolean => {
-		const pairs = (network.cluster?.rings ?? [])
+		const pairs = corosyncLinks(network)
 			.flatMap(ring => linkBudgets(network)(ring))
 			.filter(({from, to}) => [from, to].every(({device}) => device === node || device === other));
 		const paths = pairs.map(({path}) => path);
@@ -147,7 +146,7 @@ function largestNearGroup(network: Network, needsCable: boolean): readonly strin
 		);
 	};
 	const groups = nodes.map(node => nodes.filter(other => isNear(node, other)));
-	return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
+	return maxBy(groups, ({length}) => length) ?? [];
 }
 
 function takeOut(draft: DesignSpec, node: string, near: readonly string[]): void {
@@ -155,7 +154,7 @@ function takeOut(draft: DesignSpec, node: string, near: readonly string[]): void
 	server.role = 'bystander';
 	['votes', 'nodeid'].forEach(key => drop(server, key));
 	drop(draft.stack.corosync?.quorum, 'expected_votes');
-	Object.values(draft.services ?? {}).forEach((guest, index) => {
+	listSettings(draft.services).forEach((guest, index) => {
 		const offset = index % near.length;
 		replaceNode(guest, node, [...near.slice(offset), ...near.slice(0, offset)]);
 	});

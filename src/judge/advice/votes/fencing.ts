@@ -10,57 +10,54 @@ import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {defineRepair} from '../_repair.ts';
 import {siteWithoutNodes} from '../../../model/edit/witness.ts';
+import {toIds} from '../../../core/named-items.ts';
+import {setKeys} from '../_sections.ts';
 
 /** The watchdog timeout that crmsh sets with a QDevice, whose vote may take 30 s. */
 const WATCHDOG_BESIDE_QDEVICE_S = 35;
 
 /** Repairs fencing, so that each fence device is reachable and powered, and the timeouts are in the right order. */
-export const fencing: RepairKind = {
-	id: 'fencing',
-	propose(design, problem) {
-		const {cluster, workload} = design.network;
-		if (problem.cause === 'lease-held-once') {
-			const title = 'Run wdmd with a hardware watchdog on every server that takes leases.';
-			return workload.sanlock?.watchdog === false
-				? [
-						defineRepair({
-							id: 'fencing:wdmd',
-							title,
-							change: ({stack}) => Object.assign(stack.sanlock ?? {}, {watchdog: true}),
-						}),
-					]
-				: [];
-		}
-		// With `haFencing`, the HA manager's watchdog fences already. `cluster.fencing` is Pacemaker's, and its `agent` is `null` while that is off.
-		if (cluster === null || cluster.haFencing) {
-			return [];
-		}
-		if (cluster.fencing === null) {
-			const title = 'Give every node a watchdog, and let the HA manager fence with it.';
-			return [
-				defineRepair({
-					id: 'fencing:watchdog',
-					title,
-					change: ({stack}) => Object.assign(stack, {haFencing: true}),
-				}),
-			];
-		}
+export const fencing: RepairKind = (design, problem) => {
+	const {cluster, workload} = design.network;
+	if (problem.cause === 'lease-held-once') {
+		const title = 'Run wdmd with a hardware watchdog on every server that takes leases.';
+		return workload.sanlock?.watchdog === false
+			? [
+					{
+						id: 'fencing:wdmd',
+						title,
+						change: ({stack}) => setKeys(stack.sanlock, {watchdog: true}),
+					},
+				]
+			: [];
+	}
+	// With `haFencing`, the HA manager's watchdog fences already. `cluster.fencing` is Pacemaker's, and its `agent` is `null` while that is off.
+	if (cluster === null || cluster.haFencing) {
+		return [];
+	}
+	if (cluster.fencing === null) {
+		const title = 'Give every node a watchdog, and let the HA manager fence with it.';
 		return [
-			...proposeTimeouts(design.network, cluster.fencing),
-			...proposePolicies(cluster, cluster.fencing, problem),
-			...proposeDevices(design, cluster.fencing, problem),
+			{
+				id: 'fencing:watchdog',
+				title,
+				change: ({stack}) => Object.assign(stack, {haFencing: true}),
+			},
 		];
-	},
+	}
+	return [
+		...proposeTimeouts(design.network, cluster.fencing),
+		...proposePolicies(cluster, cluster.fencing, problem),
+		...proposeDevices(design, cluster.fencing, problem),
+	];
 };
 
-const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing']>): Repair =>
-	defineRepair({
-		id: `fencing:${id}`,
-		title,
-		change: ({stack}) => Object.assign((stack.fencing ??= {}), keys),
-	});
+const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing']>): Repair => ({
+	id: `fencing:${id}`,
+	title,
+	change: ({stack}) => Object.assign((stack.fencing ??= {}), keys),
+});
 
 function proposeTimeouts(network: Network, present: Fencing): readonly Repair[] {
 	const {keys, title, isFit} = watchdogTimeouts(network, present);
@@ -192,7 +189,7 @@ const hosterOrOwnDevices = (
 /** Proposes fencing through the hoster's API, provided that each node is plugged into a routed network by which to reach it. */
 function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 	const members = memberIds(network);
-	const routed = network.devices.filter(({kind}) => kind === 'router').map(({id}) => id);
+	const routed = toIds(network.devices.filter(({kind}) => kind === 'router'));
 	const places = members.flatMap(member => {
 		const ends = linesAt(spec, member).flatMap(line => line.ends);
 		const provider = routed.find(id => ends.includes(id));
@@ -203,7 +200,7 @@ function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 		return [];
 	}
 	return [
-		defineRepair({
+		{
 			id: 'fencing:hoster',
 			title: 'Fence through the hoster’s API or remote management, which can power a server off.',
 			weakens: 'This needs a fence agent for your hoster.',
@@ -214,7 +211,7 @@ function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 					'stonith-enabled': undefined,
 				});
 			},
-		}),
+		},
 	];
 }
 
@@ -237,13 +234,12 @@ function reachableDevice(
 	];
 }
 
-const switchedPdus = (): Repair =>
-	defineRepair({
-		id: 'fencing:pdu',
-		title: 'Fence through switched PDUs on a feed of their own: a BMC loses power with its server.',
-		outsideDesign: {pdus: 2},
-		change: ({stack}) => Object.assign(stack.fencing ?? {}, {independentPower: true}),
-	});
+const switchedPdus = (): Repair => ({
+	id: 'fencing:pdu',
+	title: 'Fence through switched PDUs on a feed of their own: a BMC loses power with its server.',
+	outsideDesign: {pdus: 2},
+	change: ({stack}) => setKeys(stack.fencing, {independentPower: true}),
+});
 
 function managementSwitch({spec, network}: DesignAsWritten): Repair {
 	const members = memberIds(network);
@@ -252,7 +248,7 @@ function managementSwitch({spec, network}: DesignAsWritten): Repair {
 	// A switch without a site would survive the loss of every site.
 	const site = (sites.size > 1 ? siteWithoutNodes(spec) : undefined) ?? [...sites][0];
 	const place = sites.size > 1 && site !== undefined ? `, at ${site}` : '';
-	return defineRepair({
+	return {
 		id: 'fencing:own-switch',
 		title: `Fence through the BMCs, on a management switch of their own that every node is cabled to, ${name}${place}.`,
 		suffices: 'small-switch',
@@ -267,5 +263,5 @@ function managementSwitch({spec, network}: DesignAsWritten): Repair {
 				'stonith-enabled': undefined,
 			});
 		},
-	});
+	};
 }

@@ -3,25 +3,21 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {copyOf, drop, entryOf} from '../../../model/edit/spec.ts';
 import {type RentedApart, adviseRenting} from '../../checks/latency/_rented-apart.ts';
 import type {RepairKind} from '../_change.ts';
-import {defineRepair} from '../_repair.ts';
 import {findNodesToRentNearby} from './_rental-move.ts';
 
 /** Rents the far nodes where most nodes are. They stay in the cluster, and no further server is needed. */
-export const rentNearby: RepairKind = {
-	id: 'rent-nearby',
-	propose({network}) {
-		const apart = findNodesToRentNearby(network);
-		return apart === null
-			? []
-			: [
-					defineRepair({
-						id: 'rent-nearby',
-						title: `${capital(adviseRenting(apart))}.`,
-						weakens: `All nodes are then at one site, so keep backups outside ${asName(apart.site.title)}.`,
-						change: draft => move(draft, apart),
-					}),
-				];
-	},
+export const rentNearby: RepairKind = ({network}) => {
+	const apart = findNodesToRentNearby(network);
+	return apart === null
+		? []
+		: [
+				{
+					id: 'rent-nearby',
+					title: `${capital(adviseRenting(apart))}.`,
+					weakens: `All nodes are then at one site, so keep backups outside ${asName(apart.site.title)}.`,
+					change: draft => move(draft, apart),
+				},
+			];
 };
 
 function move(draft: DesignSpec, {site, near, far}: RentedApart): void {

@@ -7,15 +7,15 @@ import {type Lead, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {isWithinReach, replug} from '../cabling/_other-switch.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {cutOffVoters} from '../../../outcome/forecast/cut-off-voters.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
+import {toDevices} from '../../../core/named-items.ts';
+import {listKeys} from '../_sections.ts';
 
 /** Where half or more of the voters of a store or of corosync are behind one switch, plugs some of them into the switches that have the fewest. */
-export const spreadVoters: RepairKind = {
-	id: 'spread-voters',
-	propose: (design, {losses}) =>
-		losses.flatMap(loss => (isOfKind(loss.id, 'switch') ? spread(design, loss) : [])).slice(0, 1),
-};
+export const spreadVoters: RepairKind = (design, {losses}) =>
+	losses.flatMap(loss => (isOfKind(loss.id, 'switch') ? spread(design, loss) : [])).slice(0, 1);
 
 type Voter = PortRef & {readonly leads: readonly Lead[]};
 
@@ -23,7 +23,7 @@ type Voter = PortRef & {readonly leads: readonly Lead[]};
 function findVoters(network: Network, name: string | null) {
 	const store = name === null ? undefined : findStore(network, name);
 	if (store === undefined) {
-		const networks = network.cluster?.rings.map(({addresses}) => addresses) ?? [];
+		const networks = corosyncLinks(network).map(({addresses}) => addresses);
 		return {names: memberIds(network), networks, dataHosts: memberIds(network)};
 	}
 	const {voters = [], networks, dataHosts, arbiter} = store;
@@ -57,7 +57,7 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 	const islandOf = switchIslands(spec);
 	const moves = movers.flatMap(({device, leads}) => {
 		const from = leads[0]?.far ?? '';
-		const [to] = Object.keys(spec.switches ?? {})
+		const [to] = listKeys(spec.switches)
 			.filter(name => islandOf(name) === islandOf(from) && isWithinReach(design, from, name))
 			.filter(name => name !== from && (counts.get(name) ?? 0) < perSwitchMax)
 			.sort((a, b) => (counts.get(a) ?? 0) - (counts.get(b) ?? 0));
@@ -71,11 +71,11 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 	return moves.length === 0 || moves.length < movers.length
 		? []
 		: [
-				defineRepair({
-					id: `spread-voters:${moves.map(({device}) => device).join('+')}`,
+				{
+					id: `spread-voters:${toDevices(moves).join('+')}`,
 					title: `Plug ${formatNamesBriefly(words)}, so that no switch has half of ${store === 'ceph' ? 'Ceph’s monitors' : 'the votes'}.`,
 					change: draft =>
 						moves.forEach(({leads, to}) => leads.forEach(lead => replug(draft, lead, to))),
-				}),
+				},
 			];
 }

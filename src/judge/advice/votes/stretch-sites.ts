@@ -5,42 +5,37 @@ import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
 import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
 import type {RepairKind} from '../_change.ts';
 import {canCopyNode} from './_new-node.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {joinSentences} from '../../checks/_sentences.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 /** Gives each site of a stretch cluster two nodes with OSDs and two monitors. */
-export const stretchSitesRepair: RepairKind = {
-	id: 'stretch-sites',
-	propose({spec, network}) {
-		const layout = copyLayout(network);
-		const copies: {readonly like: string; readonly name: string}[] = [];
-		const monitors: string[] = [];
-		for (const place of layout?.isStretched === true ? layout.places : []) {
-			const hosts: string[] = place.hosts.map(({host}) => host);
-			const [like] = hosts;
-			if (like !== undefined && hosts.length < PER_SITE) {
-				const name = nextName(like, [...writtenDevices(spec), ...copies.map(copy => copy.name)]);
-				copies.push({like, name});
-				hosts.push(name);
-			}
-			const candidates = hosts.filter(host => place.monitors.every(monitor => monitor !== host));
-			monitors.push(...candidates.slice(0, Math.max(0, PER_SITE - place.monitors.length)));
+export const stretchSitesRepair: RepairKind = ({spec, network}) => {
+	const layout = copyLayout(network);
+	const copies: {readonly like: string; readonly name: string}[] = [];
+	const monitors: string[] = [];
+	for (const place of layout?.isStretched === true ? layout.places : []) {
+		const hosts: string[] = place.hosts.map(({host}) => host);
+		const [like] = hosts;
+		if (like !== undefined && hosts.length < PER_SITE) {
+			const name = nextName(like, [...writtenDevices(spec), ...toNames(copies)]);
+			copies.push({like, name});
+			hosts.push(name);
 		}
-		if (
-			copies.length + monitors.length === 0 ||
-			copies.some(({like}) => !canCopyNode(spec, like))
-		) {
-			return [];
-		}
-		const title = [
-			...copies.map(({like, name}) => `Add a node, ${name}, with the wiring and disks of ${like}.`),
-			...(monitors.length > 0
-				? [`Run a Ceph monitor on ${formatNamesBriefly(monitors)} too, so that each site has two.`]
-				: []),
-		].join(' ');
-		const change = (draft: DesignSpec): void => {
-			copies.forEach(({like, name}) => addServer(draft, like, name));
-			draft.stack.ceph?.monitors.push(...monitors);
-		};
-		return [defineRepair({id: 'stretch-sites', title, change})];
-	},
+		const candidates = hosts.filter(host => place.monitors.every(monitor => monitor !== host));
+		monitors.push(...candidates.slice(0, Math.max(0, PER_SITE - place.monitors.length)));
+	}
+	if (copies.length + monitors.length === 0 || copies.some(({like}) => !canCopyNode(spec, like))) {
+		return [];
+	}
+	const title = joinSentences(
+		...copies.map(({like, name}) => `Add a node, ${name}, with the wiring and disks of ${like}.`),
+		monitors.length > 0 &&
+			`Run a Ceph monitor on ${formatNamesBriefly(monitors)} too, so that each site has two.`,
+	);
+	const change = (draft: DesignSpec): void => {
+		copies.forEach(({like, name}) => addServer(draft, like, name));
+		draft.stack.ceph?.monitors.push(...monitors);
+	};
+	return [{id: 'stretch-sites', title, change}];
 };

@@ -1,28 +1,21 @@
-import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type RepairKind, corosyncOf} from '../_change.ts';
+import {changeKey} from '../_repair.ts';
 
 /** Removes `two_node`. It gives a lone node quorum, so one cut cable can cause a split brain. */
-export const withoutTwoNode: RepairKind = {
-	id: 'without-two-node',
-	propose: design =>
-		corosyncOf(design).quorum?.two_node === undefined
-			? []
-			: [
-					{
-						id: 'without-two-node',
-						title: 'Remove `two_node` from the quorum section of corosync.conf.',
-						namedOptions: ['two_node'],
-						costs: 'One line in corosync.conf.',
-						weakens: drawbackOf(design.network),
-						change: draft =>
-							applySetting(draft, {
-								path: ['stack', 'corosync', 'quorum', 'two_node'],
-								value: undefined,
-							}),
-					},
-				],
-};
+export const withoutTwoNode: RepairKind = design =>
+	corosyncOf(design).quorum?.two_node === undefined
+		? []
+		: [
+				{
+					id: 'without-two-node',
+					title: 'Remove `two_node` from the quorum section of corosync.conf.',
+					namedOptions: ['two_node'],
+					costs: 'One line in corosync.conf.',
+					weakens: drawbackOf(design.network),
+					change: changeKey(['stack', 'corosync', 'quorum', 'two_node'], undefined),
+				},
+			];
 
 /** Returns the drawback, which only a pair of nodes without a QDevice has. */
 function drawbackOf({cluster}: Network): string | null {

@@ -6,33 +6,28 @@ import {isSwitch, plugsOf, siteOf, switchIslands} from '../cabling/_cabling.ts';
 import {isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
-import {defineRepair} from '../_repair.ts';
 import {proposeWitnessRepairs} from './_witness.ts';
 
 /** Puts every third vote on one server: the QDevice, Ceph's tie-breaker, DRBD's diskless node, Gluster's arbiter and a mirror's witness. */
-export const witness: RepairKind = {
-	id: 'witness',
-	propose(design, problem) {
-		const host = design.network.cluster?.qdevice?.device;
-		return problem.cause === 'even-votes' && host !== undefined
-			? [withoutQdevice(host)]
-			: [...proposeWitnessRepairs(design, problem), ...secondLine(design, problem)];
-	},
+export const witness: RepairKind = (design, problem) => {
+	const host = design.network.cluster?.qdevice?.device;
+	return problem.cause === 'even-votes' && host !== undefined
+		? [withoutQdevice(host)]
+		: [...proposeWitnessRepairs(design, problem), ...secondLine(design, problem)];
 };
 
 /** Proposes to remove the QDevice. With one, the check `even-votes` fails for an odd number of node votes, where it only weakens the cluster. */
-const withoutQdevice = (host: string): Repair =>
-	defineRepair({
-		id: 'witness:no-qdevice',
-		title: `Remove the QDevice on ${host} (\`pvecm qdevice remove\`), which an odd number of nodes does not need.`,
-		change(draft) {
-			drop(draft.stack.corosync?.quorum, 'device');
-			const machine = entryOf(draft.servers, host);
-			if (machine.role === 'arbiter') {
-				machine.role = 'bystander';
-			}
-		},
-	});
+const withoutQdevice = (host: string): Repair => ({
+	id: 'witness:no-qdevice',
+	title: `Remove the QDevice on ${host} (\`pvecm qdevice remove\`), which an odd number of nodes does not need.`,
+	change(draft) {
+		drop(draft.stack.corosync?.quorum, 'device');
+		const machine = entryOf(draft.servers, host);
+		if (machine.role === 'arbiter') {
+			machine.role = 'bystander';
+		}
+	},
+});
 
 /** Gives a second line to a witness that is cabled to one site alone. When that site's switch fails, the other site cannot reach it. */
 function secondLine(
@@ -58,11 +53,11 @@ function secondLine(
 	}
 	const change = (draft: DesignSpec): void => addLegs(draft, [{server, nic: only.nic, to}]);
 	return [
-		defineRepair({
+		{
 			id: `witness:line-to-${to}`,
 			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do. ${LINKS_MUST_DROP}`,
 			suffices: 'slow-line',
 			change,
-		}),
+		},
 	];
 }

@@ -4,13 +4,10 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noBfd: 'No tunnel of the design uses BFD.',
 	heard: (overlays: readonly string[]) => `RSTP reacts to BFD on ${listed(overlays)}.`,
-	ignored: (overlays: readonly string[]) =>
-		`BFD on ${listed(overlays)} has no effect: bridges without RSTP keep using a tunnel whose session is down.`,
-	remedy: 'Set `spanningTree: rstp` on the bridges at both ends, or remove BFD.',
 };
 
 export const bfdIsHeard: Check = {
@@ -24,28 +21,20 @@ export const bfdIsHeard: Check = {
 		'Open vSwitch 3.1, ofproto/ofproto-dpif.c, port_run: ' +
 		'a port whose BFD session is down is taken from RSTP and from bonds; STP and the normal action do not ask.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: network => failsFor(listIgnoredOverlays(network)),
 	judge({network}) {
 		const watched = network.overlays.filter(({bfd}) => bfd !== null);
 		if (watched.length === 0) {
-			return notApplicable(TEXT.noBfd);
+			return notApplicable('No tunnel of the design uses BFD.');
 		}
 		const ignored = listIgnoredOverlays(network);
-		const values = {withBfd: watched.length, unheard: ignored.join(', ')};
+
 		return ignored.length === 0
-			? passed('static', TEXT.heard(watched.map(({id}) => id)), values)
-			: failed(
-					'static',
-					{
-						reason: TEXT.ignored(ignored),
-						remedy: TEXT.remedy,
-					},
-					values,
-				);
+			? passed(TEXT.heard(toIds(watched)))
+			: failed({
+					reason: `BFD on ${listed(ignored)} has no effect: bridges without RSTP keep using a tunnel whose session is down.`,
+					remedy: 'Set `spanningTree: rstp` on the bridges at both ends, or remove BFD.',
+				});
 	},
 };
 

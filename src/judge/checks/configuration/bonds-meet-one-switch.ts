@@ -14,36 +14,19 @@ import {listed, counted, joined} from '../../../core/text.ts';
 import {unstableMembership} from '../_symptoms.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	none: 'No bond needs an aggregate on the switch.',
-	met: (count: number) =>
-		`Each of the ${count} aggregates ends at one switch, or at switches that act as one.`,
 	lacp: (bond: string, switches: readonly string[]) =>
 		`The LACP bond ${bond} ends at ${switches.join(' and ')}, which are neither a stack nor an MLAG pair: ` +
 		'only the NICs into one of them are used. Which one is random, ' +
 		'so nodes may need the link between the switches where the results assume that they do not.',
-	spread: (bond: string, switches: readonly string[]) =>
-		`The bond ${bond} balances over ${switches.join(' and ')}. ` +
-		'It loses packets when these are cut off from each other, while the results assume that it uses one NIC.',
 	fixed: (bond: string, switches: readonly string[]) =>
 		`The bond ${bond} sends one hardware address to both ${switches.join(' and ')}, which are neither a stack nor an MLAG pair: answers go to either at random.`,
 	unmanaged: (bond: string, switches: readonly string[]) =>
 		`The bond ${bond} asks for an aggregate on ${switches.join(' and ')}, which is unmanaged and cannot make one.`,
-	noPeerLink: (switches: readonly string[]) =>
-		`No cable joins ${switches.join(' and ')}, so they cannot act as one switch: a node that loses a NIC is cut off from the other.`,
-	splitTitle: 'One cable can split a pair of switches',
-	split: ({members, peerCables}: SwitchGroup) =>
-		`${joined(members)} have no keepalive, so if ${listed(peerCables)} fails, both stay active. ` +
-		'What bonds do then depends on the vendor; a pair that splits into two LACP ids is not modelled.',
-	addKeepalive: 'Give the switches a keepalive path (`keepalive: true`), or a second peer cable.',
-	addPeerLink:
-		'Add the peer link or the stacking cables under `cables`: two of them, with one `lag`.',
 	more: (count: number) =>
 		count === 0 ? '' : ` The same goes for ${counted(count, 'other bond')}.`,
-	activeBackup: 'Use `mode: active-backup`.',
-	remedy:
-		'Use `mode: active-backup`, plug the bond into one switch, or set `mlag` or `stack` on the switches if they act as one.',
 };
 
 export const bondsMeetOneSwitch: Check = {
@@ -56,9 +39,6 @@ export const bondsMeetOneSwitch: Check = {
 	source:
 		'IEEE 802.1AX-2014, 6.3.2: links are aggregated between one pair of systems; Linux, Documentation/networking/bonding.rst, 11.2 and 12.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
 	symptoms: {rank: 5, include: unstableMembership},
 	costs: listCosts,
 	caveats: network => [
@@ -72,12 +52,17 @@ export const bondsMeetOneSwitch: Check = {
 	judge({network}) {
 		const bonds = network.devices.flatMap(device => aggregatesOf(network, device));
 		const [spread] = network.devices.flatMap(device => spreadBondsOf(network, device));
-		const outcome = bonds.length === 0 ? notApplicable(TEXT.none) : judgeAggregates(network, bonds);
+		const outcome =
+			bonds.length === 0
+				? notApplicable('No bond needs an aggregate on the switch.')
+				: judgeAggregates(network, bonds);
 		return spread === undefined || outcome.status === 'fail'
 			? outcome
-			: failed('static', {
-					reason: TEXT.spread(spread.id, spread.switches),
-					remedy: TEXT.activeBackup,
+			: failed({
+					reason:
+						`The bond ${spread.id} balances over ${spread.switches.join(' and ')}. ` +
+						'It loses packets when these are cut off from each other, while the results assume that it uses one NIC.',
+					remedy: 'Use `mode: active-backup`.',
 				});
 	},
 };
@@ -86,32 +71,48 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 	const scattered = bonds.filter(isScattered);
 	// A static LAG, which has no `lacpRate`, loses replies. That is worse than an LACP bond that uses half its NICs.
 	const worst = scattered.find(({over}) => over.lacpRate === null) ?? scattered[0];
-	const values = {aggregates: bonds.length, scattered: listed(scattered.map(({id}) => id))};
+	const values = {aggregates: bonds.length, scattered: listed(toIds(scattered))};
 	const unjoined = switchGroups(network).find(lacksPeerLink);
 	if (worst === undefined && unjoined !== undefined) {
 		return failed(
-			'static',
-			{reason: TEXT.noPeerLink(unjoined.members), remedy: TEXT.addPeerLink},
+			{
+				reason: `No cable joins ${unjoined.members.join(' and ')}, so they cannot act as one switch: a node that loses a NIC is cut off from the other.`,
+				remedy:
+					'Add the peer link or the stacking cables under `cables`: two of them, with one `lag`.',
+			},
 			values,
 		);
 	}
 	const [splittable] = splittablePairs(network);
 	if (worst === undefined && splittable !== undefined) {
-		const texts = {reason: TEXT.split(splittable), remedy: TEXT.addKeepalive};
-		return {...failed('static', texts, values), title: TEXT.splitTitle};
+		const texts = {
+			reason:
+				`${joined(splittable.members)} have no keepalive, so if ${listed(splittable.peerCables)} fails, both stay active. ` +
+				'What bonds do then depends on the vendor; a pair that splits into two LACP ids is not modelled.',
+			remedy: 'Give the switches a keepalive path (`keepalive: true`), or a second peer cable.',
+		};
+		return {...failed(texts, values), title: 'One cable can split a pair of switches'};
 	}
 	if (worst === undefined) {
-		return passed('static', TEXT.met(bonds.length), values);
+		return passed(
+			`Each of the ${bonds.length} aggregates ends at one switch, or at switches that act as one.`,
+			values,
+		);
 	}
 	const isStaticLag = worst.over.lacpRate === null;
-	const switches = worst.far.map(({id}) => id);
+	const switches = toIds(worst.far);
 	const text = !worst.far.every(isManaged) ? TEXT.unmanaged : isStaticLag ? TEXT.fixed : TEXT.lacp;
 	const reason = text(worst.id, switches);
 	const more = TEXT.more(scattered.length - 1);
-	return {
-		...failed('static', {reason: reason + more, remedy: TEXT.remedy}, values),
-		gate: isStaticLag,
-	};
+	return failed(
+		{
+			reason: reason + more,
+			remedy:
+				'Use `mode: active-backup`, plug the bond into one switch, or set `mlag` or `stack` on the switches if they act as one.',
+			gate: isStaticLag,
+		},
+		values,
+	);
 }
 
 /** The pairs that one failed cable leaves with two active switches. */
@@ -128,5 +129,5 @@ function listCosts(network: Network): readonly Cost[] {
 	const switches = switchGroups(network)
 		.filter(lacksPeerLink)
 		.flatMap(({members}) => members);
-	return failsFor([...scatteredBonds(network).map(({id}) => id), ...switches]);
+	return failsFor([...toIds(scatteredBonds(network)), ...switches]);
 }

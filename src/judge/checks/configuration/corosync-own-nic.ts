@@ -12,19 +12,7 @@ import {migrationEnds, replicationEnds} from '../../../model/workload/traffic/ne
 import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
-
-const TEXT = {
-	dedicated: (link: string) => `No guest, storage or migration uses the NICs of ${link}.`,
-	shared: (link: string, uses: readonly string[]) =>
-		`Corosync’s ${link} shares its NICs with ${joined(uses)}. Proxmox VE recommends a NIC of its own.`,
-	guessed: 'The design does not say which network migration uses.',
-	addNic: 'Give corosync a NIC of its own on each node, as its preferred link. 1 Gbit/s is enough.',
-	prefer: (linkNumber: number) =>
-		`Give link ${linkNumber}, whose NICs carry nothing else, the highest \`knet_link_priority\`.`,
-	repair: (linkNumber: number) =>
-		`Repair link ${linkNumber}, whose NICs carry nothing else, and give it the highest \`knet_link_priority\`.`,
-	moveMigration: 'Set another migration network in datacenter.cfg (`traffic.migration.over`).',
-};
+import {corosyncLinks} from '../_network.ts';
 
 const USES: Readonly<Record<TrafficKind, string>> = {
 	guests: 'guests',
@@ -46,10 +34,6 @@ export const corosyncOwnNic: Check = {
 		'pve-docs, pvecm, Requirements and Corosync Over Bonds: a dedicated physical NIC for the primary link. ' +
 		'Migration Network: by default migration uses the cluster’s network, which it can disrupt.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	followsFrom: ['ring-under-load', 'ring-and-storage'],
 	judge({network}) {
@@ -66,7 +50,7 @@ export const corosyncOwnNic: Check = {
 		const kinds = kindsOn(link.addresses);
 		const name = `link ${link.linkNumber} (${link.over})`;
 		if (kinds.size === 0) {
-			return passed('static', TEXT.dedicated(name));
+			return passed(`No guest, storage or migration uses the NICs of ${name}.`);
 		}
 		// Replication follows the migration network, unless the design gives it one.
 		const isOnlyMigration = [...kinds].every(
@@ -75,16 +59,24 @@ export const corosyncOwnNic: Check = {
 				(kind === 'replication' && replicationEnds(network) === migrationEnds(network)),
 		);
 		if (isOnlyMigration && isMigrationNetworkGuessed(network)) {
-			return notApplicable(TEXT.guessed);
+			return notApplicable('The design does not say which network migration uses.');
 		}
 		const uses = new Set(
 			Object.entries(USES).flatMap(([kind, use]) => (kinds.has(kind as TrafficKind) ? use : [])),
 		);
 		const remedy = isOnlyMigration
-			? TEXT.moveMigration
+			? 'Set another migration network in datacenter.cfg (`traffic.migration.over`).'
 			: adviseDedicatedNic(network, ({addresses}) => kindsOn(addresses).size === 0);
-		const values = {linkNumber: link.linkNumber, sharedWith: [...uses].join(', ')};
-		return asNote(failed('static', {reason: TEXT.shared(name, [...uses]), remedy}, values));
+		const values = {linkNumber: link.linkNumber};
+		return asNote(
+			failed(
+				{
+					reason: `Corosync’s ${name} shares its NICs with ${joined([...uses])}. Proxmox VE recommends a NIC of its own.`,
+					remedy,
+				},
+				values,
+			),
+		);
 	},
 };
 
@@ -92,10 +84,12 @@ export const corosyncOwnNic: Check = {
 function adviseDedicatedNic(network: Network, isFree: (link: Ring) => boolean): string {
 	const working = workingLinks(network).find(isFree);
 	if (working !== undefined) {
-		return TEXT.prefer(working.linkNumber);
+		return `Give link ${working.linkNumber}, whose NICs carry nothing else, the highest \`knet_link_priority\`.`;
 	}
-	const dead = network.cluster?.rings.find(isFree);
-	return dead === undefined ? TEXT.addNic : TEXT.repair(dead.linkNumber);
+	const dead = corosyncLinks(network).find(isFree);
+	return dead === undefined
+		? 'Give corosync a NIC of its own on each node, as its preferred link. 1 Gbit/s is enough.'
+		: `Repair link ${dead.linkNumber}, whose NICs carry nothing else, and give it the highest \`knet_link_priority\`.`;
 }
 
 /** By default, migration uses the addresses of the nodes' names. Those are a guess unless the design has `hosts`, or a gateway on these interfaces. */

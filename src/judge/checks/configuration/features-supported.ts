@@ -2,7 +2,7 @@ import {familyOf, isIpv6} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
 import {hasItsMode} from '../../../model/network/bond-modes.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import type {Device, Network, OverlayMember} from '../../../model/network/network.types.ts';
+import type {Network, OverlayMember} from '../../../model/network/network.types.ts';
 import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import {accessOf} from '../../../model/network/queries/users.ts';
 import {bridgeOf} from '../../../model/overlays/_common.ts';
@@ -11,9 +11,9 @@ import {overlayKindOf, findTunnelFlaw} from '../../../model/overlays/index.ts';
 import {failed, notApplicable} from '../_outcome.ts';
 import type {Check, Cost} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
-	nothing: 'The design uses nothing that its stack is known to lack.',
 	bonds: (bonds: readonly string[]) => ({
 		reason: `Linux bonding has neither balance-slb nor balance-tcp, and no Open vSwitch bridge holds ${listed(bonds)}.`,
 		remedy:
@@ -32,7 +32,6 @@ const TEXT = {
 		reason: `ucarp knows only IPv4, so nobody holds ${listed(names)}.`,
 		remedy: 'Use `kind: keepalived`.',
 	}),
-	staleTitle: 'A migration can cut a guest off from the other nodes',
 	gluster: {
 		reason:
 			'Proxmox VE 9 has no GlusterFS storage type: a volume has to be mounted by hand and used as a directory.',
@@ -51,16 +50,11 @@ export const featuresSupported: Check = {
 		'ifupdown2, addons/bond.py, and ovs-vswitchd.conf.db(5): the modes of bonds. pve-storage 9.0.1 removed GlusterFS. ' +
 		'corosync, exec/totemconfig.c: address families. OpenVPN, helper.c and multi.c: keepalive and MAC addresses.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: listCosts,
 	judge({network}) {
-		const {devices, cluster, workload} = network;
-		const bonds = devices.flatMap(device => listRefusedBonds(device, false));
-		const ovsBonds = devices.flatMap(device => listRefusedBonds(device, true));
-		const lacksGluster = cluster?.preset === 'proxmox-ve-9' && workload.gluster.length > 0;
+		const {cluster} = network;
+		const [bonds, ovsBonds] = [listRefusedBonds(network, false), listRefusedBonds(network, true)];
+		const lacksGluster = listUnsupportedVolumes(network).length > 0;
 		const unheld = listUnheldAddresses(network);
 		const blocking = [
 			...(unheld.length > 0 ? [TEXT.ucarp(unheld)] : []),
@@ -72,14 +66,16 @@ export const featuresSupported: Check = {
 		const stale = findStaleMacFlaws(network);
 		const problems = [...blocking, ...(lacksGluster ? [TEXT.gluster] : []), ...stale];
 		if (problems.length === 0) {
-			return notApplicable(TEXT.nothing);
+			return notApplicable('The design uses nothing that its stack is known to lack.');
 		}
 		const reason = problems.map(problem => problem.reason).join(' ');
 		const remedy = problems.map(problem => problem.remedy).join(' ');
 		return {
-			...failed('static', {reason, remedy}),
+			...failed({reason, remedy}),
 			gate: blocking.length > 0,
-			...(stale.length === problems.length && {title: TEXT.staleTitle}),
+			...(stale.length === problems.length && {
+				title: 'A migration can cut a guest off from the other nodes',
+			}),
 		};
 	},
 };
@@ -92,12 +88,17 @@ function mixesFamilies({transport, rings}: Cluster): boolean {
 	return transport !== 'knet' && new Set(used.map(familyOf)).size > 1;
 }
 
-const listRefusedBonds = ({id, ports}: Device, isOvs: boolean): readonly string[] =>
-	ports
-		.filter(
-			({over}) => over?.kind === 'bond' && (over.isOvs === true) === isOvs && !hasItsMode(over),
-		)
-		.map(({name}) => `${id}.${name}`);
+const listRefusedBonds = ({devices}: Network, isOvs: boolean): readonly string[] =>
+	devices.flatMap(({id, ports}) =>
+		ports
+			.filter(
+				({over}) => over?.kind === 'bond' && (over.isOvs === true) === isOvs && !hasItsMode(over),
+			)
+			.map(({name}) => `${id}.${name}`),
+	);
+
+const listUnsupportedVolumes = ({cluster, workload}: Network): readonly string[] =>
+	cluster?.preset === 'proxmox-ve-9' ? toNames(workload.gluster) : [];
 
 /** Finds the tunnels whose software refuses their settings. */
 const findRefusedTunnels = ({overlays}: Network): readonly TunnelFlaw[] =>
@@ -133,16 +134,16 @@ const listUnheldAddresses = ({workload}: Network): readonly string[] =>
 		.map(({name}) => name);
 
 function listCosts(network: Network): readonly Cost[] {
-	const {devices, cluster, overlays, workload} = network;
+	const {cluster, overlays} = network;
 	return failsFor([
 		...listUnheldAddresses(network),
-		...devices.flatMap(device => [false, true].flatMap(isOvs => listRefusedBonds(device, isOvs))),
+		...[false, true].flatMap(isOvs => listRefusedBonds(network, isOvs)),
 		...overlays
 			.filter(
 				overlay => findTunnelFlaw(overlays, overlay) ?? findStaleMacFlaws(network, [overlay])[0],
 			)
 			.map(({id}) => id),
-		...(cluster?.preset === 'proxmox-ve-9' ? workload.gluster.map(({name}) => name) : []),
+		...listUnsupportedVolumes(network),
 		...(cluster !== null && mixesFamilies(cluster) ? ['corosync'] : []),
 	]);
 }

@@ -15,19 +15,12 @@ import {outcomeFlags} from '../_flags.ts';
 import {costOf} from '../_costs.ts';
 
 const TEXT = {
-	unstated: 'The design does not give the memory of nodes and guests.',
 	figures: (server: string, {guestBytes, reservedBytes, totalBytes}: ServerMemory) =>
 		guestBytes === 0
 			? `Host and storage need ${formatGiB(reservedBytes)} of memory on ${server}, before any guest; it has ${formatGiB(totalBytes)}.`
 			: `Guests on ${server} need ${formatGiB(guestBytes)} of memory, host and storage ${formatGiB(reservedBytes)}; it has ${formatGiB(totalBytes)}.`,
 	uncounted: (guests: number) =>
 		guests === 0 ? '' : ` Not counted: ${counted(guests, 'guest')} without \`memory\`.`,
-	remedy: (servers: readonly string[]) =>
-		`Add memory to ${listed(servers)}, or run fewer or smaller guests and OSDs there.`,
-	unknown: (servers: readonly string[]) =>
-		`Guests would be restarted on ${listed(servers)}, whose memory the design does not give.`,
-	asFarAsStated: 'Memory is enough as far as the design states it',
-	addMemory: 'Add `resources: {memory: …}` to every node that may run guests.',
 };
 
 export const guestsFitInMemory: Check = {
@@ -42,9 +35,6 @@ export const guestsFitInMemory: Check = {
 		'pve-docs, System Requirements: 2 GB for the host; pveceph, Memory: 4 GiB for each OSD. Whether guests fit after a failure is part of that failure’s cost.',
 	gate: false,
 	questions: ['users'],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {overcommitted: 'count'},
 	costs: network =>
 		[...serverMemory(network).keys()]
@@ -58,7 +48,10 @@ export const guestsFitInMemory: Check = {
 			.sort(([a], [b]) => free(a) - free(b));
 		const [tightest] = servers;
 		if (tightest === undefined) {
-			return askForMemory(network) ?? notApplicable(TEXT.unstated);
+			return (
+				askForMemory(network) ??
+				notApplicable('The design does not give the memory of nodes and guests.')
+			);
 		}
 		const over = servers.map(([server]) => server).filter(server => free(server) < 0);
 		const reason = TEXT.figures(...tightest);
@@ -71,15 +64,22 @@ export const guestsFitInMemory: Check = {
 					machines.reduce((sum, vm) => sum + (vm.server === id ? vm.memoryBytes : 0), 0) >
 					totalBytes,
 			);
-			return {...failed('static', {reason, remedy: TEXT.remedy(over)}, values), gate};
+			return failed(
+				{
+					reason,
+					remedy: `Add memory to ${listed(over)}, or run fewer or smaller guests and OSDs there.`,
+					gate,
+				},
+				values,
+			);
 		}
 		const uncounted = services.filter(({memoryBytes}) => memoryBytes === 0).length;
 		const isComplete =
 			uncounted === 0 && services.every(({server}) => serverMemory(network).has(server));
 		return (
 			askForMemory(network) ?? {
-				...passed('static', reason + TEXT.uncounted(uncounted), values),
-				...(!isComplete && {title: TEXT.asFarAsStated}),
+				...passed(reason + TEXT.uncounted(uncounted), values),
+				...(!isComplete && {title: 'Memory is enough as far as the design states it'}),
 			}
 		);
 	},
@@ -91,7 +91,10 @@ function askForMemory(network: Network): CheckOutcome | null {
 	return unstated.length === 0
 		? null
 		: {
-				...unknown(TEXT.unknown(unstated), TEXT.addMemory),
+				...unknown(
+					`Guests would be restarted on ${listed(unstated)}, whose memory the design does not give.`,
+					'Add `resources: {memory: …}` to every node that may run guests.',
+				),
 				values: outcomeFlags({isAfterFailure: true}),
 			};
 }

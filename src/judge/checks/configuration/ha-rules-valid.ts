@@ -49,10 +49,6 @@ export const haRulesValid: Check = {
 		'pve-ha-manager 5.2, Rules.pm and Rules/ResourceAffinity.pm: rules that fail its feasibility checks are disabled. ' +
 		'The groups of earlier versions have no affinity between guests.',
 	gate: true,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {conflicts: 'count'},
 	costs: network => failsFor(ruleConflicts(network)?.flatMap(({guests}) => guests) ?? []),
 	judge({network}) {
@@ -63,11 +59,11 @@ export const haRulesValid: Check = {
 		const [first] = conflicts;
 		const values = {conflicts: conflicts.length};
 		if (first === undefined) {
-			return passed('static', 'No affinity rule conflicts with another.', values);
+			return passed('No affinity rule conflicts with another.', values);
 		}
 		const shown = conflicts.filter(conflict => conflict === first || conflict.kind !== 'misplaced');
 		const reason = shown.map(({kind, guests}) => TEXT[kind].reason(listed(guests))).join(' ');
 		const remedy = shown.map(({kind}) => TEXT[kind].remedy).join(' ');
-		return {...failed('static', {reason, remedy}, values), gate: first.kind !== 'misplaced'};
+		return failed({reason, remedy, gate: first.kind !== 'misplaced'}, values);
 	},
 };

@@ -4,7 +4,6 @@ import {notApplicable, unknown, askQuestion} from '../_outcome.ts';
 import {CONFIRM} from '../_words.ts';
 
 const TEXT = {
-	nothing: 'The design has no open question from an import that a ready verdict rests on.',
 	open: (count: number) =>
 		count > 1 ? `The import left ${counted(count, 'open question')} in all.` : '',
 };
@@ -18,17 +17,15 @@ export const importConfirmed: Check = {
 	category: 'configuration',
 	source: 'The design’s `unconfirmed` section, which `ringproof import` writes.',
 	gate: true,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	judge({network}) {
 		// With `worstCase`, the design is already judged by the worse answer, so a ready verdict does not rest on that question.
 		const open = network.unconfirmed.filter(({worstCase, confirmed}) => !worstCase && !confirmed);
 		const [first] = open;
 		return first === undefined
-			? notApplicable(TEXT.nothing)
+			? notApplicable(
+					'The design has no open question from an import that a ready verdict rests on.',
+				)
 			: {
 					...unknown(first.text, CONFIRM),
 					...askQuestion(first.text, TEXT.open(open.length)),

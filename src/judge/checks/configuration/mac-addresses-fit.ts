@@ -9,12 +9,9 @@ import type {Check} from '../check.types.ts';
 import {costOf, about} from '../_costs.ts';
 
 const TEXT = {
-	noLimit: 'No guest is bridged to a network that limits MAC addresses.',
 	count: ({node, lost, macs, provider, macsMax}: PortLoad) =>
 		`${lost === null ? node : `If ${lost} fails, ${node}`} needs ${macs} MAC addresses in ${provider}, its own included. ` +
 		`The hoster allows ${macsMax} for each port.`,
-	remedy:
-		'Bridge fewer guests to the hoster’s network: put the others behind a router or into a VXLAN, or add a node.',
 };
 
 /** The number of MAC addresses that one port of a node uses in a provider's network after the node `lost` has failed. With `null`, all nodes are up. */
@@ -35,10 +32,6 @@ export const macAddressesFit: Check = {
 	category: 'configuration',
 	source: 'Hetzner docs, vSwitch: each switch port is limited to 32 MAC addresses.',
 	gate: true,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: network =>
 		[null, ...memberIds(network)]
 			.flatMap(lost => loadsWithout(network, lost))
@@ -55,12 +48,19 @@ export const macAddressesFit: Check = {
 			.flatMap(lost => loadsWithout(network, lost))
 			.toSorted((a, b) => b.macs - b.macsMax - (a.macs - a.macsMax));
 		if (fullest === undefined) {
-			return notApplicable(TEXT.noLimit);
+			return notApplicable('No guest is bridged to a network that limits MAC addresses.');
 		}
 		const {macs, macsMax} = fullest;
 		return macs > macsMax
-			? failed('static', {reason: TEXT.count(fullest), remedy: TEXT.remedy}, {macs, macsMax})
-			: passed('static', TEXT.count(fullest), {macs, macsMax});
+			? failed(
+					{
+						reason: TEXT.count(fullest),
+						remedy:
+							'Bridge fewer guests to the hoster’s network: put the others behind a router or into a VXLAN, or add a node.',
+					},
+					{macs, macsMax},
+				)
+			: passed(TEXT.count(fullest), {macs, macsMax});
 	},
 };
 

@@ -1,5 +1,5 @@
 import {counted} from '../../../core/text.ts';
-import type {Network, Overlay} from '../../../model/network/network.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 import {losesNoSize, pathFigures} from '../../../model/network/queries/figures.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
@@ -13,16 +13,11 @@ import {withEquivalentFailures} from '../_caveats.ts';
 import {packetSizes} from '../../../outcome/forecast/mtu.ts';
 
 const TEXT = {
-	nothing: 'The design has neither tunnels nor network storage.',
 	fits: (ways: number, split: number) =>
 		`Full-size packets pass on ${counted(ways, 'path')}` +
 		`${split === 0 ? '' : `; larger packets are fragmented by ${counted(split, 'tunnel')}, at the cost of a second packet`}.`,
 	lost: ({title, sentBytes, passesBytes}: PacketPath) =>
 		`${title} sends packets of up to ${sentBytes} bytes, but at most ${passesBytes} pass: large packets are lost, small ones get through.`,
-	remedy: (bytes: number) =>
-		`Set the MTU at both ends to ${bytes}, or raise it on every cable and switch between them.`,
-	noJumboFrames: ({id, kind}: Overlay) =>
-		`Set the \`mtu\` of ${id} to 1500 or less: ${kind} carries no jumbo frames.`,
 };
 
 /** A path, with the size of the largest packet that is sent on it and of the largest that arrives unfragmented. */
@@ -50,16 +45,12 @@ export const pathMtuCheck: Check = {
 		'Overhead of tunnels: 24 to 80 bytes (their own documentation).',
 	gate: true,
 	answersFor: ['steady-state'],
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: listCosts,
 	finds: ['mtu'],
 	judge({network}) {
 		const ways = listPacketPaths(network);
 		if (ways.length === 0) {
-			return notApplicable(TEXT.nothing);
+			return notApplicable('The design has neither tunnels nor network storage.');
 		}
 		const afterFailures = distinctStorageDetours(network).map(detour => {
 			const way = toPacketPath(network, detour);
@@ -80,17 +71,18 @@ export const pathMtuCheck: Check = {
 				({sentBytes, passesBytes, splits}) => splits && passesBytes < sentBytes,
 			);
 
-			return passed('static', TEXT.fits(ways.length, split.length), {
+			return passed(TEXT.fits(ways.length, split.length), {
 				ways: ways.length,
 				split: split.length,
 			});
 		}
 		const {title, sentBytes, passesBytes} = worst;
 		const found = failed(
-			'static',
 			{
 				reason: TEXT.lost(worst),
-				remedy: worst.remedy ?? TEXT.remedy(passesBytes),
+				remedy:
+					worst.remedy ??
+					`Set the MTU at both ends to ${passesBytes}, or raise it on every cable and switch between them.`,
 			},
 			{
 				way: title,
@@ -115,7 +107,7 @@ const listJumboPaths = ({overlays}: Network): readonly PacketPath[] =>
 			passesBytes: carriedBytesMax(overlay),
 			splits: false,
 			carriesStorage: false,
-			remedy: TEXT.noJumboFrames(overlay),
+			remedy: `Set the \`mtu\` of ${overlay.id} to 1500 or less: ${overlay.kind} carries no jumbo frames.`,
 		}));
 
 /** Returns the underlay path of each tunnel, with the size of its largest packet after encapsulation. */

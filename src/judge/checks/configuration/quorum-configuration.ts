@@ -8,32 +8,20 @@ import {failsFor} from '../_costs.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
+import {listWeightedNodes} from '../_network.ts';
+import {adviseOneVote, WAIT_FOR_PEER} from '../_words.ts';
 
 const TEXT = {
-	refused: (message: string) => `corosync refuses to start: ${message}`,
 	weighted: (nodes: string) => ({
 		reason: `The QDevice does not start and gives no vote, because it needs every node to have exactly one vote. That is not so for ${nodes}.`,
-		remedy: `Give ${nodes} one vote, like every other node.`,
+		remedy: adviseOneVote(nodes),
 	}),
 	deviceRefused: (message: string) => ({
 		reason: `The QDevice does not start and gives no vote: ${message}`,
 		remedy: 'Give the QDevice one vote.',
 	}),
-	allEffective: 'Corosync neither refuses nor overrides any of them.',
 	changed: (messages: readonly string[]) =>
 		`corosync overrides the configuration: ${messages.join(' ')}`,
-	shrinks:
-		'`last_man_standing` lowers the votes needed for quorum as nodes leave. ' +
-		'Without `wait_for_all`, nodes that boot meanwhile can form a second cluster with quorum.',
-	loopTitle: 'Two nodes can fence each other in a loop',
-	loop:
-		'With `two_node` and `wait_for_all: 0`, a fenced node that boots while it is still cut off has quorum alone, and fences the survivor. ' +
-		'That fence loop needs fencing by reboot and a cluster that starts at boot.',
-	loopGist:
-		'With `wait_for_all: 0`, a fenced node that boots while cut off can fence the survivor.',
-	stopLoop: 'Remove `wait_for_all: 0`, so that a booting node waits for its peer.',
-	stopShrinking: 'Remove `last_man_standing`, or at least set `wait_for_all: 1` beside it.',
-	remedy: 'Remove the options that have no effect, or the ones that disable them.',
 };
 
 export const quorumConfiguration: Check = {
@@ -47,10 +35,7 @@ export const quorumConfiguration: Check = {
 		'corosync 3.1.7, exec/votequorum.c:1337-1537: options that exclude, imply or disable each other. ' +
 		'votequorum(5): last_man_standing needs wait_for_all in a high availability cluster, and two_node turns it on.',
 	gate: false,
-	questions: [],
 	denies: ['quorum', 'users'],
-	harm: null,
-	premises: [],
 	symptoms: {
 		rank: 1,
 		include: ({id}, {network}) => id === 'split-brain-never' && mayFenceInLoop(network.cluster),
@@ -63,34 +48,44 @@ export const quorumConfiguration: Check = {
 		const result = quorumConfigOf(cluster);
 		if (!result.ok) {
 			const {message, remedy} = result.error;
-			return {
-				...failed('static', {reason: TEXT.refused(message), remedy}),
-				gate: true,
-			};
+			return failed({reason: `corosync refuses to start: ${message}`, remedy, gate: true});
 		}
 		const refusal = deviceRefusal(cluster);
 		if (refusal !== null) {
-			return {...failed('static', refusal), gate: true};
+			return {...failed(refusal), gate: true};
 		}
 		if (mayFenceInLoop(cluster)) {
-			const texts = {reason: TEXT.loop, gist: TEXT.loopGist, remedy: TEXT.stopLoop};
+			const texts = {
+				reason:
+					'With `two_node` and `wait_for_all: 0`, a fenced node that boots while it is still cut off has quorum alone, and fences the survivor. ' +
+					'That fence loop needs fencing by reboot and a cluster that starts at boot.',
+				gist: 'With `wait_for_all: 0`, a fenced node that boots while cut off can fence the survivor.',
+				remedy: WAIT_FOR_PEER,
+			};
 			return {
-				...failed('static', texts, {warnings: 1, ...outcomeFlags({risksQuorum: true})}),
-				title: TEXT.loopTitle,
+				...failed(texts, {warnings: 1, ...outcomeFlags({risksQuorum: true})}),
+				title: 'Two nodes can fence each other in a loop',
 			};
 		}
 		const warnings = result.warnings.filter(({code}) => WARNED_OPTIONS[code] !== null);
 		const [first] = warnings;
 		if (first === undefined && cluster.quorum.lastManStanding && !result.config.waitForAll) {
-			return failed('static', {reason: TEXT.shrinks, remedy: TEXT.stopShrinking}, {warnings: 1});
+			return failed(
+				{
+					reason:
+						'`last_man_standing` lowers the votes needed for quorum as nodes leave. ' +
+						'Without `wait_for_all`, nodes that boot meanwhile can form a second cluster with quorum.',
+					remedy: 'Remove `last_man_standing`, or at least set `wait_for_all: 1` beside it.',
+				},
+				{warnings: 1},
+			);
 		}
 		return first === undefined
-			? passed('static', TEXT.allEffective, {warnings: 0})
+			? passed('Corosync neither refuses nor overrides any of them.', {warnings: 0})
 			: failed(
-					'static',
 					{
 						reason: TEXT.changed(warnings.map(({message}) => message)),
-						remedy: TEXT.remedy,
+						remedy: 'Remove the options that have no effect, or the ones that disable them.',
 					},
 					{warnings: warnings.length},
 				);
@@ -125,7 +120,7 @@ function deviceRefusal(cluster: Cluster): {reason: string; remedy: string} | nul
 	if (result === null || result.ok) {
 		return null;
 	}
-	const weighted = cluster.members.filter(({votes}) => votes !== 1).map(({device}) => device);
+	const weighted = listWeightedNodes(cluster);
 	return result.error.code === 'ffsplit-needs-one-vote-a-node'
 		? TEXT.weighted(listed(weighted))
 		: TEXT.deviceRefused(result.error.message);

@@ -5,13 +5,9 @@ import type {Check} from '../check.types.ts';
 const CURRENT_VERSION = 9;
 
 const TEXT = {
-	supported: `Proxmox VE ${CURRENT_VERSION} is the current release.`,
-	ended: (version: number) =>
-		`Proxmox VE ${version} gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that.`,
 	gist: (version: number, hasGluster: boolean) =>
 		`Proxmox VE ${version} gets no more security updates${hasGluster ? `, and version ${CURRENT_VERSION} has no GlusterFS storage` : ''}.`,
 	remedy: `Install Proxmox VE ${CURRENT_VERSION} on a new cluster, and upgrade a running one.`,
-	leaveGluster: `Version ${CURRENT_VERSION} has no GlusterFS storage, so the data has to move off Gluster first.`,
 };
 
 export const releaseSupported: Check = {
@@ -23,10 +19,6 @@ export const releaseSupported: Check = {
 	category: 'configuration',
 	source: 'pve-docs, FAQ: the table of releases and the ends of their support.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	judge({network}) {
 		if (!isProxmox(network)) {
@@ -34,15 +26,17 @@ export const releaseSupported: Check = {
 		}
 		const version = Number(network.cluster?.preset.split('-').at(-1));
 		const hasGluster = network.workload.gluster.length > 0;
-		const remedy = hasGluster ? `${TEXT.remedy} ${TEXT.leaveGluster}` : TEXT.remedy;
+		const remedy = hasGluster
+			? `${TEXT.remedy} Version ${CURRENT_VERSION} has no GlusterFS storage, so the data has to move off Gluster first.`
+			: TEXT.remedy;
 		return version < CURRENT_VERSION
 			? asNote(
-					failed('static', {
-						reason: TEXT.ended(version),
+					failed({
+						reason: `Proxmox VE ${version} gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that.`,
 						gist: TEXT.gist(version, hasGluster),
 						remedy,
 					}),
 				)
-			: passed('static', TEXT.supported);
+			: passed(`Proxmox VE ${CURRENT_VERSION} is the current release.`);
 	},
 };

@@ -2,25 +2,22 @@ import {allOf, counted} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {NameAnswer} from '../../../engines/interface/probe.types.ts';
 import type {Network, ResolvedName} from '../../../model/network/network.types.ts';
-import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {listFaultFreeProbes} from '../_probes.ts';
 import {lookupOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {failsFor, about} from '../_costs.ts';
+import {corosyncLinks, endsOfLinks} from '../_network.ts';
+import {isProxmox} from '../_vendor-rules.ts';
 
 const TEXT = {
-	noHosts: 'The design does not say how node names resolve (`hosts`).',
-	right: (members: number) =>
-		`${allOf(members, 'node names')} resolve to a reachable address of their node.`,
 	wrong: ({at, name, why, ringAddress}: WrongName, more: number) =>
 		`On ${at}, ${name} ${why}; corosync uses ${ringAddress}.${more === 0 ? '' : ` ${counted(more, 'more name')} affected.`}`,
 	loopback: ({at, address}: WrongName) =>
 		`pve-cluster does not start on ${at}: its own name resolves to the loopback address ${address ?? ''}.`,
 	map: ({at, name, ringAddress}: WrongName) =>
 		`Map ${name} to an address of that node, such as ${ringAddress}, in /etc/hosts on ${at}.`,
-	useAddresses: ' Use addresses instead of names in the corosync nodelist.',
 };
 
 /** A node's name that one server resolves to a wrong address. */
@@ -38,10 +35,6 @@ export const resolvedNames: Check = {
 		'pve-cluster does not start on a node whose name is a loopback address (pmxcfs.c, ' +
 		'“Unable to resolve node name … to a non-loopback IP address”); ssh and migration go where the name leads.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: network =>
 		failsFor(wrongNames(network, network.names).map(({name, at}) => about`${name} at ${at}`)),
 	judge({network, runs}) {
@@ -49,7 +42,7 @@ export const resolvedNames: Check = {
 			return NO_CLUSTER;
 		}
 		if (network.names.length === 0) {
-			return notApplicable(TEXT.noHosts);
+			return notApplicable('The design does not say how node names resolve (`hosts`).');
 		}
 		const measured = listFaultFreeProbes(runs, 'names');
 		const [last] = measured.slice(-1);
@@ -58,30 +51,28 @@ export const resolvedNames: Check = {
 		const [wrong, ...others] = wrongNames(network, answers);
 		const values = {members: network.cluster.members.length, wrong: others.length + 1};
 		if (wrong === undefined) {
-			return passed(evidence, TEXT.right(values.members), {...values, wrong: 0});
+			return passed(
+				`${allOf(values.members, 'node names')} resolve to a reachable address of their node.`,
+				{...values, wrong: 0},
+				evidence,
+			);
 		}
 		const fatal = [wrong, ...others].find(name => stopsProxmox(network, name));
-		if (fatal !== undefined) {
-			return {
-				...failed(
-					evidence,
-					{
-						reason: TEXT.loopback(fatal),
-						remedy: TEXT.map(fatal),
-					},
-					{...values, name: fatal.name, at: fatal.at, address: fatal.address ?? 'nothing'},
-				),
-				gate: true,
-			};
-		}
-		return failed(
-			evidence,
-			{
-				reason: TEXT.wrong(wrong, others.length),
-				remedy: TEXT.map(wrong) + (ringFollowsNames(network) ? TEXT.useAddresses : ''),
-			},
-			{...values, name: wrong.name, at: wrong.at, address: wrong.address ?? 'nothing'},
-		);
+		const {name, at, address} = fatal ?? wrong;
+		const words = fatal
+			? {reason: TEXT.loopback(fatal), remedy: TEXT.map(fatal)}
+			: {
+					reason: TEXT.wrong(wrong, others.length),
+					remedy:
+						TEXT.map(wrong) +
+						(ringFollowsNames(network)
+							? ' Use addresses instead of names in the corosync nodelist.'
+							: ''),
+				};
+		return {
+			...failed(words, {...values, name, at, address: address ?? 'nothing'}, evidence),
+			...(fatal && {gate: true}),
+		};
 	},
 };
 
@@ -89,8 +80,8 @@ export const resolvedNames: Check = {
  * Whether a wrong name stops Proxmox VE (pmxcfs.c: “Unable to resolve node name … to a non-loopback IP address”). Other stacks
  * only use the wrong address.
  */
-function stopsProxmox({cluster}: Network, {at, name, address}: WrongName): boolean {
-	return at === name && hasHaManager(cluster?.preset ?? '') && isLoopback(address);
+function stopsProxmox(network: Network, {at, name, address}: WrongName): boolean {
+	return at === name && isProxmox(network) && isLoopback(address);
 }
 
 function isLoopback(address: string | null): boolean {
@@ -133,9 +124,9 @@ function leadsToNode(network: Network, {at, name, address}: ResolvedName): boole
 	);
 }
 
-function ringAddresses({cluster}: Network, member: DeviceId): readonly string[] {
-	return (cluster?.rings ?? []).flatMap(({addresses}) =>
-		addresses.flatMap(({device, address}) => (device === member ? [address] : [])),
+function ringAddresses(network: Network, member: DeviceId): readonly string[] {
+	return endsOfLinks(corosyncLinks(network)).flatMap(({device, address}) =>
+		device === member ? address : [],
 	);
 }
 
@@ -149,16 +140,11 @@ function describeResolution(
 	if (isLoopback(address)) {
 		return `resolves to the loopback address ${address}`;
 	}
-	const owner = network.devices.find(({ports}) =>
-		ports.some(({addresses}) => addresses.some(assigned => assigned.address === address)),
-	);
-	const port = owner?.ports.find(({addresses}) =>
-		addresses.some(assigned => assigned.address === address),
-	);
-	if (owner === undefined || port === undefined) {
+	const owner = lookupOf(network).serverPorts.get(address);
+	if (owner === undefined) {
 		return `resolves to ${address}, which no server has`;
 	}
-	return owner.id === name
-		? `resolves to ${address} on its ${port.name}${ringFollowsNames(network) ? '' : ', which is unreachable from there'}`
-		: `resolves to ${address}, the address of ${owner.id}`;
+	return owner.device === name
+		? `resolves to ${address} on its ${owner.port}${ringFollowsNames(network) ? '' : ', which is unreachable from there'}`
+		: `resolves to ${address}, the address of ${owner.device}`;
 }

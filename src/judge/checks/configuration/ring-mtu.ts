@@ -18,36 +18,24 @@ import {
 	unknown,
 	withOutcomeTitle,
 } from '../_outcome.ts';
-import {listFaultFreeProbes} from '../_probes.ts';
+import {listLinkProbes} from '../_probes.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {readCheckFigures, figures} from '../_figures.ts';
 import {allNodesMeet} from '../_premises.ts';
 import {isOutageOf} from '../_symptoms.ts';
 import {failsFor, pathName, about} from '../_costs.ts';
+import {corosyncLinks} from '../_network.ts';
 
 const TEXT = {
-	nothingPassed: 'No packet passed between any two nodes.',
-	passes: (bytes: number, linkNumber: number) =>
-		`Packets of ${bytes} bytes pass between the nodes on link ${linkNumber}`,
-	onlyPreferred: 'Full-size packets pass on the link that corosync prefers',
 	narrowSpare: ({linkNumber, pair, pathBytes}: ReachablePair) =>
 		` On link ${linkNumber}, at most ${pathBytes} bytes pass between ${pair}.`,
 	lost: ({pair, pathBytes}: ReachablePair, sender: string) =>
 		`At most ${pathBytes} bytes pass between ${pair}, but ${sender}`,
-	gist: ({pair, pathBytes}: ReachablePair) =>
-		`Packets above ${pathBytes} bytes are lost between ${pair}.`,
 	tooLarge: 'Full-size packets do not fit corosync’s tunnel',
 	tooLargeGist: ({pathBytes}: ReachablePair, {id}: Overlay) =>
 		`Packets above ${pathBytes} bytes do not fit the tunnel ${id}.`,
-	knetMtu: (bytes: number) => `knet_mtu lets corosync send up to ${bytes}`,
-	interfaces: (bytes: number) => `the interfaces send up to ${bytes}`,
 	discovery: (searchMs: number) =>
 		` With encryption, corosync then needs ${formatDurationMs(searchMs)} per peer to find the MTU; a link that flaps meanwhile forwards no traffic until then.`,
-	splits: ({id, overheadBytes}: Overlay) =>
-		`; the tunnel ${id} adds ${overheadBytes} bytes and fragments larger packets`,
-	refuses: ({id}: Overlay) =>
-		`; the tunnel ${id} fragments larger packets, or reports the MTU where fragmenting is forbidden`,
-	keptSize: ({kind}: Overlay) => `${kind} passes smaller packets than its path allows`,
 	keyRace: ({kind}: Overlay, designBytes: number) =>
 		` By the design, ${designBytes} bytes pass. ` +
 		`The likely cause is a race in ${kind}’s key exchange, which strikes by chance at a start and leaves it with too small a size.`,
@@ -80,8 +68,6 @@ export const ringMtu: Check = {
 	source:
 		'RFC 1191; corosync’s netmtu is 1500 for udp, kronosnet looks for the path’s MTU every 30 s: until then large packets are lost while small ones pass.',
 	gate: false,
-	questions: [],
-	harm: null,
 	premises: [allNodesMeet],
 	symptoms: {
 		rank: 3,
@@ -99,9 +85,7 @@ export const ringMtu: Check = {
 		if (network.cluster === null) {
 			return NO_CLUSTER;
 		}
-		const answers = listFaultFreeProbes(runs, 'mtu').filter(({result}) =>
-			result.path.startsWith('ring:'),
-		);
+		const answers = listLinkProbes(runs, 'mtu');
 		const measured = answers.flatMap(({result}) =>
 			result.pairs.map(({from, to, mtuBytes}) => ({
 				pair: `${from} and ${to}`,
@@ -126,13 +110,13 @@ function judgeMtus(
 		pair.pathBytes === null ? [] : [{...pair, pathBytes: pair.pathBytes}],
 	);
 	// A small MTU on a fallback link matters only after the preferred link has failed.
-	const preferred = preferredLinkOf(network.cluster?.rings ?? [])?.linkNumber;
+	const preferred = preferredLinkOf(corosyncLinks(network))?.linkNumber;
 	const onPreferred = reachable.filter(({linkNumber}) => linkNumber === preferred);
 	const [narrowest] = (onPreferred.length > 0 ? onPreferred : reachable).toSorted(
 		(a, b) => a.pathBytes - a.sentBytes - (b.pathBytes - b.sentBytes),
 	);
 	if (narrowest === undefined) {
-		return unknown(TEXT.nothingPassed, FORM_FIRST, evidence);
+		return unknown('No packet passed between any two nodes.', FORM_FIRST, evidence);
 	}
 	const {pair, sentBytes: senderBytes, pathBytes} = narrowest;
 	const searchMs = knetDiscoveryMs(network, narrowest);
@@ -144,17 +128,17 @@ function judgeMtus(
 		...(searchMs === null ? {} : figures({discoveryMs: searchMs})),
 	};
 	if (pathBytes >= senderBytes) {
-		const reason = `${TEXT.passes(senderBytes, narrowest.linkNumber)}${describeFragmentation(network)}.`;
+		const reason = `Packets of ${senderBytes} bytes pass between the nodes on link ${narrowest.linkNumber}${describeFragmentation(network)}.`;
 		const spare = reachable.find(candidate => candidate.pathBytes < candidate.sentBytes);
 		return spare === undefined
-			? passed(evidence, reason, values)
+			? passed(reason, values, evidence)
 			: withOutcomeTitle(
-					TEXT.onlyPreferred,
-					passed(evidence, reason + TEXT.narrowSpare(spare), values),
+					'Full-size packets pass on the link that corosync prefers',
+					passed(reason + TEXT.narrowSpare(spare), values, evidence),
 				);
 	}
 	const {title, ...words} = describeSmallMtu(network, narrowest, {searchMs, evidence});
-	const outcome = failed(evidence, words, values);
+	const outcome = failed(words, values, evidence);
 	return title === undefined ? outcome : withOutcomeTitle(title, outcome);
 }
 
@@ -175,17 +159,22 @@ function describeSmallMtu(
 		const {overlay, designBytes} = race;
 		const fits = designBytes >= narrowest.sentBytes;
 		return {
-			title: fits ? TEXT.keptSize(overlay) : TEXT.tooLarge,
+			title: fits ? `${overlay.kind} passes smaller packets than its path allows` : TEXT.tooLarge,
 			reason: `${limit}.${TEXT.keyRace(overlay, designBytes)}${discovery}`,
 			gist: TEXT.tooLargeGist(narrowest, overlay),
 			remedy: fits ? TEXT.restart(overlay, narrowest) : remedy,
 		};
 	}
 	return tunnel === undefined
-		? {title: undefined, reason: `${limit}.${discovery}`, gist: TEXT.gist(narrowest), remedy}
+		? {
+				title: undefined,
+				reason: `${limit}.${discovery}`,
+				gist: `Packets above ${narrowest.pathBytes} bytes are lost between ${narrowest.pair}.`,
+				remedy,
+			}
 		: {
 				title: TEXT.tooLarge,
-				reason: `${limit}${TEXT.refuses(tunnel)}.${discovery}`,
+				reason: `${limit}; the tunnel ${tunnel.id} fragments larger packets, or reports the MTU where fragmenting is forbidden.${discovery}`,
 				gist: TEXT.tooLargeGist(narrowest, tunnel),
 				remedy,
 			};
@@ -205,7 +194,7 @@ function findKeyRace(network: Network, {linkNumber, pathBytes}: ReachablePair) {
 }
 
 function tunnelOfLink(network: Network, linkNumber: number): Overlay | undefined {
-	const ring = network.cluster?.rings.find(link => link.linkNumber === linkNumber);
+	const ring = corosyncLinks(network).find(link => link.linkNumber === linkNumber);
 	return ring && overlayBeneath(network, ring);
 }
 
@@ -219,7 +208,7 @@ function forecastMtus(network: Network): readonly PairMtu[] {
 }
 
 function sentBytes(network: Network, path: string, device: string): number {
-	const ring = network.cluster?.rings.find(({linkNumber}) => `ring:${linkNumber}` === path);
+	const ring = corosyncLinks(network).find(({linkNumber}) => `ring:${linkNumber}` === path);
 	const end = ring?.addresses.find(address => address.device === device);
 	return end === undefined ? 0 : sentBytesMax(network, end);
 }
@@ -249,11 +238,13 @@ function knetDiscoveryMs(
 }
 
 function describeSender({cluster}: Network, bytes: number): string {
-	return cluster?.knetMtuBytes === bytes ? TEXT.knetMtu(bytes) : TEXT.interfaces(bytes);
+	return cluster?.knetMtuBytes === bytes
+		? `knet_mtu lets corosync send up to ${bytes}`
+		: `the interfaces send up to ${bytes}`;
 }
 
 function ringOverlay(network: Network): Overlay | undefined {
-	return (network.cluster?.rings ?? []).flatMap(ring => overlayBeneath(network, ring) ?? [])[0];
+	return corosyncLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? [])[0];
 }
 
 function overheadOf(network: Network): Readonly<Record<string, number>> {
@@ -264,7 +255,9 @@ function overheadOf(network: Network): Readonly<Record<string, number>> {
 /** Returns a note if corosync's tunnel fragments oversized packets, which then arrive as two packets instead of one. */
 function describeFragmentation(network: Network): string {
 	const overlay = ringOverlay(network);
-	return overlay?.splitsLargePackets === true ? TEXT.splits(overlay) : '';
+	return overlay?.splitsLargePackets === true
+		? `; the tunnel ${overlay.id} adds ${overlay.overheadBytes} bytes and fragments larger packets`
+		: '';
 }
 
 /** Returns the link's tunnel if it fragments or refuses what is too large. Packets beyond what its software carries are just lost. */

@@ -8,14 +8,11 @@ import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Check, Cost} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {failsFor, pathName} from '../_costs.ts';
+import {groupBy} from '../../../core/group-by.ts';
 
 const TEXT = {
-	nothing: 'The design has neither a corosync cluster nor shared storage.',
-	encrypted: 'Neither corosync nor shared storage crosses a public network unencrypted.',
 	exposed: (traffic: string, places: readonly string[]) =>
 		`${capital(traffic)} crosses a public network (${listed(places)}) unencrypted, where others can read and change it.`,
-	remedy: 'Move it to a private network or into an encrypted tunnel such as WireGuard.',
-	secauth: ' For corosync, `secauth: on` is enough.',
 };
 
 export const ringOnPublicNetwork: Check = {
@@ -30,44 +27,42 @@ export const ringOnPublicNetwork: Check = {
 		'corosync.conf(5): without secauth messages are neither encrypted nor authenticated. ' +
 		'Ceph, Gluster and iSCSI do not encrypt data by default.',
 	gate: true,
-	questions: [],
 	// Whoever listens in takes neither quorum nor guests away.
 	denies: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: listCosts,
 	judge({network}) {
 		const rings = ringPaths(network);
 		const storage = storagePaths(network);
 		if (rings.length + storage.length === 0) {
-			return notApplicable(TEXT.nothing);
+			return notApplicable('The design has neither a corosync cluster nor shared storage.');
 		}
 		const open = [
 			...(network.cluster?.secauth === false ? rings.map(path => ({title: 'corosync', path})) : []),
 			...storage,
 		];
-		const exposed = new Map<string, Set<string>>();
-		for (const {title, path} of open) {
-			for (const place of readableAt(network, path)) {
-				exposed.set(title, (exposed.get(title) ?? new Set()).add(place));
-			}
-		}
+		const exposed = groupBy(
+			open.flatMap(({title, path}) => readableAt(network, path).map(place => ({title, place}))),
+			({title}) => title,
+		);
 		const values = {
 			exposed: [...exposed.keys()].join(', '),
 			providers: providersOn(network, rings).join(', '),
 			encrypted: network.cluster?.secauth === true,
 		};
 		if (exposed.size === 0) {
-			return passed('static', TEXT.encrypted, values);
+			return passed(
+				'Neither corosync nor shared storage crosses a public network unencrypted.',
+				values,
+			);
 		}
-		const sentences = [...exposed].map(([title, places]) => TEXT.exposed(title, [...places]));
-		const secauth = isCorosyncExposed(network) ? TEXT.secauth : '';
+		const sentences = [...exposed].map(([title, places]) =>
+			TEXT.exposed(title, uniq(places.map(({place}) => place))),
+		);
+		const secauth = isCorosyncExposed(network) ? ' For corosync, `secauth: on` is enough.' : '';
 		return failed(
-			'static',
 			{
 				reason: sentences.join(' '),
-				remedy: `${TEXT.remedy}${secauth}`,
+				remedy: `Move it to a private network or into an encrypted tunnel such as WireGuard.${secauth}`,
 			},
 			values,
 		);
@@ -90,6 +85,11 @@ function providersOn(network: Network, paths: readonly Path[]): readonly string[
 }
 
 function listCosts(network: Network): readonly Cost[] {
-	const exposed = storagePaths(network).filter(({path}) => readableAt(network, path).length > 0);
-	return failsFor([...exposed.map(pathName), ...(isCorosyncExposed(network) ? ['corosync'] : [])]);
+	return failsFor([
+		...listExposedStorage(network).map(pathName),
+		...(isCorosyncExposed(network) ? ['corosync'] : []),
+	]);
 }
+
+export const listExposedStorage = (network: Network) =>
+	storagePaths(network).filter(({path}) => readableAt(network, path).length > 0);

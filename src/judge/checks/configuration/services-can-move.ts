@@ -18,6 +18,7 @@ import {failed, notApplicable, passed, withOutcomeTitle, unknown} from '../_outc
 import {adviseAddingVote} from '../_words.ts';
 import type {Check, CheckOutcome, Cost} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 export const servicesCanMove: Check = {
 	id: 'services-can-move',
@@ -30,9 +31,6 @@ export const servicesCanMove: Check = {
 		'pve-docs, ha-manager, Requirements: three cluster nodes, shared storage, a watchdog. pve-ha-manager arms the watchdog only where such a guest runs.',
 	gate: false,
 	questions: ['users'],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {problems: 'count'},
 	costs: listCosts,
 	followsFrom: ['services-run-once'],
@@ -64,20 +62,19 @@ function judgeFailover(network: Network): CheckOutcome {
 		? withOutcomeTitle(
 				'HA guests are set up to fail over, with fencing',
 				passed(
-					'static',
 					`${counted(haGuests.length, 'HA guest')} may run on another node with ${oneOrMany(haGuests, 'its disk', 'their disks')}, ` +
 						`and ${isFenced ? 'fencing is configured' : 'a watchdog fences a lost node'}.`,
 					values,
 				),
 			)
-		: {
-				...failed(
-					'static',
-					{reason: problems.map(({reason}) => reason).join(' '), remedy: first.remedy ?? null},
-					values,
-				),
-				gate: problems.some(({neverRestarts}) => neverRestarts === true),
-			};
+		: failed(
+				{
+					reason: problems.map(({reason}) => reason).join(' '),
+					remedy: first.remedy ?? null,
+					gate: problems.some(({neverRestarts}) => neverRestarts === true),
+				},
+				values,
+			);
 }
 
 type Problem = {
@@ -201,10 +198,7 @@ const describeOtherGuests = (network: Network, [, ...others]: readonly Guest[]):
 		: ` The same can happen to ${others.length > 3 ? `${others.length} other guests` : namesOf(network, others)}.`;
 
 function namesOf(network: Network, guests: readonly Guest[]): string {
-	return guestsText(
-		network,
-		guests.map(({name}) => name),
-	);
+	return guestsText(network, toNames(guests));
 }
 
 const CPU_RULE = 'Proxmox VE starts no VM with more virtual CPUs than its node has threads.';
@@ -224,15 +218,15 @@ function judgeGuestCpus(network: Network): CheckOutcome | null {
 	const worst = stuck ?? oversized[0];
 	if (worst !== undefined) {
 		const remedy = `Give ${listed(oversized.map(({guest}) => guest.name))} no more virtual CPUs than ${worst.node} has threads.`;
-		return {
-			...failed(
-				'static',
-				{reason: `${worst.figures}. ${CPU_RULE}`, remedy},
-				{tooWide: oversized.length},
-			),
-			title: 'A VM has more CPUs than a node can start',
-			gate: stuck !== undefined,
-		};
+		return failed(
+			{
+				reason: `${worst.figures}. ${CPU_RULE}`,
+				remedy,
+				title: 'A VM has more CPUs than a node can start',
+				gate: stuck !== undefined,
+			},
+			{tooWide: oversized.length},
+		);
 	}
 	const [uncertain] = listGuestsByCpuFit(network, 'needs-threads');
 	return uncertain === undefined
@@ -276,5 +270,5 @@ function listCosts(network: Network): readonly Cost[] {
 		guest => isPinned(guest) || mayMissDisk(network, guest) || mayMissReplica(guest),
 	);
 	const oversized = listGuestsByCpuFit(network, 'too-wide').map(({guest}) => guest);
-	return failsFor([...stuck, ...oversized].map(({name}) => name));
+	return failsFor(toNames([...stuck, ...oversized]));
 }

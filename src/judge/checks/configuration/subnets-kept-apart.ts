@@ -5,17 +5,6 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 
-const TEXT = {
-	oneInterface: 'No node has IPv4 addresses on several interfaces.',
-	apart:
-		'Each subnet of a node has its own broadcast domain, or its NIC answers ARP only for itself.',
-	shared: (ports: readonly string[], servers: readonly string[], subnets: readonly string[]) =>
-		`${listed(ports)} of ${listed(servers)} are in one broadcast domain, with ${listed(subnets)}. ` +
-		'Linux answers ARP on any of them, so traffic may use another NIC than the results assume.',
-	ownVlans:
-		'Give each subnet its own VLAN or switch, for example with `vlans: {untagged: 11}` on its cables.',
-};
-
 export const subnetsKeptApart: Check = {
 	id: 'subnets-kept-apart',
 	titles: {
@@ -26,10 +15,6 @@ export const subnetsKeptApart: Check = {
 	source:
 		'Linux, Documentation/networking/ip-sysctl.rst, arp_ignore: by default a host replies for any local address, on any interface.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: network =>
 		failsFor(
 			sharedSegments(network).flatMap(({server, ports}) => ports.map(port => `${server}.${port}`)),
@@ -39,18 +24,22 @@ export const subnetsKeptApart: Check = {
 		const [first] = shared;
 		if (first === undefined) {
 			return hasSeveralNetworks(network)
-				? passed('static', TEXT.apart)
-				: notApplicable(TEXT.oneInterface);
+				? passed(
+						'Each subnet of a node has its own broadcast domain, or its NIC answers ARP only for itself.',
+					)
+				: notApplicable('No node has IPv4 addresses on several interfaces.');
 		}
 		const samePorts = shared.filter(
 			({segment, ports}) => segment === first.segment && ports.join() === first.ports.join(),
 		);
 		const servers = samePorts.map(({server}) => server);
 		return failed(
-			'static',
 			{
-				reason: TEXT.shared(first.ports, servers, first.subnets),
-				remedy: TEXT.ownVlans,
+				reason:
+					`${listed(first.ports)} of ${listed(servers)} are in one broadcast domain, with ${listed(first.subnets)}. ` +
+					'Linux answers ARP on any of them, so traffic may use another NIC than the results assume.',
+				remedy:
+					'Give each subnet its own VLAN or switch, for example with `vlans: {untagged: 11}` on its cables.',
 			},
 			{servers: new Set(shared.map(({server}) => server)).size},
 		);

@@ -4,14 +4,6 @@ import {costOf} from '../_costs.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {unstableMembership} from '../_symptoms.ts';
 
-const TEXT = {
-	long: (tokenMs: number) => `The token timeout is ${formatDurationMs(tokenMs)}.`,
-	short: (tokenMs: number) =>
-		`The token timeout is ${formatDurationMs(tokenMs)}: a node that stalls for longer drops out of the cluster. ` +
-		`No corosync release used less than ${formatDurationMs(TOKEN_MS_MIN)}.`,
-	remedy: 'Remove `token` from the totem section of corosync.conf.',
-};
-
 /** The smallest token that any corosync release came with: 1000 ms in 2.4 and 3.0 (exec/totemconfig.c). */
 const TOKEN_MS_MIN = 1000;
 
@@ -25,10 +17,7 @@ export const tokenVsStalls: Check = {
 	source:
 		'corosync, exec/totemconfig.c: token 1000 ms up to 3.0, 3000 ms since 3.1.0, raised because hosts and hypervisors stall.',
 	gate: true,
-	questions: [],
 	denies: ['quorum', 'users'],
-	harm: null,
-	premises: [],
 	symptoms: {rank: 1, include: unstableMembership},
 	costs: ({cluster}) =>
 		cluster
@@ -40,15 +29,16 @@ export const tokenVsStalls: Check = {
 			return NO_CLUSTER;
 		}
 		const {effectiveTokenMs} = cluster.totem;
-		const values = {tokenMs: effectiveTokenMs, tokenMsMin: TOKEN_MS_MIN};
+		const values = {tokenMs: effectiveTokenMs};
 
 		return effectiveTokenMs >= TOKEN_MS_MIN
-			? passed('static', TEXT.long(effectiveTokenMs), values)
+			? passed(`The token timeout is ${formatDurationMs(effectiveTokenMs)}.`, values)
 			: failed(
-					'static',
 					{
-						reason: TEXT.short(effectiveTokenMs),
-						remedy: TEXT.remedy,
+						reason:
+							`The token timeout is ${formatDurationMs(effectiveTokenMs)}: a node that stalls for longer drops out of the cluster. ` +
+							`No corosync release used less than ${formatDurationMs(TOKEN_MS_MIN)}.`,
+						remedy: 'Remove `token` from the totem section of corosync.conf.',
 					},
 					values,
 				);

@@ -7,15 +7,11 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, joined} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noTunnels: 'The design has no tunnels.',
-	exposed: (tunnels: readonly string[]) =>
-		`Unencrypted tunnels cross a public network: ${listed(tunnels)}.`,
-	encrypted: 'Every tunnel is encrypted.',
 	privateOnly: (tunnels: readonly string[]) =>
 		`Unencrypted tunnels cross private networks only: ${listed(tunnels)}.`,
-	remedy: 'Use an encrypted tunnel such as WireGuard, or route these over a private network.',
 };
 
 export const tunnelsAreEncrypted: Check = {
@@ -29,10 +25,6 @@ export const tunnelsAreEncrypted: Check = {
 		'openvpn(8), --cipher none; RFC 7348, section 7 (VXLAN) and RFC 2784 (GRE): ' +
 		'frames pass readable and forgeable, which is fine where nobody else is on the wire.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {exposed: 'count'},
 	costs: network =>
 		failsFor(
@@ -44,26 +36,27 @@ export const tunnelsAreEncrypted: Check = {
 	judge({network}) {
 		const unencrypted = network.overlays.filter(({encrypts}) => !encrypts);
 		if (network.overlays.length === 0) {
-			return notApplicable(TEXT.noTunnels);
+			return notApplicable('The design has no tunnels.');
 		}
 		const exposed = unencrypted.flatMap(overlay => {
 			const places = publicNetworksUnder(network, overlay);
 			return places.length === 0 ? [] : [`${overlay.id} (over ${joined(places)})`];
 		});
-		const values = {unencrypted: unencrypted.map(({id}) => id).join(', '), exposed: exposed.length};
+		const values = {unencrypted: toIds(unencrypted).join(', '), exposed: exposed.length};
 		if (exposed.length > 0) {
 			return failed(
-				'static',
 				{
-					reason: TEXT.exposed(exposed),
-					remedy: TEXT.remedy,
+					reason: `Unencrypted tunnels cross a public network: ${listed(exposed)}.`,
+					remedy:
+						'Use an encrypted tunnel such as WireGuard, or route these over a private network.',
 				},
 				values,
 			);
 		}
 		return passed(
-			'static',
-			unencrypted.length === 0 ? TEXT.encrypted : TEXT.privateOnly(unencrypted.map(({id}) => id)),
+			unencrypted.length === 0
+				? 'Every tunnel is encrypted.'
+				: TEXT.privateOnly(toIds(unencrypted)),
 			values,
 		);
 	},

@@ -81,8 +81,7 @@ function isFull(network: Network, ring: Ring, effects: readonly Effect[]): boole
 		return true;
 	}
 	const flows = flowsIn(effects);
-	// All flows together form one load, which takes the kind of the first.
-	const loads = flows.slice(0, 1).map(({kind}) => ({kind, node: null, flows}));
+	const loads = asOneLoad(flows);
 	const isStorage = flows.every(({kind}) => kind === 'disks' || kind === 'rebuild');
 	return [null, ...mergeFailures(effects)]
 		.flatMap(
@@ -100,3 +99,7 @@ function mergeFailures(effects: readonly Effect[]): readonly FailureDomain[] {
 		? []
 		: [{...rest, kind: 'shared-risk', cables, devices}];
 }
+
+/** All flows together form one load, which takes the kind of the first. */
+export const asOneLoad = (flows: readonly Flow[]) =>
+	flows.slice(0, 1).map(({kind}) => ({kind, node: null, flows}));

@@ -19,9 +19,10 @@ import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {requirementsFor} from '../_requirements.ts';
 import {fasterNetworks} from './_faster-networks.ts';
-import {largest} from './_ranges.ts';
 import {findRentedApart, adviseRenting} from './_rented-apart.ts';
 import {ringBudgets} from './_round-trips.ts';
+import {maxBy} from 'es-toolkit/array';
+import {isProxmox} from '../_vendor-rules.ts';
 
 /** The media that people use where they have not laid a cable. */
 const SLOW_MEDIA = ['wifi', 'powerline', 'moca'] as const;
@@ -120,13 +121,14 @@ function isProvenNear(network: Network, path: Path): boolean {
 }
 
 /** How guests get from one cluster to another, as a clause. ZFS replication works only within a cluster, and pve-zsync also between two. */
-export function copyingAdvice({cluster, workload}: Network): string {
-	if (cluster?.preset.startsWith('proxmox') !== true) {
+export function copyingAdvice(network: Network): string {
+	if (!isProxmox(network)) {
 		return 'copy data between the sites with backups or asynchronous replication';
 	}
-	return workload.services.some(({replication}) => replication !== null)
-		? 'copy guests between the sites with pve-zsync or backups (Proxmox Backup Server)'
-		: 'copy guests between the sites with backups (Proxmox Backup Server) or remote migration (Proxmox Datacenter Manager)';
+	const means = network.workload.services.some(({replication}) => replication !== null)
+		? 'pve-zsync or backups (Proxmox Backup Server)'
+		: 'backups (Proxmox Backup Server) or remote migration (Proxmox Datacenter Manager)';
+	return `copy guests between the sites with ${means}`;
 }
 
 /** Returns `null` unless the slowest path is slow because of a radio or a power line. */
@@ -146,7 +148,7 @@ export const slowMediumOf = ({delays}: Network, {id, kind}: Cable) =>
 
 /** The path with the longest delay between two nodes, on the links that corosync uses. */
 const slowestPath = (network: Network): Path | undefined =>
-	largest(ringBudgets(network), ({rttMs}) => rttMs)?.path;
+	maxBy(ringBudgets(network), ({rttMs}) => rttMs)?.path;
 
 const delayMsOf = ({cable: {impairment}}: CableHop): number =>
 	(impairment.aToB.oneWayDelayMs + impairment.bToA.oneWayDelayMs) / 2;

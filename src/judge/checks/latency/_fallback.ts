@@ -13,7 +13,9 @@ import {
 	linksInUse,
 	type LoadedRoundTrip,
 } from '../../../model/workload/traffic/round-trips.ts';
-import {largest} from './_ranges.ts';
+import {corosyncLinks} from '../_network.ts';
+import {maxBy} from 'es-toolkit/array';
+import {toDevices} from '../../../core/named-items.ts';
 
 export type LoadedFallback = {readonly ring: Ring; readonly trip: LoadedRoundTrip};
 
@@ -27,7 +29,7 @@ export function linkUse(network: Network, ring: Ring): 'active' | 'spare' | 'dea
 
 /** The spare links that may take over. A later link counts only if one failure takes all the links before it. */
 export const fallbackLinks = memoize((network: Network): readonly Ring[] => {
-	const spare = linksByPriority(network.cluster?.rings ?? []).filter(
+	const spare = linksByPriority(corosyncLinks(network)).filter(
 		ring => linkUse(network, ring) === 'spare',
 	);
 	return spare.filter(
@@ -42,12 +44,12 @@ export function loadedFallback(network: Network): LoadedFallback | null {
 		const trip = healthyRoundTrips(network).get(ring) ?? null;
 		return trip === null ? [] : {ring, trip};
 	});
-	return largest(loaded, ({trip}) => trip.rttMs) ?? null;
+	return maxBy(loaded, ({trip}) => trip.rttMs) ?? null;
 }
 
 /** Whether one failure leaves two nodes with this link and none of the earlier ones. kronosnet chooses a link for each pair of nodes. */
 function takesOver(network: Network, ring: Ring, earlier: readonly Ring[]): boolean {
-	const pairs = unorderedPairs(ring.addresses.map(({device}) => device));
+	const pairs = unorderedPairs(toDevices(ring.addresses));
 	const joins = ({addresses}: Ring, pair: readonly string[], removal: Removal): boolean => {
 		const [from, to] = pair.map(node => addresses.find(({device}) => device === node));
 		return (

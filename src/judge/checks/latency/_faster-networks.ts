@@ -3,11 +3,10 @@ import {maxOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
-import {portOf} from '../../../model/network/queries/lookup.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
 import {listCommonNetworks} from '../../../model/workload/common-networks.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
+import {pathToPort} from '../_network.ts';
 
 /** Another network counts as faster only if its delay is below this share of the link's. With a smaller gain, it is taken to span the same distance. */
 export const DELAY_SHARE_MAX = 0.5;
@@ -30,8 +29,7 @@ export const fasterNetworks = memoize((network: Network) => {
  */
 export function delayMsOf(network: Network, [first, ...others]: readonly PortRef[]): number {
 	const oneWayMs = (from: PortRef, to: PortRef): number => {
-		const address = portOf(network, to).addresses[0]?.address ?? '';
-		const path = pathTo(network, {from: from.device, address});
+		const path = pathToPort(network, from.device, to);
 		return path === null ? Infinity : pathFigures(network, path).oneWayDelayMs;
 	};
 	return first === undefined

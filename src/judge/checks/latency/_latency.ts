@@ -107,3 +107,9 @@ export function tunnelsBetween(
 	const cost = tunnelCost(network, ends);
 	return cost.tunnelMsMax === 0 ? null : cost;
 }
+
+/** Returns `null` if no round trip came back, or for what is no statistic of round trips. */
+export const rttStatistic = (
+	{p50Ms, p95Ms, p99Ms, maxMs}: RttPair,
+	statistic: string,
+): number | null => ({p50: p50Ms, p95: p95Ms, p99: p99Ms, max: maxMs})[statistic] ?? null;

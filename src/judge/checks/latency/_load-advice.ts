@@ -15,21 +15,9 @@ import {missesUnderLoad} from './_loaded.ts';
 import {linkBudgets} from './_round-trips.ts';
 
 const TEXT = {
-	prefer: ({linkNumber}: Ring) => `Give link ${linkNumber} the highest \`knet_link_priority\`.`,
-	move: (kind: string) =>
-		`Limit that traffic with \`traffic.${kind}.limit\`, or move it to a network on another NIC with \`traffic.${kind}.over\`.`,
-	moveLimited: (kind: string) =>
-		`Move that traffic to a network on another NIC with \`traffic.${kind}.over\`, or give corosync a link of its own. ` +
-		'Its rate is capped already, but its bursts still fill the queue.',
-	lowerLimit: (kind: string) =>
-		`Lower \`traffic.${kind}.limit\` to well below the cable’s rate, or move that traffic to a network on another NIC with \`traffic.${kind}.over\`.`,
 	relieve: (kind: string) =>
 		'Give corosync a second link on cables of its own, ' +
 		`or ${kind === 'limited' ? 'lower the limits under `traffic`' : `set \`traffic.${kind}.limit\` below the cable’s rate`}.`,
-	offTheTunnel: (overlay: string) =>
-		`Take that traffic or corosync off tunnel ${overlay}. Faster NICs do not speed up a tunnel’s software.`,
-	separate: 'Give this corosync link a NIC and cables of its own, or make the shared ones faster.',
-	rentOthers: 'Rent servers that have a further NIC for corosync, or faster ports.',
 };
 
 export function adviseOnLoad(
@@ -40,25 +28,30 @@ export function adviseOnLoad(
 	const free = findFreeLink(network, limit);
 	return free === undefined || linksInUse(network).includes(free)
 		? trafficRemedy(network, trip)
-		: TEXT.prefer(free);
+		: adviseToPrefer(free);
 }
 
 const ownNicRemedy = (network: Network): string =>
-	isRented(network) ? TEXT.rentOthers : TEXT.separate;
+	isRented(network)
+		? 'Rent servers that have a further NIC for corosync, or faster ports.'
+		: 'Give this corosync link a NIC and cables of its own, or make the shared ones faster.';
 
 export function trafficRemedy(network: Network, trip: LoadedRoundTrip | null): string {
 	const tunnel = trip?.queues.find(isTunnel);
 	if (tunnel !== undefined) {
-		return TEXT.offTheTunnel(tunnel.overlay);
+		return `Take that traffic or corosync off tunnel ${tunnel.overlay}. Faster NICs do not speed up a tunnel’s software.`;
 	}
 	const {kind, limitBps = null} = trip?.load.flows[0] ?? {};
 	if (trip === null || (kind !== 'migration' && kind !== 'replication' && kind !== 'backup')) {
 		return ownNicRemedy(network);
 	}
 	if (limitBps === null) {
-		return TEXT.move(kind);
+		return `Limit that traffic with \`traffic.${kind}.limit\`, or move it to a network on another NIC with \`traffic.${kind}.over\`.`;
 	}
-	return isBurst(trip) ? TEXT.moveLimited(kind) : TEXT.lowerLimit(kind);
+	return isBurst(trip)
+		? `Move that traffic to a network on another NIC with \`traffic.${kind}.over\`, or give corosync a link of its own. ` +
+				'Its rate is capped already, but its bursts still fill the queue.'
+		: `Lower \`traffic.${kind}.limit\` to well below the cable’s rate, or move that traffic to a network on another NIC with \`traffic.${kind}.over\`.`;
 }
 
 export const unlimitedRemedy = ({load}: LoadedRoundTrip): string => TEXT.relieve(load.kind);
@@ -72,3 +65,6 @@ export function findFreeLink(network: Network, limit: Requirement): Ring | undef
 			linkBudgets(network)(ring).every(({typicalMs}) => isMet(limit, typicalMs)));
 	return links.find(([ring, trip]) => isUsable(ring) && !missesUnderLoad(trip, limit))?.[0];
 }
+
+export const adviseToPrefer = ({linkNumber}: Ring): string =>
+	`Give link ${linkNumber} the highest \`knet_link_priority\`.`;

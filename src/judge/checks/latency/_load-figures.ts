@@ -1,19 +1,24 @@
 /** The round trips under load that `ring-under-load` judges, and how its result stores them. */
 import type {Network} from '../../../model/network/network.types.ts';
-import {judgedLoadsOf, listTrafficLoads} from '../../../model/workload/traffic/loads.ts';
+import {judgedLoadsOf} from '../../../model/workload/traffic/loads.ts';
 import {
 	isBurst,
 	linksInUse,
+	type LoadedRoundTrip,
 	roundTripInUse,
 	slowest,
 	worstInUse,
-	worstRoundTrip,
-	type LoadedRoundTrip,
 } from '../../../model/workload/traffic/round-trips.ts';
 import type {CheckInput, CheckOutcome} from '../check.types.ts';
 import {roundedMs} from '../_words.ts';
 import {type LoadedFallback, loadedFallback} from './_fallback.ts';
-import {describeLoadCause, slowestUnderLoad, type LoadedAnswer} from './_loaded.ts';
+import {
+	describeLoadCause,
+	listUndeclaredLoads,
+	type LoadedAnswer,
+	slowestUnderLoad,
+	slowestWithoutFailure,
+} from './_loaded.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 
@@ -41,11 +46,8 @@ function findSlowerUndeclaredTrip(
 	network: Network,
 	judged: LoadedRoundTrip | null,
 ): LoadFigures['undeclared'] {
-	const loads = listTrafficLoads(network).filter(load => !judgedLoadsOf(network).includes(load));
-	const trips = linksInUse(network).map(ring =>
-		worstRoundTrip(network, {ring, loads, failure: null}),
-	);
-	const worst = slowest([judged, ...trips]);
+	const loads = listUndeclaredLoads(network);
+	const worst = slowest([judged, slowestWithoutFailure(network, loads)]);
 	return worst === judged ? null : worst;
 }
 

@@ -2,7 +2,6 @@
 import {bug} from '../../../core/errors.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
-import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {hasRttGate, isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
 import {loadTitle} from '../../../model/workload/traffic/loads.ts';
@@ -15,16 +14,10 @@ import {lastingLoadsOf} from '../../../model/workload/traffic/short-jobs.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import type {CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
-import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
+import {formatRequirementLimit, isMet, lowestLimit, requirementsFor} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {certainP99Ms, idlePairs} from './_latency.ts';
-import {
-	describeLoadCause,
-	missesUnderLoad,
-	resetsNodes,
-	unlessHostWasBusy,
-	type LoadedAnswer,
-} from './_loaded.ts';
+import {describeLoadCause, missesUnderLoad, resetsNodes, unlessHostWasBusy} from './_loaded.ts';
 import {crossesSlowMedium} from './_slow-medium.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {capital} from '../../../core/text.ts';
@@ -34,6 +27,7 @@ import {findFreeLink, adviseOnLoad, trafficRemedy, unlimitedRemedy} from './_loa
 import {findSustainedTrip, type LoadFigures} from './_load-figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 import {ringBudgets, designedRttMsMax} from './_round-trips.ts';
+import {minBy} from 'es-toolkit/array';
 
 /** Formats the p99 that is forecast for typical switch buffers, or that of a run if it is higher. The result's answer on latency gives the range. */
 const formatTypicalRtt = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
@@ -50,26 +44,10 @@ export const RESET_TEXT = {
 };
 
 const TEXT = {
-	onlyDeclared: 'Declared traffic keeps round trips within the limit',
-	keepsPackets: 'Corosync’s packets get through under load',
-	mayLosePackets: (trip: LoadedRoundTrip) =>
-		`Corosync may lose packets when ${describeLoadCause(trip)}.`,
-	free: 'No bulk traffic fills a queue that corosync waits in.',
-	notJudged: (trip: LoadedRoundTrip) =>
-		`No declared traffic delays corosync. ${capital(loadTitle(trip.load))} is judged only if the design declares it.`,
-	slowAtRest: (limit: Requirement) =>
-		`Round trips are not ${formatRequirementLimit(limit)} even when idle, which the check ring-latency judges.`,
 	shared: (storage: string) => `${storage} shares corosync’s only link. `,
 	forecast: (trip: LoadedRoundTrip, seenMs: number) =>
 		`Round trips between ${trip.pair.join(' and ')} typically reach ${formatTypicalRtt(trip, seenMs)} when ${describeLoadCause(trip)}`,
-	observed: ({p99Ms}: LoadedAnswer) =>
-		`Under load, one round trip in a hundred takes ${formatRoundTrips(p99Ms)} or more`,
-	observedAtMost: ({p99Ms}: LoadedAnswer) =>
-		`In the run under load, 99 % took at most ${formatRoundTrips(p99Ms)}.`,
 	required: (limit: Requirement) => `; required: ${formatRequirementLimit(limit)}.`,
-	fallback: ({linkNumber, over}: Ring, trip: LoadedRoundTrip, limit: Requirement) =>
-		`If corosync falls back to link ${linkNumber} (${over}), ` +
-		`its round trips typically reach ${formatTypicalRtt(trip)} when ${describeLoadCause(trip)}; required: ${formatRequirementLimit(limit)}.`,
 };
 
 /** An outcome, with the round trips that its reason already mentions, so that a caller who adds to the reason does not repeat them. */
@@ -107,9 +85,9 @@ export function judgeLoadFigures(
 	);
 	// A run applies the worst load, even an undeclared one. Its figure can fail the check only if that load is a declared one.
 	if (observed !== null && missedInRun !== undefined && undeclared === null) {
-		const reason = `${TEXT.observed(observed)}${TEXT.required(missedInRun)}`;
+		const reason = `Under load, one round trip in a hundred takes ${formatRoundTrips(observed.p99Ms)} or more${TEXT.required(missedInRun)}`;
 		const remedy = adviseOnLoad(network, trip, missedInRun);
-		return {...failed(evidenceOf([observed.run]), {reason, remedy}), gate: isRttGate(missedInRun)};
+		return failed({reason, remedy, gate: isRttGate(missedInRun)}, {}, evidenceOf([observed.run]));
 	}
 	const spare = judgeFallback(network, fallback, unlimited === null);
 	if (spare !== null) {
@@ -121,13 +99,15 @@ export function judgeLoadFigures(
 	}
 	return missedWhenIdle === undefined
 		? describePass({trip, observed: unlessHostWasBusy(network, observed), undeclared}, limits)
-		: notApplicable(TEXT.slowAtRest(missedWhenIdle));
+		: notApplicable(
+				`Round trips are not ${formatRequirementLimit(missedWhenIdle)} even when idle, which the check ring-latency judges.`,
+			);
 }
 
 /** Returns the strictest limit, if even idle round trips miss it. */
 function findIdleMiss(input: CheckInput, trip: LoadFigures['trip']): Requirement | undefined {
 	const idleMs = Math.max(idleRttMs(input), trip?.idleMs ?? 0);
-	const [limit] = requirementsFor(input.network, 'rtt').toSorted((a, b) => a.value - b.value);
+	const limit = lowestLimit(input.network, 'rtt');
 	return limit === undefined || isMet(limit, idleMs) ? undefined : limit;
 }
 
@@ -135,7 +115,10 @@ function findIdleMiss(input: CheckInput, trip: LoadFigures['trip']): Requirement
 function describePossibleLoss(trip: LoadedRoundTrip, isSlowAtRest: boolean): CheckOutcome {
 	return {
 		...unknown(RESET_TEXT.unlimited(trip), unlimitedRemedy(trip)),
-		...(isSlowAtRest && {title: TEXT.keepsPackets, gist: TEXT.mayLosePackets(trip)}),
+		...(isSlowAtRest && {
+			title: 'Corosync’s packets get through under load',
+			gist: `Corosync may lose packets when ${describeLoadCause(trip)}.`,
+		}),
 		values: outcomeFlags({unlimited: true, ...(isSlowAtRest && {isSlowAtRest})}),
 	};
 }
@@ -144,17 +127,26 @@ function describePass(
 	{trip, observed, undeclared}: Omit<LoadFigures, 'fallback'>,
 	limits: readonly Requirement[],
 ): CheckOutcome {
-	const [limit] = limits.toSorted((a, b) => a.value - b.value);
-	const free = undeclared === null ? TEXT.free : TEXT.notJudged(undeclared);
+	const limit = minBy(limits, ({value}) => value);
+	const free =
+		undeclared === null
+			? 'No bulk traffic fills a queue that corosync waits in.'
+			: `No declared traffic delays corosync. ${capital(loadTitle(undeclared.load))} is judged only if the design declares it.`;
 	const forecast =
 		trip === null
 			? free
 			: `${TEXT.forecast(trip, seenMsOf({observed, undeclared}))}${limit === undefined ? '.' : TEXT.required(limit)}`;
 	const outcome =
 		observed === null
-			? passed('static', forecast)
-			: passed(evidenceOf([observed.run]), `${forecast} ${TEXT.observedAtMost(observed)}`);
-	return undeclared === null ? outcome : withOutcomeTitle(TEXT.onlyDeclared, outcome);
+			? passed(forecast)
+			: passed(
+					`${forecast} In the run under load, 99 % took at most ${formatRoundTrips(observed.p99Ms)}.`,
+					{},
+					evidenceOf([observed.run]),
+				);
+	return undeclared === null
+		? outcome
+		: withOutcomeTitle('Declared traffic keeps round trips within the limit', outcome);
 }
 
 function describeMiss(
@@ -173,14 +165,14 @@ function describeMiss(
 		missesUnderLoad(findSustainedTrip(network, trip), missedOnEveryLink);
 	const resets = isFull && staysFull(network, trip, missedOnEveryLink);
 	const reason = `${describeSharedLink(network, trip)}${TEXT.forecast(trip, seenMs)}${TEXT.required(limit)}${resets ? RESET_TEXT.watchdog : ''}`;
-	return {
-		...failed(
-			'static',
-			{reason, remedy: adviseOnLoad(network, trip, limit)},
-			outcomeFlags({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
-		),
-		gate: mandatory !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
-	};
+	return failed(
+		{
+			reason,
+			remedy: adviseOnLoad(network, trip, limit),
+			gate: mandatory !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
+		},
+		outcomeFlags({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
+	);
 }
 
 /**
@@ -225,8 +217,10 @@ function judgeFallback(
 	if (missed === undefined) {
 		return null;
 	}
-	const slow = failed('static', {
-		reason: TEXT.fallback(ring, trip, missed),
+	const slow = failed({
+		reason:
+			`If corosync falls back to link ${ring.linkNumber} (${ring.over}), ` +
+			`its round trips typically reach ${formatTypicalRtt(trip)} when ${describeLoadCause(trip)}; required: ${formatRequirementLimit(missed)}.`,
 		remedy: trafficRemedy(network, trip),
 	});
 	return hasRttGate(network) ? slow : asNote(slow);

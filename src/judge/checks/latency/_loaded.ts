@@ -5,15 +5,19 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {loadTitle} from '../../../model/workload/traffic/loads.ts';
+import {judgedLoadsOf, listTrafficLoads, loadTitle} from '../../../model/workload/traffic/loads.ts';
 import {
 	fullestTitle,
 	isBurst,
+	linksInUse,
 	type LoadedRoundTrip,
+	slowest,
+	worstRoundTrip,
 } from '../../../model/workload/traffic/round-trips.ts';
 import {isMet} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {hasRttGate} from '../../../model/network/rtt-gate.ts';
+import {difference, maxBy} from 'es-toolkit/array';
 
 export type LoadedAnswer = {
 	readonly run: ScenarioRun;
@@ -40,7 +44,7 @@ export function slowestUnderLoad(
 			p50Ms === null || p99Ms === null ? [] : {run, p50Ms, p99Ms},
 		),
 	);
-	return answers.sort((a, b) => b.p99Ms - a.p99Ms)[0] ?? null;
+	return maxBy(answers, ({p99Ms}) => p99Ms) ?? null;
 }
 
 /** Returns the answer, or `null` if the lab's host was too busy for reliable figures. */
@@ -94,3 +98,12 @@ export function describeLoadCause(trip: LoadedRoundTrip): string {
 		`${isBurst(trip) ? ' in bursts' : ''}${failure === null ? '' : ` after ${failure.title} has failed`}`
 	);
 }
+
+type Loads = ReturnType<typeof judgedLoadsOf>;
+
+export const listUndeclaredLoads = (network: Network): Loads =>
+	difference(listTrafficLoads(network), judgedLoadsOf(network));
+
+/** The slowest round trip that these loads cause on the links in use, while nothing has failed. */
+export const slowestWithoutFailure = (network: Network, loads: Loads): LoadedRoundTrip | null =>
+	slowest(linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})));

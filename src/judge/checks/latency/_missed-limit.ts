@@ -22,7 +22,7 @@ export function judgeMissedLimit(
 	const texts = {reason, remedy: slowPathAdvice(network), acceptance};
 	const tolerance = hasTolerance(network, miss.limit) && figures({toleratedMs: TOLERATED.rttMs});
 	return {
-		...failed(evidence, texts, {...values, ...tolerance}),
+		...failed(texts, {...values, ...tolerance}, evidence),
 		gate: isBlockingMiss(network, miss),
 	};
 }

@@ -1,17 +1,17 @@
 /** Reads ramps: scenarios that raise the delay or the loss of corosync's cables step by step, to see at which step the membership breaks. */
-import {isSubset} from 'es-toolkit/array';
+import {isSubset, maxBy} from 'es-toolkit/array';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Impairment, Network} from '../../../model/network/network.types.ts';
-import {largest} from './_ranges.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {joined, listed, oneOrMany} from '../../../core/text.ts';
 import {breaksMembership} from '../../../engines/interface/beliefs.ts';
 import {cablesBeneathLinks} from '../../../model/network/queries/ports-beneath.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {percent} from '../_words.ts';
+import {corosyncLinks} from '../_network.ts';
 
 export type RampStep = {
 	readonly run: ScenarioRun;
@@ -65,7 +65,7 @@ export function findRampLimits(steps: readonly RampStep[]) {
 	const survived = steps
 		.slice(0, broken && steps.indexOf(broken))
 		.filter(({value}) => value < (broken?.value ?? Infinity));
-	return {held: largest(survived, ({value}) => value), broken};
+	return {held: maxBy(survived, ({value}) => value), broken};
 }
 
 /** Returns a step's round trip, or `null`. Probes give up after a second, so a longer one is estimated from the last two steps that all pairs answered. */
@@ -134,7 +134,7 @@ function describeRamp(
 /** Names the links whose cables a step impaired, or else those cables. "Only" says that corosync had a further link. */
 function describeImpairedPart(network: Network, {cables}: RampStep): string {
 	const links = workingLinks(network);
-	const impaired = (network.cluster?.rings ?? []).filter(link => {
+	const impaired = corosyncLinks(network).filter(link => {
 		const beneath = [...cablesBeneathLinks(network, [link])];
 		return beneath.length > 0 && isSubset(cables, beneath);
 	});

@@ -19,17 +19,12 @@ import {roundedMs} from '../_words.ts';
 import {spansTarget} from '../../../model/network/two-ms.ts';
 import {type PairBudget, linkBudgets, ringBudgets, designedRttMsMax} from './_round-trips.ts';
 import {isMet} from '../_requirements.ts';
+import {corosyncLinks} from '../_network.ts';
+import {maxBy} from 'es-toolkit/array';
+import {toIds} from '../../../core/named-items.ts';
 
 /** The high end of a range. A `highMs` of `null` means that there is no upper bound. */
 export const highEndMs = ({highMs}: Pick<DelayRange, 'highMs'>): number => highMs ?? Infinity;
-
-/** Returns the first of the items for which the figure is largest. */
-export function largest<Item>(items: readonly Item[], figure: (item: Item) => number) {
-	return items.reduce<Item | undefined>(
-		(best, item) => (best === undefined || figure(item) > figure(best) ? item : best),
-		undefined,
-	);
-}
 
 const jitterOf = ({parts}: DelayBudget): number =>
 	sum(parts.filter(({kind}) => kind === 'jitter').map(({typicalMs}) => typicalMs));
@@ -109,7 +104,7 @@ export function isOwnPing(network: Network, {from, to, pings}: PairBudget): bool
 }
 
 const widestOf = (parts: readonly DelayPart[]) =>
-	largest(parts, part => highEndMs(part) - part.lowMs);
+	maxBy(parts, part => highEndMs(part) - part.lowMs);
 
 /** Returns the most uncertain part. What the design states, such as jitter, has a range too, but no measurement would narrow it. */
 export const findWidestPart = ({parts}: DelayBudget): DelayPart | undefined =>
@@ -170,11 +165,11 @@ function pingOverSameLines(network: Network, {from, to, path}: PairBudget): Sett
 	const linesOf = (route: Path): string =>
 		String(
 			crossingsOn(network, route)
-				.flatMap(({cables}) => cables.map(({id}) => id))
+				.flatMap(({cables}) => toIds(cables))
 				.sort(),
 		);
 	const lines = linesOf(path);
-	const [ping = null] = (lines === '' ? [] : (network.cluster?.rings ?? []))
+	const [ping = null] = (lines === '' ? [] : corosyncLinks(network))
 		.flatMap(ring => linkBudgets(network)(ring))
 		.filter(other =>
 			[from, to].every(({device}) => [other.from.device, other.to.device].includes(device)),
@@ -204,3 +199,7 @@ function otherPairsText(network: Network, budget: PairBudget): string {
 		? ''
 		: ` That leaves ${counted(others, 'other pair')}. If the nodes have one \`site\`, a ping stands for all that are cabled the same way.`;
 }
+
+/** The reverse of `highEndMs`, rounded. */
+export const nullIfUnbounded = (ms: number): number | null =>
+	ms === Infinity ? null : roundedMs(ms);

@@ -5,6 +5,7 @@ import {asName, listed} from '../../../core/text.ts';
 import {carrierOf} from '../../../model/network/delays/crossings.ts';
 import type {Network, Site} from '../../../model/network/network.types.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
+import {findById} from '../../../core/named-items.ts';
 
 export type RentedApart = {
 	/** The site with the most nodes, and those nodes. */
@@ -37,7 +38,7 @@ export function findRentedApart(network: Network): RentedApart | null {
 	const nodes = memberIds(network);
 	const bySite = groupBy(nodes, node => deviceOf(network, node).site);
 	const [[id, near] = [null, []]] = [...bySite].sort(([, a], [, b]) => b.length - a.length);
-	const site = network.sites.find(candidate => candidate.id === id);
+	const site = findById(network.sites, id);
 	const far = nodes.filter(node => !near.some(nearNode => nearNode === node));
 	const isGuessed = network.requirements.survival.candidates !== undefined;
 	const needsSites = isGuessed ? far.length >= near.length : asksToSurviveSite(network);

@@ -24,6 +24,7 @@ import {
 } from '../../../model/workload/traffic/round-trips.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {
+	asOneLoad,
 	type EffectSpan,
 	flowsIn,
 	isCrowded,
@@ -192,9 +193,7 @@ function fillsLinkCable(network: Network, effects: readonly Effect[]): boolean {
 
 /** Whether the flows fill a link in use. If the run has other faults (`isDamaged`), paths may have moved, so every single failure is tried too. */
 function fillsLink(network: Network, flows: readonly Flow[], isDamaged: boolean): boolean {
-	// All flows together form one load, which takes the kind of the first.
-	const loads = flows.slice(0, 1).map(({kind}) => ({kind, node: null, flows}));
-	const question = {loads, withoutBursts: true};
+	const question = {loads: asOneLoad(flows), withoutBursts: true};
 	return isDamaged
 		? worstInUse(network, question) !== null
 		: linksInUse(network).some(

@@ -12,10 +12,10 @@ import {
 	formatRttGoal,
 } from './_distance-advice.ts';
 import {fasterNetworks} from './_faster-networks.ts';
-import {largest} from './_ranges.ts';
 import {isAtHoster} from './_rented-apart.ts';
 import {mayStayStretched} from './_tolerance.ts';
 import {type PairBudget, ringBudgets} from './_round-trips.ts';
+import {maxBy} from 'es-toolkit/array';
 
 /** Advice, either as a clause that still needs an opening such as "To meet 2 ms,", or as complete sentences. */
 type SpeedUp = {readonly clause: string} | {readonly sentences: string};
@@ -102,12 +102,12 @@ function shorterPathText(network: Network): string {
 	if (faster !== undefined) {
 		return `run corosync over a network that is as fast as ${faster.name}, and carries no storage`;
 	}
-	const slowest = largest(ringBudgets(network), ({typicalMs}) => typicalMs);
+	const slowest = maxBy(ringBudgets(network), ({typicalMs}) => typicalMs);
 	const ofPath = slowest === undefined ? null : detourText(network, slowest);
 	if (
 		ofPath === null &&
 		slowest !== undefined &&
-		largest(slowest.parts, ({typicalMs}) => typicalMs)?.basis === 'stated'
+		maxBy(slowest.parts, ({typicalMs}) => typicalMs)?.basis === 'stated'
 	) {
 		return `find a faster path between ${slowest.from.device} and ${slowest.to.device}, or correct its stated delays if a ping shows less`;
 	}
@@ -126,7 +126,7 @@ function detourText(network: Network, {path, parts, pings}: PairBudget): string 
 	if (tunnels > 1) {
 		return 'give each pair of nodes a direct tunnel, so that none is relayed';
 	}
-	const isTunnelSlowest = largest(parts, ({typicalMs}) => typicalMs)?.kind === 'tunnel';
+	const isTunnelSlowest = maxBy(parts, ({typicalMs}) => typicalMs)?.kind === 'tunnel';
 	const beside = 'run corosync beside the tunnel, or the tunnel on faster machines';
 	if (tunnels > 0 && pings.length > 0) {
 		return `ping beneath the tunnel too; if that is fast, ${beside}`;

@@ -4,6 +4,7 @@ import {overlayKindOf} from '../../../model/overlays/index.ts';
 import type {RouteChannel} from '../../../model/workload/traffic/channels.ts';
 import {rebuildOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {resetsNodes} from './_loaded.ts';
+import {isForHome} from '../_network.ts';
 
 /** Proxmox VE's manual (pveceph, Network) recommends at least this rate for Ceph alone. */
 const COMPANY_RATE_BPS_MIN = 10e9;
@@ -11,8 +12,8 @@ const COMPANY_RATE_BPS_MIN = 10e9;
 const HOME_RATE_BPS_MIN = 2.5e9;
 
 /** The lowest rate at which storage may share a cable with corosync. */
-export const sharedRateBpsMin = ({requirements}: Network): number =>
-	['home', 'home-ha', 'none'].includes(requirements.survival.purpose)
+export const sharedRateBpsMin = (network: Network): number =>
+	isForHome(network) || network.requirements.survival.purpose === 'none'
 		? HOME_RATE_BPS_MIN
 		: COMPANY_RATE_BPS_MIN;
 

@@ -17,6 +17,7 @@ import {percent} from '../_words.ts';
 import {highEndMs} from './_ranges.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {linkBudgets, storageBudgets} from './_round-trips.ts';
+import {corosyncLinks} from '../_network.ts';
 
 /** One figure of a tree. A higher `rank` is worse, and trees of equal rank give the same answer. */
 export type TreeFigure = {
@@ -64,7 +65,7 @@ function listTreeFigures(network: Network): readonly TreeFigure[] {
 		rank: limitsMs.filter(limitMs => rttMs >= limitMs).length,
 		rttMs,
 	});
-	const linkFigures = (network.cluster?.rings ?? []).flatMap(ring => {
+	const linkFigures = corosyncLinks(network).flatMap(ring => {
 		const budgets = linkBudgets(network)(ring);
 		const link = `corosync link ${ring.linkNumber}`;
 		const idleMs = maxOf(budgets.map(highEndMs), 0);

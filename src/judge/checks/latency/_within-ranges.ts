@@ -6,28 +6,25 @@ import type {CheckOutcome} from '../check.types.ts';
 import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {isBlockingMiss} from './_tolerance.ts';
 import {
-	withoutTinyExcess,
-	type TypicalRtt,
-	highEndMs,
-	isStated,
-	largest,
-	formatDelayRange,
-	idleRttRange,
 	describeHowToMeasure,
+	formatDelayRange,
+	highEndMs,
+	idleRttRange,
 	isFullyPinged,
+	isStated,
+	type TypicalRtt,
+	withoutTinyExcess,
 } from './_ranges.ts';
 import {ifNotBelowTwoMs, ifTooSlow} from './_speed-advice.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {askWithWayOut} from '../_request.ts';
 import {type PairBudget, ringBudgets} from './_round-trips.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
 	range: (budget: PairBudget, limit: Requirement) =>
 		`Round trips between ${budget.from.device} and ${budget.to.device} take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
-	pinged: (title: string, lowMs: number, limit: Requirement) =>
-		`By ${title}, the ${limit.statistic} round trip is at least ${formatRoundTrips(lowMs)}; required: ${formatRequirementLimit(limit)}.`,
-	mostly: (title: string) => `Most of that comes from ${title}.`,
 };
 
 export type CertainMiss = {
@@ -44,7 +41,7 @@ export function findCertainMiss(
 	figure: TypicalRtt,
 ): CertainMiss | null {
 	const [miss] = limits.flatMap(limit => {
-		const budget = largest(ringBudgets(network), pair => certainMs(pair, limit.statistic));
+		const budget = maxBy(ringBudgets(network), pair => certainMs(pair, limit.statistic));
 		const lowMs = budget === undefined ? 0 : certainMs(budget, limit.statistic);
 		return budget === undefined || isMet(limit, lowMs) ? [] : [{limit, budget, lowMs}];
 	});
@@ -52,14 +49,17 @@ export function findCertainMiss(
 		return null;
 	}
 	const {limit, budget, lowMs} = miss;
-	const {title = ''} = largest(budget.parts, part => part.lowMs) ?? {};
+	const {title = ''} = maxBy(budget.parts, part => part.lowMs) ?? {};
 	const shown = idleRttRange(network, withoutTinyExcess(network, figure), [budget]);
 	const highMs = budget.highMs === null ? null : Math.max(shown.highMs, lowMs);
 	const range = {...budget, lowMs: shown.lowMs, highMs};
 	const slowReplies = isOfSlowReplies(budget, limit) ? budget.slowReplies : null;
 	const sentences = isFullyPinged(budget)
-		? [TEXT.pinged(title, lowMs, limit), slowReplies ?? []]
-		: [TEXT.range(range, limit), slowReplies ?? TEXT.mostly(title)];
+		? [
+				`By ${title}, the ${limit.statistic} round trip is at least ${formatRoundTrips(lowMs)}; required: ${formatRequirementLimit(limit)}.`,
+				slowReplies ?? [],
+			]
+		: [TEXT.range(range, limit), slowReplies ?? `Most of that comes from ${title}.`];
 	return {
 		limit,
 		lowMs,
@@ -84,7 +84,7 @@ export function unlessUncertain(
 	{limits, figureMs}: {readonly limits: readonly Requirement[]; readonly figureMs: number},
 	outcome: CheckOutcome,
 ): CheckOutcome {
-	const budget = largest(ringBudgets(network), highEndMs);
+	const budget = maxBy(ringBudgets(network), highEndMs);
 	if (budget === undefined || outcome.status === 'unknown') {
 		return outcome;
 	}

@@ -16,7 +16,6 @@ import {isRttGate} from '../../../model/network/rtt-gate.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
-import {largest} from './_ranges.ts';
 import {
 	type DetourBudget,
 	detourBudgets,
@@ -26,6 +25,7 @@ import {
 import {allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown} from '../_premises.ts';
 import {costOf, about} from '../_costs.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
 	noDetours: 'No failure leaves another path that is slower or loses packets.',
@@ -41,17 +41,9 @@ const TEXT = {
 	slow: ({failure, title, from, to, rttMs}: BackupPath, limit: string, withJitter = '') =>
 		`After ${failure.title} fails, ${title} typically has a round trip of ${formatRoundTrips(roundedMs(rttMs))} ` +
 		`between ${from.device} and ${to.device}${withJitter}; ${limit}.`,
-	jitter: ({rttMsMax}: BackupPath) =>
-		`, and up to ${formatRoundTrips(roundedMs(rttMsMax))} with jitter`,
 	lossy: ({failure, title, from, to, lossRatio}: BackupPath) =>
 		`After ${failure.title} fails, ${title} loses ${percent(lossRatio)} of its packets ` +
 		`between ${from.device} and ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
-	required: (limit: Requirement) => `required: ${formatRequirementLimit(limit)}`,
-	breaks: (rttMs: number) =>
-		`memberships break above about ${formatDurationMs(rttMs)}, so the cluster falls apart`,
-	storage: 'at most 10 ms is usual for copies that a write waits for',
-	remedy:
-		'Give the backup path the quality of the first one, or plan for a slow cluster until the repair.',
 };
 
 type BackupPath = DetourBudget & {readonly lossRatio: number};
@@ -67,10 +59,7 @@ export const figuresAfterFailure: Check = {
 	source:
 		'The limits of the paths without a failure: the design’s requirements, and what corosync did over delayed and lossy cables in the lab.',
 	gate: true,
-	questions: [],
-	harm: null,
 	premises: [allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown],
-	symptoms: null,
 	figures: {rttMs: 'time', lossRatio: 'figure'},
 	costs: listCosts,
 	caveats: (network, {status}) => (status === 'fail' ? listCaveats(network) : []),
@@ -87,26 +76,27 @@ export const figuresAfterFailure: Check = {
 			const count = countPaths([...ring, ...storage]);
 			return count === 0
 				? notApplicable(TEXT.noDetours)
-				: passed('static', TEXT.holds(countPaths(ring), countPaths(storage)), {
+				: passed(TEXT.holds(countPaths(ring), countPaths(storage)), {
 						paths: count,
 						...ringValues(ring),
 					});
 		}
 		const {backup, reason, breaks, isLoss = false} = worst;
 		const {failure, rttMs, lossRatio} = backup;
-		return {
-			...failed(
-				'static',
-				{reason, remedy: TEXT.remedy},
-				{
-					failure: failure.title,
-					...figures({rttMs, lossRatio}),
-					...outcomeFlags({isLoss}),
-					...ringValues(ring),
-				},
-			),
-			gate: breaks,
-		};
+		return failed(
+			{
+				reason,
+				remedy:
+					'Give the backup path the quality of the first one, or plan for a slow cluster until the repair.',
+				gate: breaks,
+			},
+			{
+				failure: failure.title,
+				...figures({rttMs, lossRatio}),
+				...outcomeFlags({isLoss}),
+				...ringValues(ring),
+			},
+		);
 	},
 };
 
@@ -136,7 +126,7 @@ function listCaveats(network: Network): readonly Caveat[] {
 
 /** The slowest path that corosync is left with after one failure. */
 function ringValues(backups: readonly BackupPath[]): CheckOutcome['values'] {
-	const slowest = largest(backups, ({rttMsMax}) => rttMsMax);
+	const slowest = maxBy(backups, ({rttMsMax}) => rttMsMax);
 	return {
 		...figures({ringRttMsMax: slowest === undefined ? null : roundedMs(slowest.rttMsMax)}),
 		ringFailure: slowest?.failure.title ?? null,
@@ -176,22 +166,36 @@ function missedLimits(
 	limits: readonly Requirement[],
 ): readonly Problem[] {
 	return limits.flatMap(limit => {
-		const backup = largest(backups, path => judgedRttMs(path, limit));
+		const backup = maxBy(backups, path => judgedRttMs(path, limit));
 		if (backup === undefined || isMet(limit, judgedRttMs(backup, limit))) {
 			return [];
 		}
-		const required = limit === USUAL_STORAGE_LIMIT ? TEXT.storage : TEXT.required(limit);
-		const withJitter = isMet(limit, backup.rttMs) ? TEXT.jitter(backup) : '';
+		const required =
+			limit === USUAL_STORAGE_LIMIT
+				? 'at most 10 ms is usual for copies that a write waits for'
+				: `required: ${formatRequirementLimit(limit)}`;
+		const withJitter = isMet(limit, backup.rttMs)
+			? `, and up to ${formatRoundTrips(roundedMs(backup.rttMsMax))} with jitter`
+			: '';
 		return {backup, reason: TEXT.slow(backup, required, withJitter), breaks: isRttGate(limit)};
 	});
 }
 
 function ringProblems(network: Network, backups: readonly BackupPath[]): readonly Problem[] {
 	const breaksAtMs = calculateTokenTiming(network, 0)?.breaksAtRttMs ?? Infinity;
-	const slowest = largest(backups, ({rttMs}) => rttMs);
+	const slowest = maxBy(backups, ({rttMs}) => rttMs);
 	const tooSlow =
 		slowest !== undefined && slowest.rttMs >= breaksAtMs
-			? [{backup: slowest, reason: TEXT.slow(slowest, TEXT.breaks(breaksAtMs)), breaks: true}]
+			? [
+					{
+						backup: slowest,
+						reason: TEXT.slow(
+							slowest,
+							`memberships break above about ${formatDurationMs(breaksAtMs)}, so the cluster falls apart`,
+						),
+						breaks: true,
+					},
+				]
 			: missedLimits(backups, requirementsFor(network, 'rtt')).toSorted(blockingFirst).slice(0, 1);
 	return [...tooSlow, ...lossProblems(backups)];
 }
@@ -202,7 +206,7 @@ const storageProblems = (network: Network, backups: readonly BackupPath[]): read
 const blockingFirst = (a: Problem, b: Problem): number => Number(b.breaks) - Number(a.breaks);
 
 function lossProblems(backups: readonly BackupPath[]): readonly Problem[] {
-	const worst = largest(backups, ({lossRatio}) => lossRatio);
+	const worst = maxBy(backups, ({lossRatio}) => lossRatio);
 	return worst === undefined || worst.lossRatio < LOSS_RATIO_MAX
 		? []
 		: [

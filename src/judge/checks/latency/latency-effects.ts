@@ -14,20 +14,9 @@ import {
 import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
 import {designedRttMsMax, ringBudgets} from './_round-trips.ts';
-import {largest} from './_ranges.ts';
 import {allNodesMeet, distancesAreKnown} from '../_premises.ts';
 import {unstableMembership} from '../_symptoms.ts';
-
-const TEXT = {
-	figures: (rttMs: number, {rotationMs, orderedWriteMs}: TokenTiming) =>
-		`At a median round trip of ${formatDurationMs(rttMs)}, a token rotation takes about ` +
-		`${formatDurationMs(rotationMs)} and an ordered write about ${formatDurationMs(orderedWriteMs)}`,
-	limit: ({breaksAtRttMs}: TokenTiming) =>
-		`memberships break above a round trip of about ${formatDurationMs(breaksAtRttMs)}`,
-	resends: ({resendsAboveRotationMs}: TokenTiming) =>
-		`corosync retransmits the token above ${formatDurationMs(resendsAboveRotationMs)}`,
-	remedy: 'Raise the token timeout, or run a separate cluster at each site.',
-};
+import {maxBy} from 'es-toolkit/array';
 
 export const latencyEffects: Check = {
 	id: 'latency-effects',
@@ -40,8 +29,6 @@ export const latencyEffects: Check = {
 		'Run in the lab with corosync 3.1.7 over delayed cables: rotation is about N · D, ' +
 		'an ordered write N · D / 2, and the membership breaks at D > T / N (D: one way, T: effective token).',
 	gate: false,
-	questions: [],
-	harm: null,
 	premises: [allNodesMeet, distancesAreKnown],
 	symptoms: {rank: 5, include: unstableMembership},
 	costs: 'whole',
@@ -69,19 +56,21 @@ export const latencyEffects: Check = {
 			breaksAtRttMs: roundedMs(breaksAtRttMs),
 			...rampValues(ramp),
 		};
-		const summary = TEXT.figures(trip.rttMs, timing);
-		const limit = `${TEXT.limit(timing)}${describeRampResult(network, ramp, timing)}`;
+		const summary =
+			`At a median round trip of ${formatDurationMs(trip.rttMs)}, a token rotation takes about ` +
+			`${formatDurationMs(timing.rotationMs)} and an ordered write about ${formatDurationMs(timing.orderedWriteMs)}`;
+		const limit = `memberships break above a round trip of about ${formatDurationMs(timing.breaksAtRttMs)}${describeRampResult(network, ramp, timing)}`;
 		if (rotationMs > resendsAboveRotationMs) {
 			return failed(
-				evidence,
 				{
-					reason: `${summary}; ${TEXT.resends(timing)}, and ${limit}.`,
-					remedy: TEXT.remedy,
+					reason: `${summary}; corosync retransmits the token above ${formatDurationMs(timing.resendsAboveRotationMs)}, and ${limit}.`,
+					remedy: 'Raise the token timeout, or run a separate cluster at each site.',
 				},
 				values,
+				evidence,
 			);
 		}
-		return passed(evidence, `${summary}; ${limit}.`, values);
+		return passed(`${summary}; ${limit}.`, values, evidence);
 	},
 };
 
@@ -91,7 +80,7 @@ function findSlowestRoundTrip(input: CheckInput) {
 	const hostWasBusy = answered.some(({isSkewed}) => isSkewed);
 	const [slowest] = answered.toSorted((a, b) => (b.pair.p99Ms ?? 0) - (a.pair.p99Ms ?? 0));
 	if (slowest === undefined || hostWasBusy) {
-		const designed = largest(ringBudgets(input.network), ({rttMs}) => rttMs) ?? null;
+		const designed = maxBy(ringBudgets(input.network), ({rttMs}) => rttMs) ?? null;
 		return (
 			designed && {
 				rttMs: designed.rttMs,

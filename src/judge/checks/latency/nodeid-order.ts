@@ -4,15 +4,6 @@ import type {Check} from '../check.types.ts';
 import {costOf} from '../_costs.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
-const TEXT = {
-	oneSite: 'All nodes are at one site, or the design names no sites.',
-	best: (hops: number) =>
-		`The token crosses between sites ${hops} times per rotation, the minimum.`,
-	more: (hops: number, needed: number) =>
-		`The token crosses between sites ${hops} times per rotation; ${needed} would do.`,
-	remedy: 'Number the nodes site by site (`nodeid` in corosync.conf).',
-};
-
 export const nodeidOrder: Check = {
 	id: 'nodeid-order',
 	titles: {
@@ -23,10 +14,6 @@ export const nodeidOrder: Check = {
 	source:
 		'corosync, exec/totemsrp.c:3310: the token goes round in the order of the nodeids. Each change of site is one long hop of every rotation.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: (_, {values: {longHops, longHopsMin}}) => [
 		costOf('the needless crossings', 'count', Number(longHops) - Number(longHopsMin)),
 	],
@@ -35,17 +22,16 @@ export const nodeidOrder: Check = {
 		const sites = (cluster?.members ?? []).map(({device}) => deviceOf(network, device).site);
 		const different = new Set(sites);
 		if (cluster === null || different.size < 2 || different.has(null)) {
-			return notApplicable(TEXT.oneSite);
+			return notApplicable('All nodes are at one site, or the design names no sites.');
 		}
 		const hops = countSiteChanges(sites);
 		const values = {longHops: hops, longHopsMin: different.size, order: sites.join(', ')};
 		return hops === different.size
-			? passed('static', TEXT.best(hops), values)
+			? passed(`The token crosses between sites ${hops} times per rotation, the minimum.`, values)
 			: failed(
-					'static',
 					{
-						reason: TEXT.more(hops, different.size),
-						remedy: TEXT.remedy,
+						reason: `The token crosses between sites ${hops} times per rotation; ${different.size} would do.`,
+						remedy: 'Number the nodes site by site (`nodeid` in corosync.conf).',
 					},
 					values,
 				);

@@ -1,10 +1,8 @@
-import {unorderedPairs} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {ringPath} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckInput, CheckOutcome, Cost} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
-import {listFaultFreeProbes} from '../_probes.ts';
+import {listLinkProbes} from '../_probes.ts';
 import {describeLossRamp, rampSteps} from './_ramps.ts';
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {percent} from '../_words.ts';
@@ -14,6 +12,8 @@ import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {allNodesMeet} from '../_premises.ts';
 import {unstableMembership} from '../_symptoms.ts';
 import {costOf, pairName, about} from '../_costs.ts';
+import {corosyncLinks} from '../_network.ts';
+import {linkBudgets} from './_round-trips.ts';
 
 const TEXT = {
 	loss: ({ratio, pair, samples}: Loss, limit: string) =>
@@ -21,7 +21,6 @@ const TEXT = {
 	pinged: ({ratio}: Loss, {ping, isOwn}: NonNullable<Loss['source']>, limit: string) =>
 		`The ping ${describePingEnds(ping)} lost ${percent(ping.lossRatio)} of its packets` +
 		`${isOwn ? '' : `, so corosync may lose about ${percent(ratio)} on the same cables`}; limit: ${limit}.`,
-	remedy: 'Fix the lossy link: corosync tolerates latency far better than loss.',
 };
 
 type Loss = Pick<PathLoss, 'ratio' | 'source'> & {
@@ -43,9 +42,7 @@ export const packetLoss: Check = {
 		'Run in the lab with corosync 3.1.7, three nodes, token 1000: ' +
 		'0.5 % loss on each uplink makes an ordered write take 101 ms, 1 % 199 ms with membership changes, 5 % 995 ms.',
 	gate: true,
-	questions: [],
 	denies: ['quorum'],
-	harm: null,
 	premises: [allNodesMeet],
 	symptoms: {rank: 4, include: unstableMembership},
 	figures: {lossRatio: 'figure'},
@@ -75,18 +72,16 @@ function judgeLoss({network, runs}: CheckInput, worst: Loss): CheckOutcome {
 		(source === null ? TEXT.loss(worst, limit) : TEXT.pinged(worst, source, limit)) + ramp;
 	const values = {...figures({lossRatio: worst.ratio}), pair: worst.pair, samples: worst.samples};
 	return isGood
-		? passed(evidence, reason, values)
-		: {
-				...failed(
-					evidence,
-					{
-						reason,
-						remedy: TEXT.remedy,
-					},
-					values,
-				),
-				gate: requirement !== undefined || worst.ratio >= LOSS_BREAKS_RATIO,
-			};
+		? passed(reason, values, evidence)
+		: failed(
+				{
+					reason,
+					remedy: 'Fix the lossy link: corosync tolerates latency far better than loss.',
+					gate: requirement !== undefined || worst.ratio >= LOSS_BREAKS_RATIO,
+				},
+				values,
+				evidence,
+			);
 }
 
 /**
@@ -99,9 +94,7 @@ function listLosses(input: CheckInput): readonly Loss[] {
 		network.delays.statedLoss === undefined
 			? []
 			: forecastPairLosses(network).filter(({hasPingedCables}) => hasPingedCables);
-	const answers = listFaultFreeProbes(runs, 'rtt').filter(({result}) =>
-		result.path.startsWith('ring:'),
-	);
+	const answers = listLinkProbes(runs, 'rtt');
 	const evidence = evidenceOf(answers.map(({run}) => run));
 	const probed = answers.flatMap(({result}) =>
 		result.pairs
@@ -125,16 +118,11 @@ function listLosses(input: CheckInput): readonly Loss[] {
 
 /** Returns the packet loss between each two nodes according to the design, counting both directions of a round trip. */
 function forecastPairLosses(network: Network): readonly DesignedLoss[] {
-	return (network.cluster?.rings ?? []).flatMap(({addresses, linkNumber}) =>
-		unorderedPairs(addresses).flatMap(([from, to]): readonly DesignedLoss[] => {
-			const there = ringPath(network, {from, to});
-			const back = ringPath(network, {from: to, to: from});
-			if (there === null || back === null) {
-				return [];
-			}
+	return corosyncLinks(network).flatMap(ring =>
+		linkBudgets(network)(ring).map(({from, to, path, back}): DesignedLoss => {
 			const nodes = [from.device, to.device];
-			const place = {path: `ring:${linkNumber}`, nodes, pair: nodes.join(' and ')};
-			return [{...pathLoss(network, there, back), ...place, samples: null, evidence: 'static'}];
+			const place = {path: `ring:${ring.linkNumber}`, nodes, pair: nodes.join(' and ')};
+			return {...pathLoss(network, path, back), ...place, samples: null, evidence: 'static'};
 		}),
 	);
 }

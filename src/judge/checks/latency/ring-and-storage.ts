@@ -3,10 +3,9 @@ import type {CableId} from '../../../core/ids.ts';
 import {intersects} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
+import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
-import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
@@ -15,14 +14,7 @@ import type {RouteChannel} from '../../../model/workload/traffic/channels.ts';
 import {cablesFilledByStorage} from '../../../model/workload/traffic/filled-by-storage.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckInput, CheckOutcome, Cost} from '../check.types.ts';
-import {
-	evidenceOf,
-	failed,
-	NO_CLUSTER,
-	notApplicable,
-	passed,
-	withOutcomeTitle,
-} from '../_outcome.ts';
+import {evidenceOf, failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, joined, oneOrMany} from '../../../core/text.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
@@ -33,9 +25,12 @@ import {loadMatters} from './_loaded.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {failsFor, WHOLE_CLUSTER} from '../_costs.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
+import {cablesOfRings, isPassiveKnet} from '../_network.ts';
+import {NO_STORAGE_TRAFFIC} from '../_nothing-to-check.ts';
+import {preferredLinkOf} from '../../../model/network/queries/preferred-link.ts';
+import {adviseToPrefer} from './_load-advice.ts';
 
 const TEXT = {
-	noStorage: 'No storage traffic crosses the network.',
 	shared: (cables: readonly string[], storage: string) =>
 		`Traffic from ${storage} can fill ${oneOrMany(cables, 'cable', 'the cables')} ${listed(cables)}, ` +
 		'and then corosync’s packets can be delayed or dropped on every link',
@@ -43,26 +38,12 @@ const TEXT = {
 		`Ceph shares ${oneOrMany(links, 'corosync’s only link', 'every corosync link')}, ` +
 		`and a storage rebuild fills ${channelTitle(bottleneck)} (${formatRateBps(bottleneck.rateBps ?? 0)})${observed}. ` +
 		'Corosync’s packets can then be delayed or dropped, and watchdogs reset the nodes that lose quorum.',
-	ifTunnelKeepsUp: ' if the tunnel’s software keeps up, as it does on a fast processor',
-	free: ({linkNumber, over}: Ring, storage: string) =>
-		`Link ${linkNumber} (${over}) shares no cable with ${storage}`,
-	tooSlow: ({linkNumber, over}: Ring, storage: string) =>
-		`Link ${linkNumber} (${over}) shares cables with ${storage}, but slower cables keep that traffic from filling them`,
-	tooSlowTitle: 'Storage traffic is too slow to fill corosync’s link',
 	preferred: (used: Ring, free: Ring, storage: string) =>
 		`Corosync prefers link ${used.linkNumber} (${used.over}), which shares cables with ${storage}. ` +
 		`Storage cannot fill link ${free.linkNumber} (${free.over}), but that takes over only when the first is down, not when it is saturated.`,
-	prefersShared: ({over}: Ring, storage: string) =>
-		`Corosync prefers its link on ${over}, which it shares with ${storage}.`,
 	oneSegment: ({linkNumber, over}: Ring, storage: string) =>
 		`Link ${linkNumber} (${over}) is in one broadcast domain with ${storage}. Linux answers ARP on any NIC, so storage traffic may arrive on corosync’s.`,
-	oneOfSeveral: 'One of the links that corosync uses is free of storage traffic',
-	ownVlans: 'Give corosync and storage a VLAN each.',
-	prefer: ({linkNumber}: Ring) => `Give link ${linkNumber} the highest \`knet_link_priority\`.`,
-	whileFull: ({p50Ms}: SaturatedRtt) =>
-		`; round trips took ${formatDurationMs(p50Ms)} with storage saturating the cables`,
-	offTheTunnel: (overlay: string) =>
-		`Take Ceph or corosync off tunnel ${overlay}, and give it cables of its own. Faster NICs do not speed up a tunnel’s software.`,
+
 	remedy:
 		'Give corosync its own cables, and keep the storage network as a low-priority second link.',
 };
@@ -82,9 +63,6 @@ export const ringAndStorage: Check = {
 	answersFor: ['under-load', 'storage-fills-the-ring'],
 	questions: ['latency'],
 	denies: ['quorum', 'users'],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: listCosts,
 	followsFrom: ['ring-under-load'],
 	explains: ['ring-under-load'],
@@ -96,17 +74,18 @@ export const ringAndStorage: Check = {
 
 function judgeSharing(input: CheckInput): CheckOutcome {
 	const {network} = input;
-	const {cluster} = network;
-	if (cluster === null) {
+	if (network.cluster === null) {
 		return NO_CLUSTER;
 	}
 	const storage = storagePaths(network);
 	if (storage.length === 0) {
-		return notApplicable(TEXT.noStorage);
+		return NO_STORAGE_TRAFFIC;
 	}
 	const shares = workingLinks(network).map(ring => ({
 		ring,
-		shared: cablesOfRing(network, ring).filter(cable => cablesFilledByStorage(network).has(cable)),
+		shared: cablesOfRings(network, [ring]).filter(cable =>
+			cablesFilledByStorage(network).has(cable),
+		),
 	}));
 	const free = shares.filter(({shared}) => shared.length === 0);
 	const titles = joined(uniq(storage.map(({title}) => title)));
@@ -120,32 +99,33 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 	};
 	const evidence = saturated === null ? 'static' : evidenceOf([saturated.run]);
 	const [firstFree] = free;
-	const preferred = preferredLink({...cluster, rings: workingLinks(network)});
-	if (
-		firstFree !== undefined &&
-		preferred !== undefined &&
-		!free.some(({ring}) => ring === preferred)
-	) {
-		const reason = TEXT.preferred(preferred, firstFree.ring, titles);
-		return failed(
-			'static',
-			{reason, gist: TEXT.prefersShared(preferred, titles), remedy: TEXT.prefer(firstFree.ring)},
-			values,
-		);
-	}
+	const preferred = isPassiveKnet(network) ? preferredLinkOf(workingLinks(network)) : undefined;
 	if (firstFree === undefined) {
 		const reason = `${TEXT.shared(shared, titles)}${describeSaturatedRtt(saturated)}.`;
 		return blockingIfSlow(
 			network,
-			failed(evidence, {reason, remedy: TEXT.remedy}, values),
+			failed({reason, remedy: TEXT.remedy}, values, evidence),
 			saturated,
 		);
 	}
-	const link = preferred ?? findLinkInOtherSegment(network, free) ?? firstFree.ring;
-	const ringCables = cablesOfRing(network, link);
+	if (preferred !== undefined && !free.some(({ring}) => ring === preferred)) {
+		const reason = TEXT.preferred(preferred, firstFree.ring, titles);
+		return failed(
+			{
+				reason,
+				gist: `Corosync prefers its link on ${preferred.over}, which it shares with ${titles}.`,
+				remedy: adviseToPrefer(firstFree.ring),
+			},
+			values,
+		);
+	}
+	const link =
+		preferred ??
+		(free.find(({ring}) => !sharesSegmentWithStorage(network, ring)) ?? firstFree).ring;
+	const ringCables = cablesOfRings(network, [link]);
 	const isCrossed = storage.some(({path}) => intersects(cablesOf(path), ringCables));
 	const [reason, title] = describePass(link, titles, {isCrossed, shared, preferred});
-	const apart = passed(evidence, `${reason}${describeSaturatedRtt(saturated)}.`, values);
+	const apart = passed(`${reason}${describeSaturatedRtt(saturated)}.`, values, evidence);
 	return failIfOneSegment(
 		network,
 		{link, titles},
@@ -170,8 +150,14 @@ function describePass(
 	// Without a preferred link, corosync uses the shared ones too.
 	const usesShared = shared.length > 0 && preferred === undefined;
 	return isCrossed
-		? [TEXT.tooSlow(link, storage), TEXT.tooSlowTitle]
-		: [TEXT.free(link, storage), usesShared ? TEXT.oneOfSeveral : null];
+		? [
+				`Link ${link.linkNumber} (${link.over}) shares cables with ${storage}, but slower cables keep that traffic from filling them`,
+				'Storage traffic is too slow to fill corosync’s link',
+			]
+		: [
+				`Link ${link.linkNumber} (${link.over}) shares no cable with ${storage}`,
+				usesShared ? 'One of the links that corosync uses is free of storage traffic' : null,
+			];
 }
 
 function failIfOneSegment(
@@ -181,8 +167,7 @@ function failIfOneSegment(
 ): CheckOutcome {
 	return sharesSegmentWithStorage(network, link)
 		? failed(
-				'static',
-				{reason: TEXT.oneSegment(link, titles), remedy: TEXT.ownVlans},
+				{reason: TEXT.oneSegment(link, titles), remedy: 'Give corosync and storage a VLAN each.'},
 				{...apart.values, ...outcomeFlags({isOneSegment: true})},
 			)
 		: apart;
@@ -199,31 +184,20 @@ function blockingIfSlow(
 	if (bottleneck === null) {
 		return risk;
 	}
-	const condition = typical === null ? TEXT.ifTunnelKeepsUp : describeSaturatedRtt(saturated);
+	const condition =
+		typical === null
+			? ' if the tunnel’s software keeps up, as it does on a fast processor'
+			: describeSaturatedRtt(saturated);
 	const reason = TEXT.starved(workingLinks(network).length, bottleneck, condition);
-	const remedy = bottleneck.cable === null ? TEXT.offTheTunnel(bottleneck.overlay) : TEXT.remedy;
-	return {
-		...failed(
-			risk.evidence,
-			{reason, remedy},
-			{...risk.values, ...outcomeFlags({resetsNodes: true})},
-		),
-		gate: true,
-	};
-}
-
-/** Returns the link that passive knet uses, which is the first with the highest priority (corosync.conf(5), link_mode). */
-function preferredLink({transport, linkMode, rings}: Cluster): Ring | undefined {
-	return transport === 'knet' && linkMode === 'passive'
-		? rings.toSorted((a, b) => b.knetLinkPriority - a.knetLinkPriority)[0]
-		: undefined;
-}
-
-function findLinkInOtherSegment(
-	network: Network,
-	links: readonly {readonly ring: Ring}[],
-): Ring | undefined {
-	return links.find(({ring}) => !sharesSegmentWithStorage(network, ring))?.ring;
+	const remedy =
+		bottleneck.cable === null
+			? `Take Ceph or corosync off tunnel ${bottleneck.overlay}, and give it cables of its own. Faster NICs do not speed up a tunnel’s software.`
+			: TEXT.remedy;
+	return failed(
+		{reason, remedy, gate: true},
+		{...risk.values, ...outcomeFlags({resetsNodes: true})},
+		risk.evidence,
+	);
 }
 
 /** A storage network on the link's own interfaces does not count, because its paths show that traffic already. */
@@ -233,10 +207,6 @@ function sharesSegmentWithStorage(network: Network, {addresses}: Ring): boolean 
 		.filter(ofOne => !intersects(ofOne.map(portKey), addresses.map(portKey)))
 		.flat();
 	return addresses.some(ringEnd => ends.some(end => shareSegment(network, ringEnd, end)));
-}
-
-function cablesOfRing(network: Network, ring: Ring): readonly CableId[] {
-	return uniq(ringPaths(network, [ring]).flatMap(cablesOf));
 }
 
 type SaturatedRtt = {readonly run: ScenarioRun; readonly p50Ms: number};
@@ -257,13 +227,15 @@ function findSaturatedRtt(runs: readonly ScenarioRun[]): SaturatedRtt | null {
 }
 
 function describeSaturatedRtt(saturated: SaturatedRtt | null): string {
-	return saturated === null ? '' : TEXT.whileFull(saturated);
+	return saturated === null
+		? ''
+		: `; round trips took ${formatDurationMs(saturated.p50Ms)} with storage saturating the cables`;
 }
 
 function listCosts(network: Network): readonly Cost[] {
-	const filled = linksInUse(network)
-		.flatMap(ring => cablesOfRing(network, ring))
-		.filter(cable => cablesFilledByStorage(network).has(cable));
+	const filled = cablesOfRings(network, linksInUse(network)).filter(cable =>
+		cablesFilledByStorage(network).has(cable),
+	);
 	return failsFor(
 		storagePaths(network)
 			.filter(({path}) => intersects(cablesOf(path), filled))

@@ -6,25 +6,18 @@ import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {topMs, describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, failed, NOT_TIMED, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {fallbackLinks} from './_fallback.ts';
-import {type IdlePair, idlePairs} from './_latency.ts';
+import {type IdlePair, idlePairs, rttStatistic} from './_latency.ts';
 import {linkBudgets} from './_round-trips.ts';
 import {allNodesMeet} from '../_premises.ts';
 import {listSlowPaths} from '../_costs.ts';
 
 const TEXT = {
-	noLimit: 'The design limits no jitter.',
-	notMeasured: 'No scenario timed round trips between nodes.',
-	jitter: (pair: RttPair, ms: number, limit: Requirement) =>
-		`Between ${pair.from} and ${pair.to}, the ${limit.statistic} round trip is ` +
-		`${formatDurationMs(ms)} above the median; required: ${formatRequirementLimit(limit)}.`,
 	pinged: (ping: Ping, range: string, limit: Requirement) =>
 		`By the ping ${describePingEnds(ping)}, the ${limit.statistic} round trip is ${range} above the median; required: ${formatRequirementLimit(limit)}.`,
-	pingAgain: 'Ping again, with more replies.',
-	remedy: 'Keep other traffic off the corosync path.',
 };
 
 export const ringJitter: Check = {
@@ -37,10 +30,7 @@ export const ringJitter: Check = {
 	source: 'The requirement’s own source. Jitter: how far the statistic lies above the median.',
 	gate: true,
 	answersFor: ['steady-state'],
-	questions: [],
-	harm: null,
 	premises: [allNodesMeet],
-	symptoms: null,
 	figures: {jitterMs: 'time'},
 	costs: network =>
 		listSlowPaths(
@@ -52,7 +42,7 @@ export const ringJitter: Check = {
 		const {network} = input;
 		const required = requirementsFor(network, 'jitter');
 		if (network.cluster === null || required.length === 0) {
-			return notApplicable(TEXT.noLimit);
+			return notApplicable('The design limits no jitter.');
 		}
 		const links = [...linksInUse(network), ...fallbackLinks(network)];
 		const byRuns = judgeRuns(idlePairs(input, links), required);
@@ -68,15 +58,17 @@ function judgeRuns(answers: readonly IdlePair[], required: readonly Requirement[
 	// The figure that is worst relative to its own limit decides.
 	const [worst] = figures.sort((a, b) => b.ms / b.line.value - a.ms / a.line.value);
 	if (worst === undefined || worst.ms === Infinity) {
-		return unknown(TEXT.notMeasured, 'Run the scenario steady-state.');
+		return NOT_TIMED;
 	}
 	const {line, pair, ms} = worst;
 	const evidence = evidenceOf(answers.map(({run}) => run));
-	const reason = TEXT.jitter(pair, ms, line);
+	const reason =
+		`Between ${pair.from} and ${pair.to}, the ${line.statistic} round trip is ` +
+		`${formatDurationMs(ms)} above the median; required: ${formatRequirementLimit(line)}.`;
 	const values = {jitterMs: roundedMs(ms), limitMs: line.value};
 	return isMet(line, ms)
-		? passed(evidence, reason, values)
-		: failed(evidence, {reason, remedy: TEXT.remedy}, values);
+		? passed(reason, values, evidence)
+		: failed({reason, remedy: 'Keep other traffic off the corosync path.'}, values, evidence);
 }
 
 /** Judges the design's real pings, whose slow replies no run reproduces. Returns `null` if they certainly meet every limit. */
@@ -98,13 +90,13 @@ function judgePings(pings: readonly Ping[], required: readonly Requirement[]): C
 	const missed = spreads.find(({line, lowMs}) => !isMet(line, lowMs));
 	if (missed !== undefined) {
 		const values = {jitterMs: roundedMs(missed.lowMs), limitMs: missed.line.value};
-		return failed('static', {reason: missed.reason, remedy: SLOW_REPLIES_ADVICE}, values);
+		return failed({reason: missed.reason, remedy: SLOW_REPLIES_ADVICE}, values);
 	}
 	const open = spreads.find(({line, highMs}) => !isMet(line, highMs));
-	return open === undefined ? null : unknown(open.reason, TEXT.pingAgain);
+	return open === undefined ? null : unknown(open.reason, 'Ping again, with more replies.');
 }
 
 function spreadMs(pair: RttPair, statistic: string): number | null {
-	const figure = {p95: pair.p95Ms, p99: pair.p99Ms, max: pair.maxMs}[statistic] ?? null;
+	const figure = statistic === 'p50' ? null : rttStatistic(pair, statistic);
 	return figure === null || pair.p50Ms === null ? null : figure - pair.p50Ms;
 }

@@ -1,4 +1,4 @@
-import {uniq} from 'es-toolkit/array';
+import {maxBy, uniq} from 'es-toolkit/array';
 import {formatCommand} from '../../../core/design-commands.ts';
 import {bug} from '../../../core/errors.ts';
 import {formatDurationMs} from '../../../core/units.ts';
@@ -9,15 +9,21 @@ import type {TunnelCost} from '../../../model/network/queries/tunnel-cost.ts';
 import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {type IdlePair, idlePairs, tunnelsBetween, userspaceSwitches} from './_latency.ts';
+import {
+	type IdlePair,
+	idlePairs,
+	rttStatistic,
+	tunnelsBetween,
+	userspaceSwitches,
+} from './_latency.ts';
 import {judgeMissedLimit} from './_missed-limit.ts';
 import {findCertainMiss, unlessUncertain} from './_within-ranges.ts';
-import {evidenceOf, NO_PATH, notApplicable, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, NO_PATH, NOT_TIMED, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, counted} from '../../../core/text.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
-import {highEndMs, isFullyPinged, largest} from './_ranges.ts';
+import {highEndMs, isFullyPinged} from './_ranges.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
@@ -26,8 +32,6 @@ import {allNodesMeet, idleIsKnown} from '../_premises.ts';
 import {listSlowPaths} from '../_costs.ts';
 
 const TEXT = {
-	noLimit: 'The design limits no round trips between nodes.',
-	notMeasured: 'No scenario timed round trips between nodes.',
 	byCables: (
 		{from, to, rttMs}: {from: string; to: string; rttMs: number},
 		{statistic, forecastMs}: {statistic: string; forecastMs: number},
@@ -46,19 +50,12 @@ const TEXT = {
 			: `By the ping ${describePingEnds(ping)}, 99 % of round trips take at most ${formatDurationMs(ping.p99MsMax)}`,
 	tooFew: ({received, sent, from, to}: RttPair) =>
 		`Only ${received} of ${sent} round trips between ${from} and ${to} came back; ${SAMPLES_MIN} are needed.`,
-	seeLoss: 'First fix what loses packets between these nodes, or keeps them apart.',
 	measured: ({received, from, to, p50Ms, maxMs}: RttPair, ms: number, statistic: string) =>
 		`Of ${received} round trips between ${from} and ${to}, ` +
 		`${statistic === 'max' ? 'all' : `${statistic.slice(1)} %`} take at most ${formatDurationMs(ms)} ` +
 		`(median ${formatDurationMs(p50Ms ?? 0)}, longest ${formatDurationMs(maxMs ?? 0)})`,
-	skewed: ({from, to}: RttPair, statistic: string, bound: string) =>
-		`The host was busy, so the lab shows only that the ${statistic} round trip between ${from} and ${to} is ${bound}`,
 	parts: (ms: number, {tunnelMs}: TunnelCost) =>
 		`That is ${formatDurationMs(ms - tunnelMs)} over the cables, and ${formatDurationMs(tunnelMs)} assumed for the tunnel’s software.`,
-	userspace: (switches: readonly string[]) =>
-		`The rest may come from the lab: Open vSwitch forwards in user space at ${listed(switches)}.`,
-	simulate: (network: Network) =>
-		`Run \`${formatCommand('prove', network)} --engine simulator\` too, or measure on the real switches.`,
 };
 
 /** The number of round trips that a 99th percentile needs. */
@@ -75,9 +72,7 @@ export const ringLatency: Check = {
 		'The requirement’s own source; what latency costs: corosync over delayed cables in the lab.',
 	gate: true,
 	questions: ['latency'],
-	harm: null,
 	premises: [allNodesMeet, idleIsKnown],
-	symptoms: null,
 	figures: {p50Ms: 'time', rttMsMax: 'time'},
 	costs: network =>
 		listSlowPaths(ringBudgets(network), idleLimitsOf(network.requirements), judgedRttMs),
@@ -85,7 +80,7 @@ export const ringLatency: Check = {
 		const {network} = input;
 		const requirements = idleLimitsOf(network.requirements);
 		if (network.cluster === null || requirements.length === 0) {
-			return notApplicable(TEXT.noLimit);
+			return notApplicable('The design limits no round trips between nodes.');
 		}
 		return judgeIdle(input, requirements);
 	},
@@ -104,7 +99,7 @@ function judgeIdle(input: CheckInput, requirements: readonly Requirement[]): Che
 	}
 	const forecast = correctByRanges(network, requirements, judgeDesign(network, requirements));
 	const values = {...probed.values, ...forecast.values};
-	const widest = largest(ringBudgets(network), highEndMs);
+	const widest = maxBy(ringBudgets(network), highEndMs);
 	if (widest !== undefined && isFullyPinged(widest)) {
 		return {...forecast, values};
 	}
@@ -116,9 +111,7 @@ function judgeWithoutProbes(input: CheckInput, requirements: readonly Requiremen
 	const hasRun = input.runs.some(({status}) => status === 'completed');
 	const byDesign = judgeDesign(input.network, requirements);
 	// Most scenarios time no round trips, and their pipeline must still notice a design that has become too slow.
-	return !hasRun || byDesign.status === 'fail'
-		? byDesign
-		: unknown(TEXT.notMeasured, 'Run the scenario steady-state.');
+	return !hasRun || byDesign.status === 'fail' ? byDesign : NOT_TIMED;
 }
 
 /** Whether a simulated run only reproduced the design's delays and pings. The forecast then decides. A run that found a longer path decides itself. */
@@ -154,7 +147,7 @@ function correctByRanges(
 
 /** Judges the latency from the delays of cables and tunnels only, without queues and the switches' processing. */
 function judgeDesign(network: Network, requirements: readonly Requirement[]): CheckOutcome {
-	const slowest = largest(ringBudgets(network), ({rttMsMax}) => rttMsMax);
+	const slowest = maxBy(ringBudgets(network), ({rttMsMax}) => rttMsMax);
 	if (slowest === undefined) {
 		return NO_PATH;
 	}
@@ -173,11 +166,10 @@ function judgeDesign(network: Network, requirements: readonly Requirement[]): Ch
 		{statistic, forecastMs},
 		tunnelsBetween(network, slowest),
 	);
-	const widest = largest(ringBudgets(network), highEndMs);
+	const widest = maxBy(ringBudgets(network), highEndMs);
 	const [ping] = widest !== undefined && isFullyPinged(widest) ? widest.pings : [];
 	return missed === undefined
 		? passed(
-				'static',
 				`${ping === undefined ? figure : TEXT.byPing(ping)}; required: ${formatLimits(requirements)}.`,
 				values,
 			)
@@ -206,7 +198,11 @@ function judgeProbes(
 	const evidence = evidenceOf(pairs.map(({run}) => run));
 	const undersampled = pairs.find(({pair}) => pair.received < SAMPLES_MIN)?.pair;
 	if (undersampled !== undefined) {
-		return unknown(TEXT.tooFew(undersampled), TEXT.seeLoss, evidence);
+		return unknown(
+			TEXT.tooFew(undersampled),
+			'First fix what loses packets between these nodes, or keeps them apart.',
+			evidence,
+		);
 	}
 	const worst = requirements.map(requirement => judgeSlowestPair(requirement, pairs));
 	const decisive =
@@ -227,7 +223,7 @@ function judgeProbes(
 	const figure = `${figureText(decisive)}; required: ${formatRequirementLimit(requirement)}`;
 	const parts = `${partsText(decisive)}${realSpeedSentence(pair)}`;
 	if (decisive.met) {
-		return passed(evidence, `${figure}.${parts}`, values);
+		return passed(`${figure}.${parts}`, values, evidence);
 	}
 	const labSwitches =
 		evidence === 'measured' && pair.slowMotion === undefined ? userspaceSwitches(network) : [];
@@ -235,8 +231,8 @@ function judgeProbes(
 	if (labSwitches.length > 0 && byCables.status === 'pass') {
 		return {
 			...unknown(
-				`${figure}. ${byCables.reason} ${TEXT.userspace(labSwitches)}`,
-				TEXT.simulate(network),
+				`${figure}. ${byCables.reason} The rest may come from the lab: Open vSwitch forwards in user space at ${listed(labSwitches)}.`,
+				`Run \`${formatCommand('prove', network)} --engine simulator\` too, or measure on the real switches.`,
 				evidence,
 			),
 			values: {...values, ...figures({untrusted: true})},
@@ -254,7 +250,7 @@ function figureText({pair, ms, met, isSkewed, requirement: {statistic}}: JudgedP
 	const bound = met
 		? `at most ${formatDurationMs(ms)}`
 		: `at least ${formatDurationMs(statisticOf(atLeast(pair), statistic))}`;
-	return TEXT.skewed(pair, statistic, bound);
+	return `The host was busy, so the lab shows only that the ${statistic} round trip between ${pair.from} and ${pair.to} is ${bound}`;
 }
 
 const partsText = ({pair, ms, tunnels, isSkewed}: JudgedPair): string =>
@@ -274,21 +270,12 @@ function realSpeedSentence(pair: RttPair): string {
 
 function judgeSlowestPair(requirement: Requirement, pairs: readonly IdlePair[]): JudgedPair {
 	const timed = pairs.map(idle => ({...idle, ms: statisticOf(idle.pair, requirement.statistic)}));
-	const [worst] = timed.sort((a, b) => b.ms - a.ms);
-	if (worst === undefined) {
-		bug('A probe without pairs.');
-	}
+	const worst = maxBy(timed, ({ms}) => ms) ?? bug('A probe without pairs.');
 	return {requirement, ...worst, met: isMet(requirement, worst.ms)};
 }
 
 function statisticOf(pair: RttPair, statistic: Requirement['statistic']): number {
-	const figure = {p50: pair.p50Ms, p95: pair.p95Ms, p99: pair.p99Ms, max: pair.maxMs}[
-		statistic as 'p50' | 'p95' | 'p99' | 'max'
-	];
-	if (figure === null || (figure as number | undefined) === undefined) {
-		throw new Error(`Round trips have no ${statistic}.`);
-	}
-	return figure;
+	return rttStatistic(pair, statistic) ?? bug(`Round trips have no ${statistic}.`);
 }
 
 function formatLimits(requirements: readonly Requirement[]): string {

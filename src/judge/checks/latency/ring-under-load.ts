@@ -13,7 +13,7 @@ import {asNote} from '../_vendor-rules.ts';
 import {RESET_CELLS} from '../_caveats.ts';
 import {NO_CLUSTER, notApplicable} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
+import {readOutcomeFlags, withFlags} from '../_flags.ts';
 import type {Caveat, Check, CheckOutcome, Cost} from '../check.types.ts';
 import {findSustainedTrip, type LoadFigures, loadFiguresOf, toLoadValues} from './_load-figures.ts';
 import {type NamedTrips, judgeLoadFigures, RESET_TEXT} from './_load-outcome.ts';
@@ -27,12 +27,7 @@ import {
 import {allNodesMeet, distancesAreKnown, linkIsFast} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
-
-const TEXT = {
-	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
-	onlyBursts: 'Such bursts reset no node.',
-	withoutHa: 'Without HA, that resets no node.',
-};
+import {toIds} from '../../../core/named-items.ts';
 
 export const ringUnderLoad: Check = {
 	id: 'ring-under-load',
@@ -46,9 +41,7 @@ export const ringUnderLoad: Check = {
 	gate: false,
 	answersFor: ['under-load', 'storage-fills-the-ring'],
 	questions: ['latency'],
-	harm: null,
 	premises: [allNodesMeet, distancesAreKnown, linkIsFast],
-	symptoms: null,
 	figures: {rttMsMax: 'time', fallbackRttMsMax: 'time'},
 	costs: listCosts,
 	caveats: listLoadCaveats,
@@ -58,7 +51,7 @@ export const ringUnderLoad: Check = {
 			return NO_CLUSTER;
 		}
 		if (listTrafficLoads(network).length === 0) {
-			return notApplicable(TEXT.noTraffic);
+			return notApplicable('The design has no guests or storage whose traffic crosses a cable.');
 		}
 		const found = loadFiguresOf(input);
 		const {reported, ...judged} = judgeLoadFigures(input, found);
@@ -94,9 +87,9 @@ function downgradeIfHarmless(
 		return asNote(outcome);
 	}
 	if (!loadMatters(network)) {
-		return noted(TEXT.withoutHa);
+		return noted('Without HA, that resets no node.');
 	}
-	return findSustainedTrip(network, trip) === null ? noted(TEXT.onlyBursts) : outcome;
+	return findSustainedTrip(network, trip) === null ? noted('Such bursts reset no node.') : outcome;
 }
 
 /**
@@ -120,17 +113,15 @@ function withResetWarning(
 			trip => trip !== undefined && describeLoadCause(trip) === ungatedOutcome.values['cause'],
 		);
 		return {
-			...outcome,
+			...withFlags(outcome, {resetsNodes: true, missesRttGate: true}),
 			reason: isSameLoad
 				? outcome.reason + RESET_TEXT.watchdog
 				: `${outcome.reason} ${ungatedOutcome.reason}`,
-			values: {...outcome.values, ...outcomeFlags({resetsNodes: true, missesRttGate: true})},
 		};
 	}
 	return {
-		...outcome,
+		...withFlags(outcome, isShortJob === true ? {isShortJob} : {}),
 		reason: outcome.reason + unlimitedWarning(ungated, reported),
-		values: {...outcome.values, ...(isShortJob === true && outcomeFlags({isShortJob}))},
 	};
 }
 
@@ -161,7 +152,7 @@ function listLoadCaveats(
 		.filter(([failure = null]) =>
 			rings.some(ring => isTooSlow(worstRoundTrip(network, {ring, loads, failure}))),
 		)
-		.flatMap(group => group.map(({id}) => id));
+		.flatMap(group => toIds(group));
 	return [{failures, cells: {quorum: LOAD_WARNING, ...(resetsNodes === true && RESET_CELLS)}}];
 }
 

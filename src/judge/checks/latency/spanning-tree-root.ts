@@ -9,10 +9,6 @@ import {differingTrees, type Tree, type TreeFigure} from './_tree-figures.ts';
 import {outcomeFlags} from '../_flags.ts';
 
 const TEXT = {
-	oneTree: 'No spanning tree has a random root that decides which cables are blocked.',
-	same: 'Any bridge may become the root of the spanning tree, and the answers are the same for each.',
-	guess: (root: SpeakingBridge) =>
-		`The first bridge in the file, ${nameOf(root)}, is assumed to be the root.`,
 	differs: ([best, worst]: readonly [Tree, Tree], good: TreeFigure, bad: TreeFigure) =>
 		`With ${nameOf(worst.root)} as the root, ${bad.subject} has ${bad.text}; if ${nameOf(best.root)} gets the lowest \`priority\`, it has ${good.text}.`,
 	remedy: ({root}: Tree) => `Give ${nameOf(root)} the lowest \`priority\`, such as 4096.`,
@@ -31,14 +27,12 @@ export const spanningTreeRoot: Check = {
 	source:
 		'IEEE 802.1D-2004, 17.6: of bridges with the same priority, the one with the lowest hardware address becomes the root.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	judge({network}) {
 		if (otherTrees(network).length === 0) {
-			return notApplicable(TEXT.oneTree);
+			return notApplicable(
+				'No spanning tree has a random root that decides which cables are blocked.',
+			);
 		}
 		const trees = differingTrees(network);
 		const [best, worst, assumed] = [
@@ -47,11 +41,13 @@ export const spanningTreeRoot: Check = {
 			trees.find(tree => tree.network === network),
 		];
 		if (best === undefined || worst === undefined || assumed === undefined) {
-			return passed('static', TEXT.same);
+			return passed(
+				'Any bridge may become the root of the spanning tree, and the answers are the same for each.',
+			);
 		}
 		const [bad, good] = findDifference(worst, best) ?? [];
 		const reason = [
-			TEXT.guess(assumed.root),
+			`The first bridge in the file, ${nameOf(assumed.root)}, is assumed to be the root.`,
 			bad && good ? TEXT.differs([best, worst], good, bad) : [],
 		]
 			.flat()
@@ -63,7 +59,7 @@ export const spanningTreeRoot: Check = {
 		};
 		return limitRestsOnGuess(network, assumed, trees)
 			? {...unknown(reason, TEXT.remedy(best)), gate: true, values}
-			: failed('static', {reason, remedy: TEXT.remedy(best)}, values);
+			: failed({reason, remedy: TEXT.remedy(best)}, values);
 	},
 };
 

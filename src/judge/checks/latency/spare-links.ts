@@ -10,11 +10,10 @@ import {isMet, formatRequirementLimit, requirementsFor, lowestLimit} from '../_r
 import {fallbackLinks, linkUse} from './_fallback.ts';
 import {certainP99Ms, idlePairs} from './_latency.ts';
 import {
-	describeWidestPart,
-	highEndMs,
-	largest,
-	formatDelayRange,
 	describeHowToMeasure,
+	describeWidestPart,
+	formatDelayRange,
+	highEndMs,
 	isStated,
 } from './_ranges.ts';
 import {asNote} from '../_vendor-rules.ts';
@@ -23,25 +22,21 @@ import {figures} from '../_figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 import {judgedRttMs, linkBudgets, type PairBudget} from './_round-trips.ts';
 import {failsFor, pairName, listSlowPaths, about} from '../_costs.ts';
+import {corosyncLinks} from '../_network.ts';
+import {maxBy} from 'es-toolkit/array';
+import {toDevices} from '../../../core/named-items.ts';
 
 const nameOf = ({linkNumber, over}: Ring): string => `link ${linkNumber} (${over})`;
 
 const TEXT = {
-	noSpare: 'Corosync has no spare link.',
-	noCluster: 'Some nodes reach each other on no link, which the check cluster-forms reports.',
 	holds: (links: readonly Ring[], limit: Requirement | undefined) =>
 		'Every node reaches every other on the spare ' +
 		`${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${formatRequirementLimit(limit)}`}.`,
-	slowTitle: 'A spare corosync link is slower than the limit',
 	dead: (ring: Ring, nodes: readonly string[], connectsNone: boolean) =>
 		`Corosync’s ${nameOf(ring)} ${connectsNone ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
-	connect: ({over}: Ring, nodes: readonly string[]) =>
-		`Check the cable, the VLAN and the address of ${over} on ${listed(nodes)}.`,
 	range: (ring: Ring, budget: PairBudget, limit: Requirement) =>
 		`On the spare ${nameOf(ring)}, round trips between ${budget.from.device} and ${budget.to.device} ` +
 		`take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
-	mostly: (title: string) => `Most of that comes from ${title}.`,
-	faster: (ring: Ring) => `Move ${nameOf(ring)} to a wired network at one site.`,
 };
 
 export const spareLinks: Check = {
@@ -54,10 +49,7 @@ export const spareLinks: Check = {
 	source:
 		'pve-docs, pvecm, Corosync Redundancy: kronosnet moves to the next link when the preferred one fails, so the same limits apply to it.',
 	gate: false,
-	questions: [],
 	harm: 'hidden-dependency',
-	premises: [],
-	symptoms: null,
 	costs: listCosts,
 	judge(input) {
 		const {network} = input;
@@ -67,15 +59,17 @@ export const spareLinks: Check = {
 		const {rings} = network.cluster;
 		const unused = rings.filter(ring => linkUse(network, ring) !== 'active');
 		if (unused.length === 0 || rings.length === 1) {
-			return notApplicable(TEXT.noSpare);
+			return notApplicable('Corosync has no spare link.');
 		}
 		if (unjoinedByAll(network, rings).length > 0) {
-			return notApplicable(TEXT.noCluster);
+			return notApplicable(
+				'Some nodes reach each other on no link, which the check cluster-forms reports.',
+			);
 		}
 		const flaws = unused.flatMap(
 			ring => judgeDeadLink(network, ring) ?? judgeSlowLink(input, ring) ?? [],
 		);
-		return mergeFlaws(flaws) ?? passed('static', TEXT.holds(unused, lowestLimit(network, 'rtt')));
+		return mergeFlaws(flaws) ?? passed(TEXT.holds(unused, lowestLimit(network, 'rtt')));
 	},
 };
 
@@ -92,7 +86,8 @@ function mergeFlaws(flaws: readonly CheckOutcome[]): CheckOutcome | undefined {
 	return (
 		worst && {
 			...worst,
-			...(worst.status === 'fail' && !hasAny('isDead') && {title: TEXT.slowTitle}),
+			...(worst.status === 'fail' &&
+				!hasAny('isDead') && {title: 'A spare corosync link is slower than the limit'}),
 			reason: sorted.map(({reason}) => reason).join(' '),
 			remedy: sorted.map(({remedy}) => remedy).join(' '),
 			values: {
@@ -109,7 +104,7 @@ function judgeDeadLink(network: Network, ring: Ring): CheckOutcome | null {
 	if (first === undefined) {
 		return null;
 	}
-	const nodes = ring.addresses.map(({device}) => device);
+	const nodes = toDevices(ring.addresses);
 	const missCount = (node: string): number =>
 		pairs.filter(pair => pair.some(member => member === node)).length;
 	// A node that is cut off misses more pairs than the nodes that only miss it.
@@ -119,10 +114,11 @@ function judgeDeadLink(network: Network, ring: Ring): CheckOutcome | null {
 	const cause = findReachCause(network, ring, first);
 	const isExplained = cause !== null && cause.isPlain !== true;
 	return failed(
-		'static',
 		{
 			reason: `${TEXT.dead(ring, apart, connectsNone)}${isExplained ? ` The cause is that ${cause.sentence}.` : ''}`,
-			remedy: isExplained ? cause.remedy : TEXT.connect(ring, apart),
+			remedy: isExplained
+				? cause.remedy
+				: `Check the cable, the VLAN and the address of ${ring.over} on ${listed(apart)}.`,
 		},
 		{...figures({link: ring.linkNumber}), ...outcomeFlags({isDead: true})},
 	);
@@ -152,18 +148,18 @@ function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): Ch
 	const budgets = linkBudgets(input.network)(ring);
 	// Stated jitter is certain to occur in the slowest round trips.
 	const leastMs = (pair: PairBudget): number => (isStated(pair) ? highEndMs(pair) : pair.lowMs);
-	const budget = largest(budgets, leastMs);
+	const budget = maxBy(budgets, leastMs);
 	if (budget === undefined) {
 		return null;
 	}
-	const remedy = TEXT.faster(ring);
+	const remedy = `Move ${nameOf(ring)} to a wired network at one site.`;
 	if (!isMet(limit, leastMs(budget))) {
-		const {title = ''} = largest(budget.parts, ({lowMs}) => lowMs) ?? {};
-		const reason = `${TEXT.range(ring, budget, limit)} ${TEXT.mostly(title)}`;
-		return failed('static', {reason, remedy});
+		const {title = ''} = maxBy(budget.parts, ({lowMs}) => lowMs) ?? {};
+		const reason = `${TEXT.range(ring, budget, limit)} Most of that comes from ${title}.`;
+		return failed({reason, remedy});
 	}
 	// A run uses the typical delays, which are estimates. So its miss is certain only if no delay within the ranges could explain it.
-	const seen = largest(idlePairs(input, [ring]), certainP99Ms);
+	const seen = maxBy(idlePairs(input, [ring]), certainP99Ms);
 	const isOfRun =
 		seen !== undefined &&
 		(seen.run.evidence === 'measured' ||
@@ -171,15 +167,19 @@ function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): Ch
 	const seenMs = isOfRun ? certainP99Ms(seen) : forecastRttMs(input.network, 'p99', budgets);
 	const isExcess = !isMet(limit, seenMs) && budgets.every(pair => isMet(limit, highEndMs(pair)));
 	return isExcess
-		? failed(isOfRun ? seen.run.evidence : 'static', {
-				reason: TEXT.range(ring, {...budget, lowMs: seenMs, highMs: seenMs}, limit),
-				remedy,
-			})
+		? failed(
+				{
+					reason: TEXT.range(ring, {...budget, lowMs: seenMs, highMs: seenMs}, limit),
+					remedy,
+				},
+				{},
+				isOfRun ? seen.run.evidence : 'static',
+			)
 		: null;
 }
 
 function judgePossibleMiss(network: Network, ring: Ring, limit: Requirement): CheckOutcome | null {
-	const budget = largest(linkBudgets(network)(ring), highEndMs);
+	const budget = maxBy(linkBudgets(network)(ring), highEndMs);
 	return budget === undefined || isMet(limit, highEndMs(budget))
 		? null
 		: unknown(
@@ -189,7 +189,7 @@ function judgePossibleMiss(network: Network, ring: Ring, limit: Requirement): Ch
 }
 
 function listCosts(network: Network): readonly Cost[] {
-	const spare = network.cluster?.rings.filter(ring => linkUse(network, ring) !== 'active') ?? [];
+	const spare = corosyncLinks(network).filter(ring => linkUse(network, ring) !== 'active');
 	// A slow link is only a note, unless the owner's limit binds it.
 	const limitsOf = (ring: Ring) =>
 		requirementsFor(network, 'rtt').filter(

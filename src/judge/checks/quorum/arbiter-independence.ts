@@ -6,7 +6,7 @@ import type {FailureDomain, Network} from '../../../model/network/network.types.
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {NOTHING_REMOVED, type Removal, removalOf} from '../../../model/network/queries/removal.ts';
-import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
+import {failed, passed, withOutcomeTitle} from '../_outcome.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {listed} from '../../../core/text.ts';
 import {readCheckFigures, splitFailureIds, figures} from '../_figures.ts';
@@ -16,19 +16,12 @@ import {
 	singleFailures,
 } from '../../../outcome/catalogue/single-failures.ts';
 import {isQuorateAlone} from '../../../outcome/forecast/votes.ts';
+import {NO_QDEVICE} from '../_nothing-to-check.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noDevice: 'The design has no QDevice.',
-	independent: (device: string) =>
-		`${device} shares no failure domain with only some of the nodes.`,
-	withAll: 'The QDevice shares a failure domain only with the whole cluster',
 	shared: (device: string, domains: readonly FailureDomain[]) =>
 		`The QDevice ${device} shares ${listed(domains.map(({title}) => title))} with nodes, so one failure takes its vote with theirs.`,
-	behind: (device: string, {title}: FailureDomain) =>
-		`The other nodes can reach the QDevice ${device} only through ${title}.`,
-	secondWay: (device: string, {title}: FailureDomain) =>
-		`Give ${device} a second line, to the other nodes, that does not pass through ${title}.`,
-	remedy: 'Move corosync-qnetd to a server in a failure domain of its own.',
 };
 
 export const arbiterIndependence: Check = {
@@ -41,19 +34,15 @@ export const arbiterIndependence: Check = {
 	source:
 		'corosync-qdevice(8): the device is there for the case that nodes are lost; it must not be lost with them.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: (_, outcome) => failsFor(splitFailureIds(readCheckFigures(outcome).harmfulFailures)),
 	finds: ['votes', 'qdevice-path'],
 	judge({network}) {
 		const {cluster} = network;
 		const arbiter = cluster?.qdevice?.device;
 		if (cluster === null || arbiter === undefined) {
-			return notApplicable(TEXT.noDevice);
+			return NO_QDEVICE;
 		}
-		const everywhere = new Set(domainsHoldingEveryNode(network).map(({id}) => id));
+		const everywhere = new Set(toIds(domainsHoldingEveryNode(network)));
 		const host = guestMachines(network).find(({machine}) => machine === arbiter)?.server ?? arbiter;
 		const shared = network.failureDomains.filter(
 			({id, devices}) =>
@@ -63,20 +52,33 @@ export const arbiterIndependence: Check = {
 		);
 		const values = {arbiter, sharedDomains: idsOf(shared)};
 		if (shared.length > 0) {
-			const risk = {reason: TEXT.shared(arbiter, shared), remedy: TEXT.remedy};
-			return failed('static', risk, {...values, ...figures({harmfulFailures: idsOf(shared)})});
+			const risk = {
+				reason: TEXT.shared(arbiter, shared),
+				remedy: 'Move corosync-qnetd to a server in a failure domain of its own.',
+			};
+			return failed(risk, {...values, ...figures({harmfulFailures: idsOf(shared)})});
 		}
 		const [place] = listTransitDomains(network, cluster);
 		if (place === undefined) {
-			const outcome = passed('static', TEXT.independent(arbiter), values);
+			const outcome = passed(
+				`${arbiter} shares no failure domain with only some of the nodes.`,
+				values,
+			);
 			const isWithAll = domainsHoldingEveryNode(network).some(({devices}) =>
 				devices.includes(host),
 			);
-			return isWithAll ? withOutcomeTitle(TEXT.withAll, outcome) : outcome;
+			return isWithAll
+				? withOutcomeTitle(
+						'The QDevice shares a failure domain only with the whole cluster',
+						outcome,
+					)
+				: outcome;
 		}
 		return failed(
-			'static',
-			{reason: TEXT.behind(arbiter, place), remedy: TEXT.secondWay(arbiter, place)},
+			{
+				reason: `The other nodes can reach the QDevice ${arbiter} only through ${place.title}.`,
+				remedy: `Give ${arbiter} a second line, to the other nodes, that does not pass through ${place.title}.`,
+			},
 			{
 				...values,
 				reachedThrough: place.id,
@@ -86,7 +88,7 @@ export const arbiterIndependence: Check = {
 	},
 };
 
-const idsOf = (domains: readonly FailureDomain[]): string => domains.map(({id}) => id).join(', ');
+const idsOf = (domains: readonly FailureDomain[]): string => toIds(domains).join(', ');
 
 const nodesOutside = (network: Network, {devices}: FailureDomain): readonly DeviceId[] =>
 	difference(memberIds(network), devices);

@@ -13,16 +13,6 @@ import {forecastTable} from '../../../outcome/forecast/forecast.ts';
 import {partitionsOf} from '../../../outcome/forecast/votes.ts';
 import {losesQuorum} from '../../../outcome/quorum.ts';
 
-const TEXT = {
-	oddTitle: 'A QDevice weakens a cluster with an odd number of votes',
-	pairTitle: 'An even split is left to fencing',
-	pair: 'With `two_node` one vote is enough, so fencing has to decide which node survives.',
-	odd: (votes: number) => `${votes} votes cannot split evenly.`,
-	even: (votes: number, outcome: string) =>
-		`${votes} votes can split ${votes / 2} to ${votes / 2}, and ${outcome}.`,
-	removeDevice: 'Remove the QDevice (`pvecm qdevice remove`), or add a node.',
-};
-
 export const evenVotes: Check = {
 	id: 'even-votes',
 	titles: {
@@ -33,10 +23,7 @@ export const evenVotes: Check = {
 	source:
 		'pve-docs, pvecm: a QDevice for clusters with an even number of nodes, recommended for two, discouraged for odd numbers.',
 	gate: false,
-	questions: [],
-	harm: null,
 	premises: [allVotesCount],
-	symptoms: null,
 	costs: 'whole',
 	finds: ['split-brain', 'votes'],
 	judge({network}) {
@@ -49,19 +36,30 @@ export const evenVotes: Check = {
 		const values = {nodeVotes: votes, deviceVotes};
 		const reason = whyQdeviceWeakens(cluster);
 		if (reason !== null) {
-			const texts = {reason, remedy: TEXT.removeDevice};
-			return {...failed('static', texts, values), title: TEXT.oddTitle};
+			const texts = {reason, remedy: 'Remove the QDevice (`pvecm qdevice remove`), or add a node.'};
+			return {
+				...failed(texts, values),
+				title: 'A QDevice weakens a cluster with an odd number of votes',
+			};
 		}
 		if (cluster.quorum.twoNode && isFencedFirst(cluster)) {
-			return withOutcomeTitle(TEXT.pairTitle, passed('static', TEXT.pair, values));
+			return withOutcomeTitle(
+				'An even split is left to fencing',
+				passed(
+					'With `two_node` one vote is enough, so fencing has to decide which node survives.',
+					values,
+				),
+			);
 		}
 		const total = votes + deviceVotes;
 		if (total % 2 === 1) {
-			return passed('static', TEXT.odd(total), values);
+			return passed(`${total} votes cannot split evenly.`, values);
 		}
 		const even = failed(
-			'static',
-			{reason: TEXT.even(total, splitOutcome(cluster, total)), remedy: adviseAddingVote(total)},
+			{
+				reason: `${total} votes can split ${total / 2} to ${total / 2}, and ${splitOutcome(cluster, total)}.`,
+				remedy: adviseAddingVote(total),
+			},
 			values,
 		);
 		return isSplitByAFailure(network, total) ? even : asNote(even);

@@ -11,19 +11,11 @@ import type {Check} from '../check.types.ts';
 import {findLossOnRoute} from '../_broken-routes.ts';
 import {findLostFrames} from '../_lost-frames.ts';
 import {behindIpv6Firewall, findNatCause} from '../_nat-cause.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, passed} from '../_outcome.ts';
 import {failsFor} from '../_costs.ts';
+import {NO_QDEVICE} from '../_nothing-to-check.ts';
 
 type QDevice = NonNullable<Cluster['qdevice']>;
-
-const TEXT = {
-	noDevice: 'The design has no QDevice.',
-	reached: ({device, address}: QDevice) => `Every node reaches ${device} at ${address}.`,
-	byNone: ({device, address}: QDevice) =>
-		`No node reaches ${device} at ${address}, so it never votes`,
-	notBy: (nodes: readonly string[], {device, address}: QDevice) =>
-		`${listed(nodes)} cannot reach ${device} at ${address}, and never ${oneOrMany(nodes, 'gets', 'get')} its vote`,
-};
 
 export const qdeviceReachable: Check = {
 	id: 'qdevice-reachable',
@@ -36,28 +28,29 @@ export const qdeviceReachable: Check = {
 		'corosync-qdevice(8), model net: each node keeps a TCP connection of its own to corosync-qnetd, and gets the vote over it.',
 	gate: false,
 	questions: ['quorum'],
-	harm: null,
-	premises: [],
 	symptoms: {rank: 1, include: ({cause}) => cause === 'qdevice-path'},
 	costs: network => failsFor(memberIds(network).filter(node => !arbiterReach(network).has(node))),
 	judge({network}) {
 		const qdevice = network.cluster?.qdevice ?? null;
 		if (qdevice === null) {
-			return notApplicable(TEXT.noDevice);
+			return NO_QDEVICE;
 		}
 		const connectedNodes = arbiterReach(network);
 		const cutOff = memberIds(network).filter(node => !connectedNodes.has(node));
 		const values = {arbiter: qdevice.device, cutOff: cutOff.join(', ')};
 		const [first] = cutOff;
 		if (first === undefined) {
-			return passed('static', TEXT.reached(qdevice), values);
+			return passed(`Every node reaches ${qdevice.device} at ${qdevice.address}.`, values);
 		}
-		const what = connectedNodes.size === 0 ? TEXT.byNone(qdevice) : TEXT.notBy(cutOff, qdevice);
+		const what =
+			connectedNodes.size === 0
+				? `No node reaches ${qdevice.device} at ${qdevice.address}, so it never votes`
+				: `${listed(cutOff)} cannot reach ${qdevice.device} at ${qdevice.address}, and never ${oneOrMany(cutOff, 'gets', 'get')} its vote`;
 		const {why, remedy} =
 			findLossOnRoute(network, {from: first, address: qdevice.address}) ??
 			findNatCause(network, {from: first, address: qdevice.address}) ??
 			findObstacle(network, first, qdevice);
-		return failed('static', {reason: `${what}: ${why}.`, remedy}, values);
+		return failed({reason: `${what}: ${why}.`, remedy}, values);
 	},
 };
 

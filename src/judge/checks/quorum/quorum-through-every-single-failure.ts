@@ -15,10 +15,6 @@ const TEXT = {
 	survived: (lost: readonly string[], failures: number, evidence: string) =>
 		`Quorum holds in ${failures - lost.length} of ${counted(failures, 'single failure')}` +
 		`${lost.length === 0 ? '' : `, and is lost with ${listed(lost)}`}. ${evidence}`,
-	lostWithoutHarm: 'Quorum is lost only where it is not required',
-	pairLost: (pair: string, required: string) =>
-		`The failure of ${pair} stops the cluster; required: ${required}.`,
-	addNodes: 'Add nodes, so that more than half of the votes remain after any two failures.',
 };
 
 export const quorumThroughEverySingleFailure: Check = {
@@ -32,10 +28,7 @@ export const quorumThroughEverySingleFailure: Check = {
 		'votequorum(5): quorum is more than half of the expected votes. One failure that costs it stops the whole cluster.',
 	gate: false,
 	failsWithRows: true,
-	questions: [],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	costs: 'failures',
 	readsTable: true,
 	judge({network, runs}) {
@@ -60,7 +53,7 @@ export const quorumThroughEverySingleFailure: Check = {
 		};
 		if (lost.length > 0) {
 			const reason = TEXT.stopped(lost.map(withoutRepeatedKind), failures.length);
-			return failed(evidence, {reason}, values);
+			return failed({reason}, values, evidence);
 		}
 		const pair = rows.filter(isCombination).find(losesQuorum);
 		if (pair !== undefined) {
@@ -68,17 +61,21 @@ export const quorumThroughEverySingleFailure: Check = {
 				.map(({text}) => text)
 				.join(', ');
 			return failed(
-				'static',
-				{reason: TEXT.pairLost(pair.title, required), remedy: TEXT.addNodes},
+				{
+					reason: `The failure of ${pair.title} stops the cluster; required: ${required}.`,
+					remedy: 'Add nodes, so that more than half of the votes remain after any two failures.',
+				},
 				values,
 			);
 		}
 		const allowed = failures.filter(losesQuorum).map(withoutRepeatedKind);
 		const outcome = passed(
-			evidence,
 			TEXT.survived(allowed, failures.length, describeRowEvidence(failures)),
 			values,
+			evidence,
 		);
-		return allowed.length === 0 ? outcome : withOutcomeTitle(TEXT.lostWithoutHarm, outcome);
+		return allowed.length === 0
+			? outcome
+			: withOutcomeTitle('Quorum is lost only where it is not required', outcome);
 	},
 };

@@ -12,20 +12,11 @@ import {unstableMembership} from '../_symptoms.ts';
 import {readCheckFigures} from '../_figures.ts';
 import {failsFor} from '../_costs.ts';
 import {maxOf} from '../../../core/lists.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
-	noBridges: 'The design has no bridges or switches.',
 	loop: (devices: readonly string[]) =>
 		`No spanning tree blocks the loop through ${listed(devices)}: the first broadcast floods that network.`,
-	ovsBonds: (bonds: readonly string[]) =>
-		` Open vSwitch runs no spanning tree on a bond, such as ${listed(bonds)}.`,
-	withoutOvsBonds:
-		'Build the loop of single cables or of Linux bridges, with a spanning tree, or route over it.',
-	noLoops: 'Spanning tree blocks every loop, or there is none.',
-	reopened: (run: string, durationMs: number) =>
-		`Spanning tree broke every loop within ${formatDurationMs(durationMs)} (longest in ${run}).`,
-	storm: (run: string, durationMs: number, text: string) =>
-		`In ${run}, a broadcast storm lasted ${formatDurationMs(durationMs)}: ${text}`,
 	remedy: OPEN_LOOP,
 };
 
@@ -46,9 +37,6 @@ export const broadcastLoopsKeptOpen: Check = {
 		'IEEE 802.1D-2004, 7.1: bridges need a loop-free active topology, as frames have no hop count and multiply at every round.',
 	gate: true,
 	answersFor: ['steady-state'],
-	questions: [],
-	harm: null,
-	premises: [],
 	symptoms: {
 		rank: 1,
 		include: (symptom, facts) =>
@@ -62,35 +50,44 @@ export const broadcastLoopsKeptOpen: Check = {
 			({kind, ports}) => kind === 'switch' || ports.some(({over}) => over?.kind === 'bridge'),
 		);
 		if (bridges.length === 0) {
-			return notApplicable(TEXT.noBridges);
+			return notApplicable('The design has no bridges or switches.');
 		}
 		const loops = broadcastLoops(network);
 		const {remedy} = TEXT;
 		if (loops.length > 0) {
 			const bonds = ovsBondsInLoops(network);
 			return failed(
-				'static',
 				bonds.length === 0
 					? {reason: TEXT.loop(loops), remedy}
-					: {reason: TEXT.loop(loops) + TEXT.ovsBonds(bonds), remedy: TEXT.withoutOvsBonds},
+					: {
+							reason:
+								TEXT.loop(loops) +
+								` Open vSwitch runs no spanning tree on a bond, such as ${listed(bonds)}.`,
+							remedy:
+								'Build the loop of single cables or of Linux bridges, with a spanning tree, or route over it.',
+						},
 				{devices: loops.join(', ')},
 			);
 		}
-		const [longest] = runs.flatMap(stormsIn).sort((a, b) => b.durationMs - a.durationMs);
+		const longest = maxBy(runs.flatMap(stormsIn), ({durationMs}) => durationMs);
 		if (longest === undefined) {
-			return passed(evidenceOf(runs), TEXT.noLoops);
+			return passed('Spanning tree blocks every loop, or there is none.', {}, evidenceOf(runs));
 		}
 		const {run, durationMs, text} = longest;
 		const values = {scenario: run.scenario, stormMs: Math.round(durationMs)};
 		return durationMs <= STORM_MS_MAX
-			? passed(evidenceOf([run]), TEXT.reopened(nameTests([run]), durationMs), values)
-			: failed(
+			? passed(
+					`Spanning tree broke every loop within ${formatDurationMs(durationMs)} (longest in ${nameTests([run])}).`,
+					values,
 					evidenceOf([run]),
+				)
+			: failed(
 					{
-						reason: TEXT.storm(nameTests([run]), durationMs, text),
+						reason: `In ${nameTests([run])}, a broadcast storm lasted ${formatDurationMs(durationMs)}: ${text}`,
 						remedy,
 					},
 					values,
+					evidenceOf([run]),
 				);
 	},
 };

@@ -16,21 +16,15 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {failsFor, pairName} from '../_costs.ts';
 import {unjoinedByAll} from '../../../model/network/queries/unjoined-pairs.ts';
 import {forecastSurvivingStates} from '../../../outcome/forecast/surviving-states.ts';
+import {corosyncLinks} from '../_network.ts';
 
 const TEXT = {
-	reachable: (members: number) => `${allOf(members, 'nodes')} reach each other on a common link.`,
-	neverForms: (reason: string) => `Not all nodes can join: ${reason}.`,
 	formed: (members: number, starts: number, slowestMs: number) =>
 		`${allOf(members, 'nodes')} joined in ${counted(starts, 'start')}${slowestMs === 0 ? '' : `, within ${formatDurationMs(slowestMs)}`}.`,
 	largest: (largest: number, members: number) =>
 		largest === members
 			? `${allOf(members, 'nodes')} joined, but never stayed together`
 			: `At most ${largest} of ${members} nodes joined`,
-	sometimes: (formed: number, starts: number) =>
-		`The cluster formed in only ${formed} of ${starts} starts`,
-	unexplained: 'the design lets all nodes reach each other, so the cause lies elsewhere',
-	lookAtHistory:
-		'Check the membership and tunnel events in the histories for when they lost contact.',
 };
 
 export const clusterForms: Check = {
@@ -47,11 +41,8 @@ export const clusterForms: Check = {
 	riskPoints: 100,
 	answersFor: ['steady-state'],
 	questions: ['quorum', 'users'],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: network =>
-		failsFor(unjoinedByAll(network, network.cluster?.rings ?? []).map(pair => pairName(...pair))),
+		failsFor(unjoinedByAll(network, corosyncLinks(network)).map(pair => pairName(...pair))),
 	judge({network, runs}) {
 		const {cluster} = network;
 		if (cluster === null) {
@@ -69,14 +60,13 @@ function judgeDesign(network: Network): CheckOutcome {
 		return CANNOT_START;
 	}
 	if (forecast.healthy.outcome === 'whole') {
-		return passed('static', TEXT.reachable(count), {
+		return passed(`${allOf(count, 'nodes')} reach each other on a common link.`, {
 			members: count,
 		});
 	}
 	const {cause, reason, remedy} = explainFailure(network);
 	return failed(
-		'static',
-		{reason: TEXT.neverForms(reason), remedy},
+		{reason: `Not all nodes can join: ${reason}.`, remedy},
 		{members: count, ...figures({cause})},
 	);
 }
@@ -93,18 +83,18 @@ function judgeStarts(network: Network, starts: readonly ClusterStart[]): CheckOu
 		slowestMs: roundedMs(slowestMs),
 	};
 	if (successful.length === starts.length) {
-		return passed(evidence, TEXT.formed(count, starts.length, slowestMs), values);
+		return passed(TEXT.formed(count, starts.length, slowestMs), values, evidence);
 	}
 	const largest = maxOf(starts.map(start => start.largest));
 	const {cause, reason, remedy} = explainFailure(network);
 	const seen =
 		successful.length === 0
 			? TEXT.largest(largest, count)
-			: TEXT.sometimes(successful.length, starts.length);
+			: `The cluster formed in only ${successful.length} of ${starts.length} starts`;
 	return failed(
-		evidence,
 		{reason: `${seen}; ${reason}.`, remedy},
 		{...values, ...figures({cause})},
+		evidence,
 	);
 }
 
@@ -112,7 +102,7 @@ function judgeStarts(network: Network, starts: readonly ClusterStart[]): CheckOu
 function explainFailure(network: Network): Readonly<Record<'cause' | 'reason' | 'remedy', string>> {
 	const causes = unorderedPairs(memberIds(network)).flatMap(pair => {
 		// A pair that reaches each other on one link needs no other.
-		const perRing = (network.cluster?.rings ?? []).map(ring => findReachCause(network, ring, pair));
+		const perRing = corosyncLinks(network).map(ring => findReachCause(network, ring, pair));
 		return perRing.includes(null) ? [] : (perRing[0] ?? []);
 	});
 	const cause: ReachCause | undefined =
@@ -120,8 +110,9 @@ function explainFailure(network: Network): Readonly<Record<'cause' | 'reason' | 
 	return cause === undefined
 		? {
 				cause: 'unknown',
-				reason: TEXT.unexplained,
-				remedy: TEXT.lookAtHistory,
+				reason: 'the design lets all nodes reach each other, so the cause lies elsewhere',
+				remedy:
+					'Check the membership and tunnel events in the histories for when they lost contact.',
 			}
 		: {
 				cause: cause.kind,

@@ -1,8 +1,8 @@
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {multicastHearers, ringPath} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckInput, CheckOutcome, Subject} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {listFaultFreeProbes} from '../_probes.ts';
+import {evidenceOf, failed, notApplicable, passed, RUN_STEADY_STATE, unknown} from '../_outcome.ts';
+import {listLinkProbes} from '../_probes.ts';
 import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {percent} from '../_words.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
@@ -10,14 +10,12 @@ import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 import {allNodesMeet, multicastLasts} from '../_premises.ts';
 import {unstableMembership} from '../_symptoms.ts';
 import {costOf, about} from '../_costs.ts';
+import {corosyncLinks} from '../_network.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
-	notNeeded: 'Neither the design nor its transport needs multicast.',
-	notCounted: 'No scenario counted multicast loss between nodes.',
 	loss: ({ratio, pair, sent}: Loss, required: string) =>
 		`${percent(ratio)} of ${sent === null ? 'multicast packets' : `${sent} multicast packets`} are lost ${pair}; required: ${required}.`,
-	remedy:
-		'Find where multicast is dropped, or use a transport that does not need it, as corosync 3 does by default.',
 };
 
 type Loss = {
@@ -38,8 +36,6 @@ export const multicastLoss: Check = {
 	category: 'reachability',
 	source: 'The requirement’s own source; omping counts the same: packets to the group, one way.',
 	gate: true,
-	questions: [],
-	harm: null,
 	premises: [allNodesMeet, multicastLasts],
 	symptoms: {rank: 4, include: unstableMembership},
 	figures: {lossRatio: 'figure'},
@@ -58,12 +54,12 @@ export const multicastLoss: Check = {
 		);
 		const [line] = limits;
 		if (network.cluster === null || line === undefined) {
-			return notApplicable(TEXT.notNeeded);
+			return notApplicable('Neither the design nor its transport needs multicast.');
 		}
 		const {losses, evidence} = findLosses(input);
-		const [worst] = [...losses].sort((a, b) => b.ratio - a.ratio);
+		const worst = maxBy(losses, ({ratio}) => ratio);
 		return worst === undefined
-			? unknown(TEXT.notCounted, 'Run the scenario steady-state.')
+			? unknown('No scenario counted multicast loss between nodes.', RUN_STEADY_STATE)
 			: judgeLoss(limits, worst, evidence);
 	},
 };
@@ -77,14 +73,15 @@ function judgeLoss(
 	const reason = TEXT.loss(worst, required);
 	const values = {lossRatio: worst.ratio, pair: worst.pair, packets: worst.sent};
 	return limits.every(line => isMet(line, worst.ratio))
-		? passed(evidence, reason, values)
+		? passed(reason, values, evidence)
 		: failed(
-				evidence,
 				{
 					reason,
-					remedy: TEXT.remedy,
+					remedy:
+						'Find where multicast is dropped, or use a transport that does not need it, as corosync 3 does by default.',
 				},
 				values,
+				evidence,
 			);
 }
 
@@ -98,9 +95,7 @@ function findLosses(input: CheckInput): LossReport {
 }
 
 function readProbedLosses({runs}: CheckInput): LossReport | null {
-	const answers = listFaultFreeProbes(runs, 'multicast').filter(({result}) =>
-		result.path.startsWith('ring:'),
-	);
+	const answers = listLinkProbes(runs, 'multicast');
 	if (answers.length === 0) {
 		return null;
 	}
@@ -118,7 +113,7 @@ function readProbedLosses({runs}: CheckInput): LossReport | null {
 
 /** Returns the losses according to the design. They count one direction only, because multicast packets get no reply. */
 function forecastMulticastLosses(network: Network): LossReport {
-	const losses = (network.cluster?.rings ?? []).flatMap(ring =>
+	const losses = corosyncLinks(network).flatMap(ring =>
 		ring.addresses.flatMap(from => {
 			const hearers = multicastHearers(network, {ring, from: from.device});
 			return ring.addresses

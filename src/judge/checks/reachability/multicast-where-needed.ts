@@ -7,29 +7,18 @@ import {forgetfulBridges} from '../../../model/network/queries/multicast-groups.
 import {multicastHearers} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckOutcome, Cost} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
-import {listFaultFreeProbes, type ProbeReading} from '../_probes.ts';
+import {listLinkProbes, type ProbeReading} from '../_probes.ts';
 import {findReachCause} from '../_reach-causes.ts';
 import {unstableMembership} from '../_symptoms.ts';
 import {failsFor, pairName} from '../_costs.ts';
+import {corosyncLinks, endsOfLinks} from '../_network.ts';
+import {bug} from '../../../core/errors.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	notNeeded: (transport: string) => `The transport ${transport} needs no multicast.`,
 	reaches: (networks: readonly string[]) => `Multicast reaches every node on ${listed(networks)}.`,
-	stormControl: (switches: readonly string[]) =>
-		`Storm control on ${listed(switches)} drops corosync multicast: each joining node alone sends ${JOINS_PER_S} packets per second.`,
-	raiseLimit: (switches: readonly string[]) =>
-		`Raise the multicast limit on ${listed(switches)} to several hundred packets per second.`,
 	forgotten: (bridges: readonly string[]) =>
 		`Multicast stops 260 s after a node starts: ${listed(bridges)} ${oneOrMany(bridges, 'snoops', 'snoop')} on IGMP, and the network has no querier.`,
-	startQuerier: (bridges: readonly string[]) =>
-		`Enable the IGMP querier on ${listed(bridges)}, or disable snooping.`,
-	heard: (pairs: number, beneath: string) =>
-		`Multicast passed between all ${pairs} ordered pairs of nodes${beneath}.`,
-	deaf: (pairs: number, cause: string) =>
-		`Multicast fails between ${counted(pairs, 'ordered pair')} of nodes: ${cause}.`,
-	unexplained: (from: string, to: string) =>
-		`${to} does not receive it from ${from}, though nothing in the design blocks it`,
-	trace: 'Trace where the frames are dropped, with the multicast probe on the underlay.',
 };
 
 type UnheardPair = {readonly from: DeviceId; readonly to: DeviceId; readonly linkNumber: number};
@@ -45,9 +34,6 @@ export const multicastWhereNeeded: Check = {
 		'corosync.conf(5), transport udp: joins and messages go to a multicast group. Proxmox VE until 6 asked for multicast.',
 	gate: true,
 	answersFor: ['steady-state'],
-	questions: [],
-	harm: null,
-	premises: [],
 	symptoms: {rank: 4, include: unstableMembership},
 	costs: listCosts,
 	followsFrom: ['cluster-forms'],
@@ -56,11 +42,9 @@ export const multicastWhereNeeded: Check = {
 			return NO_CLUSTER;
 		}
 		if (network.cluster.transport !== 'udp') {
-			return notApplicable(TEXT.notNeeded(network.cluster.transport));
+			return notApplicable(`The transport ${network.cluster.transport} needs no multicast.`);
 		}
-		const answers = listFaultFreeProbes(runs, 'multicast').filter(({result}) =>
-			result.path.startsWith('ring:'),
-		);
+		const answers = listLinkProbes(runs, 'multicast');
 		const pairCount = answers.flatMap(({result}) => result.pairs).length;
 		const found = pairCount === 0 ? judgeDesign(network) : judgeProbes(network, answers, pairCount);
 		return found.status === 'pass' ? failIfMulticastStops(network, found) : found;
@@ -68,30 +52,30 @@ export const multicastWhereNeeded: Check = {
 };
 
 function judgeDesign(network: Network): CheckOutcome {
-	const rings = network.cluster?.rings ?? [];
+	const rings = corosyncLinks(network);
 	const unheard = forecastUnheardPairs(network);
 	const reason = TEXT.reaches(rings.map(({over}) => over));
 	return unheard.length === 0
-		? passed('static', reason, {deafPairs: 0})
-		: failed('static', explain(network, unheard), {deafPairs: unheard.length});
+		? passed(reason, {deafPairs: 0})
+		: failed(explain(network, unheard), {deafPairs: unheard.length});
 }
 
 /** Fails the check if multicast works at first but will stop, because of storm control or a missing IGMP querier. */
 function failIfMulticastStops(network: Network, found: CheckOutcome): CheckOutcome {
-	const rings = network.cluster?.rings ?? [];
+	const rings = corosyncLinks(network);
 	const throttling = listThrottlingSwitches(network);
 	if (throttling.length > 0) {
-		return failed('static', {
-			reason: TEXT.stormControl(throttling),
-			remedy: TEXT.raiseLimit(throttling),
+		return failed({
+			reason: `Storm control on ${listed(throttling)} drops corosync multicast: each joining node alone sends ${JOINS_PER_S} packets per second.`,
+			remedy: `Raise the multicast limit on ${listed(throttling)} to several hundred packets per second.`,
 		});
 	}
 	const forgetful = uniq(rings.flatMap(ring => forgetfulBridges(network, ring)));
 	return forgetful.length === 0
 		? found
-		: failed('static', {
+		: failed({
 				reason: TEXT.forgotten(forgetful),
-				remedy: TEXT.startQuerier(forgetful),
+				remedy: `Enable the IGMP querier on ${listed(forgetful)}, or disable snooping.`,
 			});
 }
 
@@ -100,7 +84,7 @@ const JOINS_PER_S = 20;
 
 /** Lists the switches on corosync's networks whose multicast limit is below what one node sends. */
 function listThrottlingSwitches(network: Network): readonly DeviceId[] {
-	const ends = (network.cluster?.rings ?? []).flatMap(({addresses}) => addresses);
+	const ends = endsOfLinks(corosyncLinks(network));
 	const switches = network.segments
 		.filter(({ports}) =>
 			ports.some(({device, port}) => ends.some(end => end.device === device && end.port === port)),
@@ -124,24 +108,25 @@ function judgeProbes(
 			.filter(({heard}) => !heard)
 			.map(({from, to}) => ({from, to, linkNumber: Number(result.path.slice('ring:'.length))})),
 	);
-	const beneath = describeTunnelRole(network, answers);
+	const beneath = describeTunnelRole(network);
 	const values = {pairsAsked: pairCount, deafPairs: unheard.length};
 	return unheard.length === 0
-		? passed(evidence, TEXT.heard(pairCount, beneath), values)
-		: failed(evidence, explain(network, unheard), values);
+		? passed(
+				`Multicast passed between all ${pairCount} ordered pairs of nodes${beneath}.`,
+				values,
+				evidence,
+			)
+		: failed(explain(network, unheard), values, evidence);
 }
 
 /** Adds that multicast passed through the tunnel, if the design has one and a provider forwards no multicast itself. */
-function describeTunnelRole(
-	network: Network,
-	answers: readonly ProbeReading<'multicast'>[],
-): string {
+function describeTunnelRole(network: Network): string {
 	const isTunnelled = network.overlays.length > 0;
 	const providers = network.devices.filter(
 		device => device.kind === 'router' && !device.carriesMulticast,
 	);
-	return isTunnelled && providers.length > 0 && answers.length > 0
-		? `, through the tunnel; ${joined(providers.map(({id}) => id))} forwards none`
+	return isTunnelled && providers.length > 0
+		? `, through the tunnel; ${joined(toIds(providers))} forwards none`
 		: '';
 }
 
@@ -150,16 +135,19 @@ function explain(
 	unheard: readonly UnheardPair[],
 ): {readonly reason: string; readonly remedy: string} {
 	const [first] = unheard;
-	const ring = network.cluster?.rings.find(({linkNumber}) => linkNumber === first?.linkNumber);
+	const ring = corosyncLinks(network).find(({linkNumber}) => linkNumber === first?.linkNumber);
 	if (first === undefined || ring === undefined) {
-		throw new Error('A pair that does not hear each other belongs to a ring.');
+		bug('A pair that does not hear each other belongs to a ring.');
 	}
 	const cause = findReachCause(network, ring, [first.from, first.to]) ?? {
-		sentence: TEXT.unexplained(first.from, first.to),
-		remedy: TEXT.trace,
+		sentence: `${first.to} does not receive it from ${first.from}, though nothing in the design blocks it`,
+		remedy: 'Trace where the frames are dropped, with the multicast probe on the underlay.',
 	};
 
-	return {reason: TEXT.deaf(unheard.length, cause.sentence), remedy: cause.remedy};
+	return {
+		reason: `Multicast fails between ${counted(unheard.length, 'ordered pair')} of nodes: ${cause.sentence}.`,
+		remedy: cause.remedy,
+	};
 }
 
 function forecastUnheardPairs(network: Network): readonly UnheardPair[] {
@@ -178,6 +166,6 @@ function listCosts(network: Network): readonly Cost[] {
 	return failsFor([
 		...forecastUnheardPairs(network).map(({from, to}) => pairName(from, to)),
 		...listThrottlingSwitches(network),
-		...(network.cluster?.rings ?? []).flatMap(ring => forgetfulBridges(network, ring)),
+		...corosyncLinks(network).flatMap(ring => forgetfulBridges(network, ring)),
 	]);
 }

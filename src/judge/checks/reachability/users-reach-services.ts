@@ -11,6 +11,7 @@ import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_o
 import {outcomeFlags} from '../_flags.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 import {failsFor, about} from '../_costs.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 export const usersReachServices: Check = {
 	id: 'users-reach-services',
@@ -26,9 +27,6 @@ export const usersReachServices: Check = {
 	riskPoints: 10,
 	questions: ['users'],
 	denies: ['users'],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {unreached: 'count'},
 	costs: listCosts,
 	finds: ['subnet'],
@@ -62,18 +60,17 @@ export const usersReachServices: Check = {
 		)
 			? packets.evidence
 			: 'static';
-		const tested = new Set(placements.map(({name}) => name)).size;
+		const tested = new Set(toNames(placements)).size;
 		const reached = passed(
-			evidence,
 			`Users reach ${counted(tested, 'guest')} on every node that may run them.`,
 			values,
+			evidence,
 		);
 		const title = 'Users reach the guests that name them';
 		if (first === undefined) {
 			return tested < network.workload.services.length ? withOutcomeTitle(title, reached) : reached;
 		}
 		return failed(
-			evidence,
 			{
 				reason:
 					`Nobody reaches ${first.name} on ${first.place}, though nothing is broken: ` +
@@ -85,6 +82,7 @@ export const usersReachServices: Check = {
 				remedy: `Connect the guest’s network on ${first.place} to its users or its gateway, or leave ${first.place} out of its \`group\`.`,
 			},
 			{...values, ...outcomeFlags({isAtHome: cutOff.some(({isHome}) => isHome)})},
+			evidence,
 		);
 	},
 };

@@ -5,16 +5,14 @@ import {
 	SPANNING_TREE_TIMES,
 } from '../../../model/cluster/layer2/times.ts';
 import {capital} from '../../../core/text.ts';
-import type {DeviceId} from '../../../core/ids.ts';
 import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
-import type {Network, Port, PortRef} from '../../../model/network/network.types.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {cableOf, deviceOf, overlayOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {mastersOf, treeAt} from '../../../model/network/queries/masters.ts';
 import {switchGroups} from '../../../model/network/queries/mlag.ts';
 import type {Path, PathStep} from '../../../model/network/queries/path.types.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
-import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import {viewOf} from '../../../model/network/queries/view.ts';
@@ -22,6 +20,9 @@ import {bfdDetectionMs} from '../../../model/overlays/_bfd.ts';
 import {isOpenVswitchPort} from '../../../model/overlays/index.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import {cablesOfRings} from '../_network.ts';
+import {passed, withOutcomeTitle} from '../_outcome.ts';
+import type {CheckOutcome} from '../check.types.ts';
 
 /** A failover mechanism and the time that it takes. */
 export type FailoverMechanism = {
@@ -84,7 +85,17 @@ export function listFailoverMechanisms(network: Network, ring: Ring): readonly F
 	].sort((a, b) => b.silentMs - a.silentMs);
 }
 
-export const COVERED_TITLE = 'Another corosync link covers a slow failover';
+/** The outcome where corosync never waits for a failover. If that would take too long, the check's own title would be untrue. */
+export function passAsCovered(
+	summary: string,
+	values: CheckOutcome['values'],
+	isTooSlow: boolean,
+): CheckOutcome {
+	const covered = passed(`${summary}. Another corosync link covers the gap.`, values);
+	return isTooSlow
+		? withOutcomeTitle('Another corosync link covers a slow failover', covered)
+		: covered;
+}
 
 /**
  * The bonds that carry every corosync link, as when the links are VLANs on one. The default hash puts them all on one
@@ -152,7 +163,7 @@ export function readyAfterMs(network: Network, ring: Ring): number {
 
 /** Returns how long an MLAG switch that boots without its peer keeps corosync's ports down, or 0 if the link uses no such port. */
 export function aloneReadyAfterMs(network: Network, ring: Ring): number {
-	const cables = new Set(ringPaths(network, [ring]).flatMap(cablesOf));
+	const cables = new Set(cablesOfRings(network, [ring]));
 	const timers = switchGroups(network)
 		.filter(({aggregates}) =>
 			aggregates.some(aggregate => aggregate.cables.some(id => cables.has(id))),
@@ -192,7 +203,7 @@ function lacpAt(network: Network, end: PortRef): FailoverMechanism | null {
 		: 0;
 	const periodMs = rate === 'fast' ? LACP_TIMES.fastMs : LACP_TIMES.slowMs;
 	return {
-		title: `${capital(rate)} LACP on ${formatPort(end.device, bond)}`,
+		title: `${capital(rate)} LACP on ${bond.name} of ${end.device}`,
 		silentMs: LACP_TIMES.missed * periodMs + renegotiationMs,
 		carrierMs: renegotiationMs,
 		isBond: true,
@@ -202,10 +213,6 @@ function lacpAt(network: Network, end: PortRef): FailoverMechanism | null {
 				? 'Set `lacpRate: fast` at both ends'
 				: 'Raise the token timeout, or add a second corosync link',
 	};
-}
-
-function formatPort(device: DeviceId, {name}: Port): string {
-	return `${name} of ${device}`;
 }
 
 function portDelayMs(network: Network, end: PortRef): number {

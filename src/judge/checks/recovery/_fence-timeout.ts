@@ -41,5 +41,5 @@ export function judgeFenceTimeout(
 		reason: `${describeFenceTimes(network, fencing)} ${result}`,
 		remedy: `Set \`stonith-timeout: ${timeoutMs / 1000}s\` in \`stack.fencing\`.`,
 	};
-	return {...failed('static', words, values), gate};
+	return {...failed(words, values), gate};
 }

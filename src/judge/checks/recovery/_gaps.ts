@@ -14,7 +14,7 @@ import {
 	silencingFailures,
 	withEquivalentFailures,
 } from '../_caveats.ts';
-import {overlayBeneath} from '../_reach-causes.ts';
+import {tunnelsOfLinks} from '../_reach-causes.ts';
 import type {FailoverMechanism} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers} from './_uncovered.ts';
 import {costOf} from '../_costs.ts';
@@ -35,7 +35,7 @@ export function gapCaveat({failures, ms, isSilent}: Gap, resetsNodes = false): C
 
 /** Lists the failures of the tunnels that carry corosync. If all nodes have direct tunnels to each other, those to other machines are left out. */
 export function tunnelGaps(network: Network, msOf: (overlay: Overlay) => number): readonly Gap[] {
-	const overlays = workingLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? []);
+	const overlays = tunnelsOfLinks(network);
 	const nodes = new Set(memberIds(network));
 	const gaps = uniq(overlays).map(overlay => {
 		const direct = overlay.tunnels.filter(({a, b}) => nodes.has(a) && nodes.has(b));

@@ -7,8 +7,6 @@ import type {Cable, Network} from '../../../model/network/network.types.ts';
 import {plugsBelow} from '../../../model/network/queries/guest-network.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
 import {mastersOf} from '../../../model/network/queries/masters.ts';
-import {ringPaths} from '../../../model/network/queries/reach.ts';
-import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {
@@ -16,6 +14,7 @@ import {
 	listFailoverMechanisms,
 	sharedBonds,
 } from './_failover-mechanisms.ts';
+import {cablesOfRings} from '../_network.ts';
 
 export type UncoveredFailover = FailoverMechanism & {
 	/** Set if another corosync link avoids the bond's cables, but crosses these switches at their ends. The failover then matters only if one hangs. */
@@ -61,9 +60,7 @@ type LinkParts = {readonly cables: ReadonlySet<Cable>; readonly devices: Readonl
 
 /** What a link's packets may cross. A bond may put them on any of its cables. */
 function partsOf(network: Network, ring: Ring): LinkParts {
-	const onPaths = uniq(ringPaths(network, [ring]).flatMap(cablesOf)).map(id =>
-		cableOf(network, id),
-	);
+	const onPaths = cablesOfRings(network, [ring]).map(id => cableOf(network, id));
 	const bonded = onPaths
 		.flatMap(({a, b}) => [a, b])
 		.flatMap(end =>

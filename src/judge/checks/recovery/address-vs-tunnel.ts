@@ -12,14 +12,11 @@ import {silencingFailures} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {costOf} from '../_costs.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
+import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noRelay: 'No address is advertised by multicast through a tinc mesh.',
-	inTime: 'tinc notices a silent member before a standby takes the address.',
 	gist: ({address, relays, silentMs}: Exposure) =>
-		`If ${joined(folded(relays.map(({device}) => device)), 'or')} fails, two servers may hold ${address.address} for up to ${formatDurationMs(silentMs)}.`,
-	why: ({overlay}: Exposure) =>
-		`The tinc mesh ${overlay.id} may send the advertisements through a third member until its pings time out.`,
+		`If ${joined(folded(toDevices(relays)), 'or')} fails, two servers may hold ${address.address} for up to ${formatDurationMs(silentMs)}.`,
 	remedy: ({address, overlay}: Exposure) =>
 		`Set PingInterval and PingTimeout of ${overlay.id} to 1 s${address.intervalMs < 1000 ? `, and advertise ${address.address} once a second` : ''}.`,
 };
@@ -40,9 +37,6 @@ export const addressVsTunnel: Check = {
 	source:
 		'tinc 1.0, net_packet.c: broadcasts follow one spanning tree. RFC 5798, 6.1: a backup waits three intervals, as CARP does.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
 	symptoms: {
 		rank: 3,
 		include: ({cause, failures}, {network}) =>
@@ -62,16 +56,19 @@ export const addressVsTunnel: Check = {
 	judge({network}) {
 		const exposures = exposuresOf(network);
 		if (exposures.length === 0) {
-			return notApplicable(TEXT.noRelay);
+			return notApplicable('No address is advertised by multicast through a tinc mesh.');
 		}
 		const late = exposures.find(isTooLong);
 		if (late === undefined) {
-			return passed('static', TEXT.inTime, {});
+			return passed('tinc notices a silent member before a standby takes the address.');
 		}
 		const gist = TEXT.gist(late);
 		return failed(
-			'static',
-			{reason: `${gist} ${TEXT.why(late)}`, gist, remedy: TEXT.remedy(late)},
+			{
+				reason: `${gist} The tinc mesh ${late.overlay.id} may send the advertisements through a third member until its pings time out.`,
+				gist,
+				remedy: TEXT.remedy(late),
+			},
 			{overlay: late.overlay.id, silentMs: late.silentMs},
 		);
 	},

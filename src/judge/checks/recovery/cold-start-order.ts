@@ -6,10 +6,6 @@ import {coldStartOutcome, coldStarts} from '../../../outcome/forecast/cold-start
 import {describeQuorumLoss} from '../../../report/failures/harm.ts';
 
 const TEXT = {
-	none: 'No server of the design is a guest.',
-	starts: (machines: readonly string[]) =>
-		`No circular dependency keeps ${listed(machines)} from starting after a power cut.`,
-	noCircle: 'No circular dependency blocks the start after a power cut',
 	stuck: (missing: string | null, why: string) =>
 		`After a power cut${missing === null ? '' : ` that ${missing} does not survive`}, ${why}.`,
 };
@@ -23,27 +19,27 @@ export const coldStartOrder: Check = {
 	category: 'recovery',
 	source: 'pve-docs, pvecm, Cluster Cold Start: guests are started only once the node has quorum.',
 	gate: false,
-	questions: [],
 	harm: 'every-guest',
-	premises: [],
-	symptoms: null,
 	costs: 'failures',
 	finds: ['circular'],
 	judge({network, runs}) {
 		const machines = guestMachines(network).map(({machine}) => machine);
 		if (machines.length === 0) {
-			return notApplicable(TEXT.none);
+			return notApplicable('No server of the design is a guest.');
 		}
 		const starts = coldStarts(network, runs);
 		const stuck = starts.find(({cause}) => cause === 'circular');
 		if (stuck === undefined) {
-			return withOutcomeTitle(TEXT.noCircle, passed('static', TEXT.starts(machines)));
+			return withOutcomeTitle(
+				'No circular dependency blocks the start after a power cut',
+				passed(`No circular dependency keeps ${listed(machines)} from starting after a power cut.`),
+			);
 		}
 		const {missing, seen} = stuck;
 		const reason = TEXT.stuck(
 			missing,
 			describeQuorumLoss(network, coldStartOutcome(network, stuck)),
 		);
-		return failed(seen?.isQuorate === false ? seen.run.evidence : 'static', {reason});
+		return failed({reason}, {}, seen?.isQuorate === false ? seen.run.evidence : 'static');
 	},
 };

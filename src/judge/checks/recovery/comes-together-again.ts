@@ -10,23 +10,12 @@ import {tunnelWithGroup} from './_lost-group.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {observationsOf} from '../../../outcome/history/single-fault.ts';
+import {maxOf} from '../../../core/lists.ts';
 
 const TEXT = {
-	untested: 'No scenario broke and repaired anything in a fully formed cluster.',
-	reformed: (repairs: number, slowestMs: number) =>
-		`The cluster re-formed after each of ${counted(repairs, 'repair')}, within ${formatDurationMs(slowestMs)}.`,
 	apart: (tests: string, watchedMs: number) =>
 		`After the repair in ${tests}, the cluster did not re-form within ${formatDurationMs(watchedMs)}`,
-	tunnels: (longestMs: number) =>
-		`; a tunnel may need ${formatDurationMs(longestMs)} to recover once its peer is back`,
-	lostGroup: (id: string) =>
-		`If ${id} restarts before the token times out, corosync does not join its multicast group on the new interface.`,
-	useUnicast: 'Set `transport: udpu`, or keep the token shorter than a restart of the tunnel.',
 	cutShort: (tests: string) => `The wait after the repair was too short to tell in ${tests}`,
-	waitLonger: 'Run these scenarios with `recovery: full`, or in the simulator.',
-	findCause:
-		'See in the timeline of these scenarios which node stays out, and which of its links stays down.',
-	remedy: 'Shorten the timers of the tunnels, or take corosync off them.',
 };
 
 export const comesTogetherAgain: Check = {
@@ -39,10 +28,7 @@ export const comesTogetherAgain: Check = {
 	source:
 		'Liveness: once every fault has ended, only the cluster’s own timers may keep its nodes apart.',
 	gate: false,
-	questions: [],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	costs: 'failures',
 	followsFrom: ['cluster-forms'],
 	judge({network, runs}) {
@@ -51,7 +37,7 @@ export const comesTogetherAgain: Check = {
 		}
 		const observations = observationsOf(network, runs).filter(({fault}) => fault.healed);
 		if (observations.length === 0) {
-			return unknown(TEXT.untested);
+			return unknown('No scenario broke and repaired anything in a fully formed cluster.');
 		}
 		const evidence = evidenceOf(observations.map(({run}) => run));
 		const open = observations.filter(({restoredMs}) => restoredMs === null);
@@ -60,17 +46,21 @@ export const comesTogetherAgain: Check = {
 		const slowestMs = Math.max(0, ...restored);
 		const values = {
 			repairs: observations.length,
-			notWhole: open.map(({run}) => run.id).join(', '),
+
 			slowestMs: roundedMs(slowestMs),
 		};
 		if (open.length === 0) {
-			const reason = TEXT.reformed(observations.length, slowestMs);
-			return passed(evidence, reason, values);
+			const reason = `The cluster re-formed after each of ${counted(observations.length, 'repair')}, within ${formatDurationMs(slowestMs)}.`;
+			return passed(reason, values, evidence);
 		}
 		if (apart.length === 0) {
 			const reason = `${TEXT.cutShort(nameTests(open.map(({run}) => run)))}${becauseOfTunnels(network)}.`;
 			return {
-				...unknown(reason, TEXT.waitLonger, evidence),
+				...unknown(
+					reason,
+					'Run these scenarios with `recovery: full`, or in the simulator.',
+					evidence,
+				),
 				values: {...values, ...outcomeFlags({simulatorOnly: true})},
 			};
 		}
@@ -78,24 +68,32 @@ export const comesTogetherAgain: Check = {
 		const reason = TEXT.apart(nameTests(apart.map(({run}) => run)), watchedMs);
 		const tunnel = tunnelWithGroup(network);
 		if (tunnel !== undefined && watchedMs > reconnectMsMax(network, tunnel)) {
-			const texts = {reason: `${reason}. ${TEXT.lostGroup(tunnel.id)}`, remedy: TEXT.useUnicast};
-			return failed(evidence, texts, values);
+			const texts = {
+				reason: `${reason}. If ${tunnel.id} restarts before the token times out, corosync does not join its multicast group on the new interface.`,
+				remedy: 'Set `transport: udpu`, or keep the token shorter than a restart of the tunnel.',
+			};
+			return failed(texts, values, evidence);
 		}
 		return failed(
-			evidence,
 			{
 				reason: `${reason}${becauseOfTunnels(network)}.`,
-				remedy: tunnelRecoveryMs(network) > 0 ? TEXT.remedy : TEXT.findCause,
+				remedy:
+					tunnelRecoveryMs(network) > 0
+						? 'Shorten the timers of the tunnels, or take corosync off them.'
+						: 'See in the timeline of these scenarios which node stays out, and which of its links stays down.',
 			},
 			values,
+			evidence,
 		);
 	},
 };
 
 function becauseOfTunnels(network: Network): string {
-	const longestMs = Math.max(
+	const longestMs = maxOf(
+		network.overlays.map(overlay => reconnectMsMax(network, overlay)),
 		0,
-		...network.overlays.map(overlay => reconnectMsMax(network, overlay)),
 	);
-	return longestMs === 0 ? '' : TEXT.tunnels(longestMs);
+	return longestMs === 0
+		? ''
+		: `; a tunnel may need ${formatDurationMs(longestMs)} to recover once its peer is back`;
 }

@@ -4,16 +4,6 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {clusterHasFormed, noFenceLoop} from '../_premises.ts';
 
-const TEXT = {
-	noRace: 'Only two nodes with `two_node` can fence each other at the same time.',
-	both: (a: string, b: string) =>
-		`When ${a} and ${b} lose contact, both have quorum and fence the other at once: both go down.`,
-	remedy: (a: string) =>
-		`Set \`pcmk_delay_base: {${a}: 10s}\`, with the node whose guests matter more.`,
-	survivor: (name: string, lead: string) =>
-		`When the two nodes lose contact, ${name} survives: the other waits ${lead} before it fences.`,
-};
-
 export const fencingRace: Check = {
 	id: 'fencing-race',
 	titles: {
@@ -27,22 +17,30 @@ export const fencingRace: Check = {
 	questions: ['quorum', 'users'],
 	harm: 'every-guest',
 	premises: [clusterHasFormed, noFenceLoop],
-	symptoms: null,
 	costs: 'whole',
 	judge({network: {cluster}}) {
 		const [a, b] = cluster?.fencing?.devices ?? [];
 		const isRace = isFencedByPeer(fenceAgentOf(cluster)) && cluster?.quorum.twoNode === true;
 		if (a === undefined || b === undefined || !isRace) {
-			return notApplicable(TEXT.noRace);
+			return notApplicable('Only two nodes with `two_node` can fence each other at the same time.');
 		}
 		const leadMs = a.delayMs - b.delayMs;
 		const gapMs = Math.abs(leadMs);
 		const values = {delayMs: gapMs};
-		const reason = TEXT.both(a.member, b.member);
+		const reason = `When ${a.member} and ${b.member} lose contact, both have quorum and fence the other at once: both go down.`;
 		const survivor = leadMs > 0 ? a.member : b.member;
 		return gapMs < LEAD_MS_MIN
-			? failed('static', {reason, remedy: TEXT.remedy(a.member)}, values)
-			: passed('static', TEXT.survivor(survivor, formatDurationMs(gapMs)), values);
+			? failed(
+					{
+						reason,
+						remedy: `Set \`pcmk_delay_base: {${a.member}: 10s}\`, with the node whose guests matter more.`,
+					},
+					values,
+				)
+			: passed(
+					`When the two nodes lose contact, ${survivor} survives: the other waits ${formatDurationMs(gapMs)} before it fences.`,
+					values,
+				);
 	},
 };
 

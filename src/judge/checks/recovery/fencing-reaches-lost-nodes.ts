@@ -7,17 +7,7 @@ import {failsFor} from '../_costs.ts';
 import {findFencingGaps} from '../../impact/fencing-gaps.ts';
 
 const TEXT = {
-	noDevice: 'No fence device has to be reached in this design.',
-	unreached: (failures: readonly string[]) =>
-		`The failure that takes a node also keeps the others from fencing it, so that its guests stay down: ${listed(failures)}.`,
-	remedy:
-		'Connect the fence devices to a switch that does not fail with their nodes, or add a second way to it.',
-	unpowered: ' A BMC loses power with its node and cannot confirm the fence.',
-	addPower:
-		'Give each node two power supplies on different feeds, or fence with sbd. If the fence device has its own power, set `independentPower: true`.',
 	reached: 'Every node that one of these failures takes from the cluster can be fenced.',
-	latent: (failures: readonly string[]) =>
-		`${TEXT.reached} Nobody can be fenced while one of these is down, so monitor them: ${listed(failures)}.`,
 };
 
 export const fencingReachesLostNodes: Check = {
@@ -31,17 +21,14 @@ export const fencingReachesLostNodes: Check = {
 		'Pacemaker Explained, fencing: a resource is not recovered before its node is known to be off. ' +
 		'A BMC survives its server’s crash, but not the failure of its feed, shared risk or site.',
 	gate: false,
-	questions: [],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	figures: {unreached: 'count'},
 	costs: network => failsFor(findFencingGaps(network)?.unfenceable ?? []),
 	finds: ['unfenced'],
 	judge({network}) {
 		const found = findFencingGaps(network);
 		if (found === null) {
-			return notApplicable(TEXT.noDevice);
+			return notApplicable('No fence device has to be reached in this design.');
 		}
 		const {unfenceable, unpowered, latent} = found;
 		const values = {unreached: unfenceable.length, whileDown: latent.length};
@@ -53,15 +40,30 @@ export const fencingReachesLostNodes: Check = {
 			return timeout;
 		}
 		if (unfenceable.length > 0) {
-			const reason = TEXT.unreached(unfenceable) + (unpowered.length > 0 ? TEXT.unpowered : '');
+			const reason =
+				`The failure that takes a node also keeps the others from fencing it, so that its guests stay down: ${listed(unfenceable)}.` +
+				(unpowered.length > 0
+					? ' A BMC loses power with its node and cannot confirm the fence.'
+					: '');
 			return failed(
-				'static',
-				{reason, remedy: unpowered.length > 0 ? TEXT.addPower : TEXT.remedy},
+				{
+					reason,
+					remedy:
+						unpowered.length > 0
+							? 'Give each node two power supplies on different feeds, or fence with sbd. If the fence device has its own power, set `independentPower: true`.'
+							: 'Connect the fence devices to a switch that does not fail with their nodes, or add a second way to it.',
+				},
 				values,
 			);
 		}
 		return (
-			timeout ?? passed('static', latent.length === 0 ? TEXT.reached : TEXT.latent(latent), values)
+			timeout ??
+			passed(
+				latent.length === 0
+					? TEXT.reached
+					: `${TEXT.reached} Nobody can be fenced while one of these is down, so monitor them: ${listed(latent)}.`,
+				values,
+			)
 		);
 	},
 };

@@ -7,7 +7,7 @@ import {
 	WATCHDOG_TEST_MS,
 } from '../../../model/cluster/sanlock/timing.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {type LeasedDisk, leasedDisk} from '../../../model/network/queries/leases.ts';
+import type {LeasedDisk} from '../../../model/network/queries/leases.ts';
 import type {GlusterVolume, SharedDisk} from '../../../model/network/workload.types.ts';
 import {stallMsMax} from '../../../model/workload/storage/gluster.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
@@ -23,25 +23,19 @@ import {pausingFailures} from '../_caveats.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {timeOfCluster} from '../_costs.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
+import {findUsedLeases} from '../_network.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
-	libiscsi: 'qemu accesses the disk itself, so a hung guest can be killed at any time.',
 	figures: (disk: string, ioFailsMs: number, resetMs: number) =>
 		`I/O to ${disk} fails ${formatDurationMs(ioFailsMs)} after its path is lost; the watchdog can fire after ${formatDurationMs(resetMs)}`,
 	queues: (disk: string, setting: string) =>
 		`I/O to ${disk} waits forever once no path is left (\`${setting}\`), and no signal ends a process meanwhile: the watchdog resets the node.`,
 	retry: 'Set `no_path_retry` to `fail` or to a few checks.',
 	nvme: 'Set `ctrl_loss_tmo` to a few times the reconnect delay of 10 s.',
-	expires: 'Leases can expire while storage pauses',
-	kills: ({cause, pauseMs}: StoragePause, leaseMs: number) =>
-		`${cause} ${formatDurationMs(pauseMs)}. ` +
-		`sanlock’s leases can expire after ${formatDurationMs(leaseMs)} of that, and it then kills the guests of healthy hosts.`,
 	ioTimeout: (seconds: number) =>
 		`sanlock’s \`io_timeout\` to ${seconds} s. The guests of a dead host can then start elsewhere only after ${formatDurationMs(hostDeadMs(1000 * seconds))}.`,
 	late: 'Until then hung processes cannot be killed, and the node is reset',
-	remedy: (limitMs: number) =>
-		`Set \`node.session.timeo.replacement_timeout\` below ${formatDurationMs(limitMs)} (5 to 15 s with multipath).`,
 };
 
 export const hungStorageVsWatchdog: Check = {
@@ -56,9 +50,7 @@ export const hungStorageVsWatchdog: Check = {
 		'requests wait for node.session.timeo.replacement_timeout, and no signal ends a process meanwhile. ' +
 		'sanlock, src/timeouts.h: guests are killed when the lease has run out, and the watchdog fires 50 to 60 s later.',
 	gate: false,
-	questions: [],
 	harm: 'every-guest',
-	premises: [],
 	symptoms: {
 		rank: 1,
 		include: ({cause}, {network}) => cause === 'slow' && pauseBeyondLeases(network) !== undefined,
@@ -66,8 +58,8 @@ export const hungStorageVsWatchdog: Check = {
 	costs: (network, outcome) =>
 		timeOfCluster(pauseBeyondLeases(network) ? 'pauseMs' : 'letsGoMs')(network, outcome),
 	judge({network}) {
-		const leased = leasedDisk(network.workload);
-		if (leased === null || leased.guests.length === 0) {
+		const leased = findUsedLeases(network);
+		if (leased === null) {
 			return notApplicable(TEXT.noLeases);
 		}
 		const watchdogOutcome = leased.watchdog ? judgeWatchdog(leased) : notApplicable(TEXT.noLeases);
@@ -91,8 +83,8 @@ export const hungStorageVsWatchdog: Check = {
 
 /** The longest pause of the storage beneath the leases, if they may not outlast it. */
 export function pauseBeyondLeases(network: Network): StoragePause | undefined {
-	const leased = leasedDisk(network.workload);
-	return leased === null || leased.guests.length === 0
+	const leased = findUsedLeases(network);
+	return leased === null
 		? undefined
 		: storagePauses(network).find(
 				({store, pauseMs}) =>
@@ -114,7 +106,10 @@ function describeLeaseExpiry(
 		volume === null
 			? `Raise ${longer}${alsoResets ? ` ${watchdogOutcome.remedy ?? ''}` : ''}`
 			: `${shorterPingTimeout(volume, Math.min(leaseMs, shortestDiskTimeoutMs(network)))} Or raise ${longer}`;
-	const reason = TEXT.kills(pause, leaseMs) + (alsoResets ? ` ${watchdogOutcome.reason}` : '');
+	const reason =
+		`${pause.cause} ${formatDurationMs(pause.pauseMs)}. ` +
+		`sanlock’s leases can expire after ${formatDurationMs(leaseMs)} of that, and it then kills the guests of healthy hosts.` +
+		(alsoResets ? ` ${watchdogOutcome.reason}` : '');
 	const values = {
 		...watchdogOutcome.values,
 		pauseMs,
@@ -125,7 +120,7 @@ function describeLeaseExpiry(
 	const gate =
 		pauseMs > renewalFailMs(leased.ioTimeoutMs) &&
 		network.requirements.survival.survive.component !== 'accept';
-	return {...failed('static', {reason, remedy}, values), title: TEXT.expires, gate};
+	return failed({reason, remedy, title: 'Leases can expire while storage pauses', gate}, values);
 }
 
 function judgeWatchdog(leased: LeasedDisk): CheckOutcome {
@@ -136,7 +131,9 @@ function judgeWatchdog(leased: LeasedDisk): CheckOutcome {
 }
 
 function iscsiRemedy(noPathWaitMs: number, limitMs: number): string {
-	return noPathWaitMs > 0 ? TEXT.retry : TEXT.remedy(limitMs);
+	return noPathWaitMs > 0
+		? TEXT.retry
+		: `Set \`node.session.timeo.replacement_timeout\` below ${formatDurationMs(limitMs)} (5 to 15 s with multipath).`;
 }
 
 /**
@@ -154,19 +151,19 @@ function judgeGluster(volume: GlusterVolume, resetMs: number): CheckOutcome {
 	const figures = TEXT.figures(name, ioFailsMs, resetMs);
 	const remedy = shorterPingTimeout(volume, resetMs);
 	return ioFailsMs < resetMs
-		? passed('static', `${figures}.`, values)
-		: failed('static', {reason: `${figures}. ${TEXT.late}.`, remedy}, values);
+		? passed(`${figures}.`, values)
+		: failed({reason: `${figures}. ${TEXT.late}.`, remedy}, values);
 }
 
 function judgeSharedDisk(disk: SharedDisk, resetMs: number): CheckOutcome {
 	if (disk.initiator === 'libiscsi') {
-		return passed('static', TEXT.libiscsi);
+		return passed('qemu accesses the disk itself, so a hung guest can be killed at any time.');
 	}
 	const noPathWaitMs = disk.multipath === null ? 0 : disk.multipath.noPathWaitMs;
 	const isNvme = disk.initiator === 'nvme-tcp';
 	if (noPathWaitMs === null || disk.replacementTimeoutMs === null) {
 		const reason = TEXT.queues(disk.name, isNvme ? 'ctrl_loss_tmo: -1' : 'no_path_retry: queue');
-		return failed('static', {reason, remedy: isNvme ? TEXT.nvme : TEXT.retry});
+		return failed({reason, remedy: isNvme ? TEXT.nvme : TEXT.retry});
 	}
 	const {silenceMs, answerMs} = SESSION_TIMING[disk.initiator];
 	const noticedMs = silenceMs + answerMs;
@@ -174,9 +171,8 @@ function judgeSharedDisk(disk: SharedDisk, resetMs: number): CheckOutcome {
 	const values = {letsGoMs: ioFailsMs, resetMs};
 	const figures = TEXT.figures(disk.name, ioFailsMs, resetMs);
 	return ioFailsMs < resetMs
-		? passed('static', `${figures}.`, values)
+		? passed(`${figures}.`, values)
 		: failed(
-				'static',
 				{
 					reason: `${figures}. ${TEXT.late}.`,
 					remedy: isNvme ? TEXT.nvme : iscsiRemedy(noPathWaitMs, resetMs - noticedMs),

@@ -3,23 +3,21 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {inTimeOrder, aroundPhase, runTimeline} from '../../../engines/interface/timeline.ts';
 import {followWorkload} from '../../../engines/interface/workload-state.ts';
-import {leasedDisk, type LeasedDisk} from '../../../model/network/queries/leases.ts';
+import type {LeasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, failed, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
 import {heldSpans} from '../../../engines/interface/guest-spans.ts';
 import {outageWithin} from '../../../engines/readings/harm/downtime.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {NO_LEASES} from '../_nothing-to-check.ts';
+import {bug} from '../../../core/errors.ts';
+import {maxBy} from 'es-toolkit/array';
+import {findUsedLeases} from '../_network.ts';
 
 const TEXT = {
-	noLeases: 'No guest runs under a lease.',
-	untested: 'No scenario broke anything while guests ran under leases.',
-	moved: ({outageMs, run}: Outage, cases: number) =>
-		`In ${counted(cases, 'case')}, no leased guest stayed down while a node of its group reached the disk; ` +
-		`the longest outage was ${formatDurationMs(outageMs)}, in ${nameTests([run])}.`,
 	left: (guests: readonly string[], tests: string) =>
 		`${listed(guests)} did not restart in ${tests}, though a node of the group could reach the disk.`,
-	remedy: 'Set `highlyAvailable: true` on the guest, and add a second node to its `group`.',
 };
 
 export const leasesMove: Check = {
@@ -32,32 +30,30 @@ export const leasesMove: Check = {
 	source:
 		'sanlock, src/timeouts.h: host_dead_seconds after the last renewal the lease of a lost owner can be taken by others.',
 	gate: false,
-	questions: [],
 	denies: ['users'],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {longestMs: 'outage'},
 	costs: 'failures',
 	judge({network, runs}) {
-		const leased = leasedDisk(network.workload);
-		if (leased === null || leased.guests.length === 0) {
-			return notApplicable(TEXT.noLeases);
+		const leased = findUsedLeases(network);
+		if (leased === null) {
+			return NO_LEASES;
 		}
 		const outages = runs.flatMap(run => outagesIn(network, run, leased));
 		if (outages.length === 0) {
-			return unknown(TEXT.untested);
+			return unknown('No scenario broke anything while guests ran under leases.');
 		}
 		const evidence = evidenceOf(outages.map(({run}) => run));
 		const stranded = outages.filter(({isStranded}) => isStranded);
-		const longest = outages.reduce((worst, outage) =>
-			outage.outageMs > worst.outageMs ? outage : worst,
-		);
+		const longest = maxBy(outages, ({outageMs}) => outageMs) ?? bug('There are outages.');
 		const values = {left: stranded.length, longestMs: roundedMs(longest.outageMs)};
 		return stranded.length === 0
-			? passed(evidence, TEXT.moved(longest, outages.length), values)
-			: failed(
+			? passed(
+					`In ${counted(outages.length, 'case')}, no leased guest stayed down while a node of its group reached the disk; ` +
+						`the longest outage was ${formatDurationMs(longest.outageMs)}, in ${nameTests([longest.run])}.`,
+					values,
 					evidence,
+				)
+			: failed(
 					{
 						reason: describeWorstRun(stranded, (cases, test) =>
 							TEXT.left(
@@ -65,9 +61,11 @@ export const leasesMove: Check = {
 								test,
 							),
 						),
-						remedy: TEXT.remedy,
+						remedy:
+							'Set `highlyAvailable: true` on the guest, and add a second node to its `group`.',
 					},
 					values,
+					evidence,
 				);
 	},
 };

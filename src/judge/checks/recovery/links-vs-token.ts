@@ -1,8 +1,6 @@
 import {knetTimers} from '../../../model/cluster/knet/timers.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
-import {ringPaths} from '../../../model/network/queries/reach.ts';
-import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Check} from '../check.types.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
@@ -10,6 +8,8 @@ import {gapCaveat} from './_gaps.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {costOf} from '../_costs.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
+import {cablesOfRings} from '../_network.ts';
+import {maxBy} from 'es-toolkit/array';
 
 /** The interval at which kronosnet checks its links (threads_common.h). It may notice a failure this much later. */
 const TICK_MS = 200;
@@ -24,10 +24,6 @@ export const linksVsToken: Check = {
 	source:
 		'kronosnet, threads_heartbeat.c: a link is down after its ping timeout; exec/totemconfig.c: half the token unless it is set.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: ({cluster}) =>
 		cluster === null
 			? []
@@ -37,10 +33,8 @@ export const linksVsToken: Check = {
 	followsFrom: ['token-vs-stalls'],
 	caveats(network, {status, values}) {
 		const {noticedMs = 0} = readCheckFigures({values});
-		const cables = new Set(
-			status === 'fail' ? ringPaths(network, linksInUse(network)).flatMap(cablesOf) : [],
-		);
-		const ends = [...cables].map(id => cableOf(network, id));
+		const cables = status === 'fail' ? cablesOfRings(network, linksInUse(network)) : [];
+		const ends = cables.map(id => cableOf(network, id));
 		const failures = ends.flatMap(({kind, id, a, b}) => [
 			`${kind}:${id}`,
 			...[a, b].map(({device}) => `switch:${device}`),
@@ -56,21 +50,19 @@ export const linksVsToken: Check = {
 			return notApplicable('There is no second link that would take over.');
 		}
 		const {effectiveTokenMs} = cluster.totem;
-		const [slowest] = listNoticeTimes(cluster).toSorted((a, b) => b.noticedMs - a.noticedMs);
+		const slowest = maxBy(listNoticeTimes(cluster), ({noticedMs}) => noticedMs);
 		const noticedMs = slowest?.noticedMs ?? 0;
 		const values = {...figures({noticedMs}), tokenMs: effectiveTokenMs};
 		const token = formatDurationMs(effectiveTokenMs);
 		return noticedMs < effectiveTokenMs
 			? passed(
-					'static',
 					`A dead link is noticed after ${formatDurationMs(noticedMs)}; the token lasts ${token}.`,
 					values,
 				)
 			: failed(
-					'static',
 					{
 						reason:
-							`Link ${String(slowest?.linkNumber ?? 0)} is found dead after ${formatDurationMs(noticedMs)}, ` +
+							`Link ${slowest?.linkNumber ?? 0} is found dead after ${formatDurationMs(noticedMs)}, ` +
 							`but corosync declares nodes dead after ${token}: the second link takes over too late.`,
 						remedy:
 							`Remove \`knet_ping_timeout\` from the interface sections of corosync.conf; ` +

@@ -6,16 +6,8 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {timeOfCluster} from '../_costs.ts';
 
 const TEXT = {
-	atOnce:
-		'Corosync has a link on which neither spanning tree nor LACP delays traffic after link-up.',
 	figures: (readyMs: number, consensusMs: number) =>
 		`Bonds and switches forward no traffic for ${formatDurationMs(readyMs)} after link-up; corosync’s consensus timeout is ${formatDurationMs(consensusMs)}`,
-	withoutPeer: (ms: number) =>
-		` If only one switch of an MLAG pair returns from a power cut, the cluster forms ${formatDurationMs(ms)} later.`,
-	alone:
-		'A booting node forms a cluster of its own first, and its boot-time tasks (fencing, leases, mounts) fail',
-	remedy:
-		'Make the switch ports to nodes edge ports without STP, and start corosync only when another node answers.',
 };
 
 export const networkBeforeCluster: Check = {
@@ -30,10 +22,6 @@ export const networkBeforeCluster: Check = {
 		'802.1D (twice 15 s with STP, 3 s behind a port of RSTP), against consensus: ' +
 		'a corosync that hears nobody for so long forms a ring of its own (totemsrp.c, memb_consensus_timeout).',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: timeOfCluster('readyMs'),
 	judge({network}) {
 		const {cluster} = network;
@@ -45,20 +33,27 @@ export const networkBeforeCluster: Check = {
 		const aloneMs = Math.min(
 			...workingLinks(network).map(ring => aloneReadyAfterMs(network, ring)),
 		);
-		const withoutPeer = aloneMs === 0 ? '' : TEXT.withoutPeer(aloneMs);
+		const withoutPeer =
+			aloneMs === 0
+				? ''
+				: ` If only one switch of an MLAG pair returns from a power cut, the cluster forms ${formatDurationMs(aloneMs)} later.`;
 		if (readyMs === 0) {
-			return passed('static', TEXT.atOnce + withoutPeer, {readyMs});
+			return passed(
+				'Corosync has a link on which neither spanning tree nor LACP delays traffic after link-up.' +
+					withoutPeer,
+				{readyMs},
+			);
 		}
 		const {consensusMs} = cluster.totem;
 		const values = {readyMs, consensusMs};
 		const figures = TEXT.figures(readyMs, consensusMs);
 		return readyMs < consensusMs
-			? passed('static', `${figures}.${withoutPeer}`, values)
+			? passed(`${figures}.${withoutPeer}`, values)
 			: failed(
-					'static',
 					{
-						reason: `${figures}. ${TEXT.alone}.${withoutPeer}`,
-						remedy: TEXT.remedy,
+						reason: `${figures}. A booting node forms a cluster of its own first, and its boot-time tasks (fencing, leases, mounts) fail.${withoutPeer}`,
+						remedy:
+							'Make the switch ports to nodes edge ports without STP, and start corosync only when another node answers.',
 					},
 					values,
 				);

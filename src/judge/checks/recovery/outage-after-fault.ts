@@ -13,25 +13,14 @@ import {clusterHasFormed} from '../_premises.ts';
 import {costOf} from '../_costs.ts';
 import {observationsOf, type ObservedFault} from '../../../outcome/history/single-fault.ts';
 import {recoveryMsOf, reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
-	noLimit: 'The design limits no time without quorum.',
-	untested: 'No scenario broke anything in a fully formed cluster.',
 	longest: ({run, regained, keepsQuorum, outageMs}: ObservedFault, required: string) =>
 		`In ${nameTests([run])}, the cluster had no working quorum ${keepsQuorum ? 'for' : 'until the repair, and then for'} ${formatDurationMs(outageMs)}` +
 		`${regained ? '' : ', and none at its end'}; required: ${required}.`,
 	tested: (faults: number, lasting: number) =>
 		`${counted(faults, 'fault')} tested${lasting === 0 ? '' : `; in ${lasting}, quorum is lost until the repair, and only the time after it counts`}.`,
-	afterRepair: 'Quorum returns within the limit, but only after the repair of some faults',
-	unfinished: (run: string, ms: number) =>
-		`Quorum had not returned ${formatDurationMs(ms)} after the fault in ${run}, when it ended.`,
-	mayReset: `From ${formatDurationMs(SAFE_WITHOUT_QUORUM_MS)} on, the watchdog can reset nodes with HA guests.`,
-	watchLonger: 'Run that scenario with `recovery: full`.',
-	shortenTimers: 'Lower token and consensus, which make up most of this time.',
-	secondLink:
-		'Give corosync a second link that this fault does not touch. Its own timers are not what takes so long.',
-	shortenKeepalive: (overlay: string) =>
-		`Shorten the keepalive of ${overlay}, or take corosync off that tunnel.`,
 };
 
 /** Each run's outage stands among the values, under its id after this prefix. */
@@ -48,21 +37,18 @@ export const outageAfterFault: Check = {
 		'Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.',
 	gate: true,
 	failsWithRows: true,
-	questions: [],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	figures: {longestMs: 'time'},
 	costs: listCosts,
 	judge({network, runs}) {
 		const requirement = lowestLimit(network, 'outage');
 		if (network.cluster === null || requirement === undefined) {
-			return notApplicable(TEXT.noLimit);
+			return notApplicable('The design limits no time without quorum.');
 		}
 		const observations = singleFaults(network, observationsOf(network, runs));
-		const [longest] = observations.toSorted((a, b) => b.outageMs - a.outageMs);
+		const longest = maxBy(observations, ({outageMs}) => outageMs);
 		return longest === undefined
-			? unknown(TEXT.untested)
+			? unknown('No scenario broke anything in a fully formed cluster.')
 			: judgeOutages(network, requirement, {longest, observations});
 	},
 };
@@ -86,24 +72,34 @@ function judgeOutages(
 	const reason = TEXT.longest(longest, formatRequirementLimit(requirement));
 	const remedy = remedyFor(network, longestMs);
 	if (!isMet(requirement, longestMs)) {
-		return failed(evidence, {reason, remedy}, values);
+		return failed({reason, remedy}, values, evidence);
 	}
 	if (network.cluster?.haFencing === true && longestMs > SAFE_WITHOUT_QUORUM_MS) {
-		return {
-			...failed(evidence, {reason: `${reason} ${TEXT.mayReset}`, remedy}, values),
-			gate: false,
-		};
+		return failed(
+			{
+				reason: `${reason} From ${formatDurationMs(SAFE_WITHOUT_QUORUM_MS)} on, the watchdog can reset nodes with HA guests.`,
+				remedy,
+				gate: false,
+			},
+			values,
+			evidence,
+		);
 	}
 	const unsure = observations.find(({regained}) => !regained);
 	const lasting = observations.filter(({keepsQuorum}) => !keepsQuorum).length;
-	const inTime = passed(evidence, `${reason} ${TEXT.tested(observations.length, lasting)}`, values);
+	const inTime = passed(`${reason} ${TEXT.tested(observations.length, lasting)}`, values, evidence);
 	if (unsure === undefined) {
-		return lasting === 0 ? inTime : withOutcomeTitle(TEXT.afterRepair, inTime);
+		return lasting === 0
+			? inTime
+			: withOutcomeTitle(
+					'Quorum returns within the limit, but only after the repair of some faults',
+					inTime,
+				);
 	}
 	return {
 		...unknown(
-			TEXT.unfinished(nameTests([unsure.run]), unsure.outageMs),
-			TEXT.watchLonger,
+			`Quorum had not returned ${formatDurationMs(unsure.outageMs)} after the fault in ${nameTests([unsure.run])}, when it ended.`,
+			'Run that scenario with `recovery: full`.',
 			evidence,
 		),
 		values: outcomeFlags({simulatorOnly: evidence === 'measured'}),
@@ -114,9 +110,11 @@ function judgeOutages(
 function remedyFor({overlays, cluster}: Network, outageMs: number): string {
 	const slow = overlays.find(overlay => recoveryMsOf(overlay) >= outageMs / 2);
 	if (slow !== undefined) {
-		return TEXT.shortenKeepalive(slow.id);
+		return `Shorten the keepalive of ${slow.id}, or take corosync off that tunnel.`;
 	}
-	return reformMsOf(cluster) >= outageMs / 2 ? TEXT.shortenTimers : TEXT.secondLink;
+	return reformMsOf(cluster) >= outageMs / 2
+		? 'Lower token and consensus, which make up most of this time.'
+		: 'Give corosync a second link that this fault does not touch. Its own timers are not what takes so long.';
 }
 
 function listCosts(

@@ -3,16 +3,6 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
-const TEXT = {
-	notBoth: 'The design does not combine a QDevice with diskless sbd.',
-	figures: (watchdogMs: number) =>
-		`sbd’s watchdog fires after ${formatDurationMs(watchdogMs)}; corosync may wait ${formatDurationMs(QDEVICE_SYNC_TIMEOUT_MS)} for the QDevice.`,
-	short:
-		'Current versions of sbd then distrust quorum and fail; older ones reset the surviving node.',
-	remedy:
-		'Set `SBD_WATCHDOG_TIMEOUT: 35s` in `stack.fencing`, and `stonith-watchdog-timeout` to twice that.',
-};
-
 export const qdeviceVsSbd: Check = {
 	id: 'qdevice-vs-sbd',
 	titles: {
@@ -24,20 +14,24 @@ export const qdeviceVsSbd: Check = {
 		'sbd, src/sbd-cluster.c: quorum is distrusted while the QDevice’s sync_timeout is above the watchdog timeout. ' +
 		'crmsh sets 35 s (pull request 818); corosync-qdevice, issue 21.',
 	gate: true,
-	questions: [],
 	harm: 'every-guest',
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster?.fencing?.agent !== 'fence_watchdog' || cluster.qdevice === null) {
-			return notApplicable(TEXT.notBoth);
+			return notApplicable('The design does not combine a QDevice with diskless sbd.');
 		}
 		const {watchdogMs} = cluster.fencing;
-		const values = {watchdogMs, syncTimeoutMs: QDEVICE_SYNC_TIMEOUT_MS};
-		const figures = TEXT.figures(watchdogMs);
+		const values = {watchdogMs};
+		const figures = `sbd’s watchdog fires after ${formatDurationMs(watchdogMs)}; corosync may wait ${formatDurationMs(QDEVICE_SYNC_TIMEOUT_MS)} for the QDevice.`;
 		return watchdogMs >= QDEVICE_SYNC_TIMEOUT_MS
-			? passed('static', figures, values)
-			: failed('static', {reason: `${figures} ${TEXT.short}`, remedy: TEXT.remedy}, values);
+			? passed(figures, values)
+			: failed(
+					{
+						reason: `${figures} Current versions of sbd then distrust quorum and fail; older ones reset the surviving node.`,
+						remedy:
+							'Set `SBD_WATCHDOG_TIMEOUT: 35s` in `stack.fencing`, and `stonith-watchdog-timeout` to twice that.',
+					},
+					values,
+				);
 	},
 };

@@ -4,13 +4,10 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {
-	noFabric: 'No nodes route for each other with OpenFabric.',
-	ends: 'A repaired cable is used again within some seconds.',
 	never: (exchange: string) =>
 		`fabricd needs 5 s for its first exchange with a neighbour and times out after ${exchange}, so it never completes. ` +
 		'Until the next gap it hears no other neighbour: ' +
 		'a repaired cable stays unused for up to half a minute, and a second failure in that time separates nodes.',
-	remedy: 'Set `helloMultiplier: 3` in `stack.routing` (`openfabric hello-multiplier 3`).',
 };
 
 export const repairedCableUsed: Check = {
@@ -25,21 +22,20 @@ export const repairedCableUsed: Check = {
 		'the first exchange lasts 5 s at least and times out after twice the hello interval times the multiplier. ' +
 		'Run in the lab with fabricd 8.4.4: up to 31 s with 1 s × 2.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	judge({network: {routing}}) {
 		if (routing?.protocol !== 'openfabric') {
-			return notApplicable(TEXT.noFabric);
+			return notApplicable('No nodes route for each other with OpenFabric.');
 		}
 		const values = {exchangeMs: exchangeMs(routing)};
 		return endsFirstExchange(routing)
-			? passed('static', TEXT.ends, values)
+			? passed('A repaired cable is used again within some seconds.', values)
 			: failed(
-					'static',
-					{reason: TEXT.never(formatDurationMs(values.exchangeMs)), remedy: TEXT.remedy},
+					{
+						reason: TEXT.never(formatDurationMs(values.exchangeMs)),
+						remedy:
+							'Set `helloMultiplier: 3` in `stack.routing` (`openfabric hello-multiplier 3`).',
+					},
 					values,
 				);
 	},

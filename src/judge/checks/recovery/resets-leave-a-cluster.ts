@@ -16,22 +16,13 @@ import {describeWorstRun} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {uniq} from 'es-toolkit/array';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noWatchdog: 'Nothing resets nodes of this design.',
-	noGuests: 'The design has no HA guests that another node would take over.',
-	untested: 'No scenario tested the fencing.',
-	noReset: 'No single failure that was tested had a node reset.',
-	allowedTitle: 'No required failure resets nodes without a cluster left',
 	allowed: (resets: string) =>
 		`Fencing reset ${resets}, with no node left to take the guests over. That breaks no requirement.`,
-	useful: (resets: readonly string[]) =>
-		`Each time a node was reset, other nodes had quorum: ${listed(resets)}.`,
 	useless: (resets: string) =>
 		`Fencing reset ${resets}: guests are killed with no node left to take them over.`,
-	keepQuorum: 'Fix the loss of quorum first.',
-	disarm: ' Before work on the network, run `ha-manager crm-command disarm-ha freeze`.',
-	meanwhile: 'Until then, guests are safer without HA.',
 };
 
 export const resetsLeaveACluster: Check = {
@@ -45,21 +36,23 @@ export const resetsLeaveACluster: Check = {
 		'pve-docs, pvecm and ha-manager: nodes with active guests fence themselves when they lose quorum, all of them if nobody has it.',
 	gate: false,
 	failsWithRows: true,
-	questions: [],
 	harm: 'every-guest',
 	premises: [clusterHasFormed],
-	symptoms: null,
 	costs: 'failures',
 	followsFrom: ['cluster-forms'],
 	finds: ['split-brain', 'votes', 'partition', 'qdevice-path', 'unstable', 'unfenced'],
 	judge({network, runs}) {
 		const {haFencing = false, fencing = null} = network.cluster ?? {};
 		if (movedGuests(network).length === 0 || (!haFencing && fencing === null)) {
-			return notApplicable(fencing?.agent ? TEXT.noGuests : TEXT.noWatchdog);
+			return notApplicable(
+				fencing?.agent
+					? 'The design has no HA guests that another node would take over.'
+					: 'Nothing resets nodes of this design.',
+			);
 		}
 		const guestRuns = runsWithGuests(runs);
 		if (guestRuns.length === 0) {
-			return leftToSimulator(network, TEXT.untested);
+			return leftToSimulator(network, 'No scenario tested the fencing.');
 		}
 		const all = listWatchdogResets(network, runs);
 		const rows = buildImpactTable(network, runs) ?? [];
@@ -78,12 +71,12 @@ export const resetsLeaveACluster: Check = {
 		return useless.length === 0
 			? {...describePass(network, all), evidence: evidenceOf(guestRuns), values}
 			: failed(
-					evidenceOf(useless.map(({run}) => run)),
 					{
 						reason: describeResets(network, {all, found: useless}, TEXT.useless),
 						remedy: remedyFor(network),
 					},
-					{...values, ...figures({seenIn: seenIn.map(({id}) => id).join(', ')})},
+					{...values, ...figures({seenIn: toIds(seenIn).join(', ')})},
+					evidenceOf(useless.map(({run}) => run)),
 				);
 	},
 };
@@ -93,15 +86,22 @@ function describePass(network: Network, all: readonly WatchdogReset[]): CheckOut
 	const allowed = all.filter(({othersHadQuorum}) => !othersHadQuorum);
 	return allowed.length > 0
 		? withOutcomeTitle(
-				TEXT.allowedTitle,
-				passed('static', describeResets(network, {all, found: allowed}, TEXT.allowed)),
+				'No required failure resets nodes without a cluster left',
+				passed(describeResets(network, {all, found: allowed}, TEXT.allowed)),
 			)
-		: passed('static', all.length === 0 ? TEXT.noReset : TEXT.useful(labelResets(all)));
+		: passed(
+				all.length === 0
+					? 'No single failure that was tested had a node reset.'
+					: `Each time a node was reset, other nodes had quorum: ${listed(labelResets(all))}.`,
+			);
 }
 
 function remedyFor({cluster}: Network): string {
-	const disarm = cluster?.preset === 'proxmox-ve-9' ? TEXT.disarm : '';
-	return `${TEXT.keepQuorum} ${TEXT.meanwhile}${disarm}`;
+	const disarm =
+		cluster?.preset === 'proxmox-ve-9'
+			? ' Before work on the network, run `ha-manager crm-command disarm-ha freeze`.'
+			: '';
+	return `Fix the loss of quorum first. Until then, guests are safer without HA.${disarm}`;
 }
 
 const describeResets = (

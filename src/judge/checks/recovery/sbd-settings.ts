@@ -8,17 +8,9 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {describeFenceTimes, judgeFenceTimeout} from './_fence-timeout.ts';
 
 const TEXT = {
-	addWitness: 'Add a third node or a QDevice, or use `fence_sbd` with a shared disk.',
-	noSbd: 'The design does not use sbd.',
-	pair: 'With `two_node`, diskless sbd needs both nodes: when one is lost, the watchdog resets the other as well.',
-	slowPath: (failoverMs: number, {watchdogMs}: Fencing) =>
-		`When a path to sbd’s disk fails, requests wait ${formatDurationMs(failoverMs)} (fast_io_fail_tmo); ` +
-		`sbd declares the disk dead after ${formatDurationMs(watchdogMs)}. A node that has no peer meanwhile is reset.`,
 	watchdog: ({watchdogMs, assumedAfterMs}: Fencing) =>
 		`sbd’s watchdog resets a lost node after ${formatDurationMs(watchdogMs)}; ` +
 		`the others take over after ${formatDurationMs(assumedAfterMs)} (stonith-watchdog-timeout).`,
-	tooEarly: ' Guests would run twice, so Pacemaker refuses such a timeout and shuts down.',
-	noMargin: ' That leaves little time for sbd to notice the loss of quorum.',
 	set: (key: string, ms: number) =>
 		`Set \`${key}: ${Math.ceil(ms / 1000)}s\` in \`stack.fencing\`.`,
 };
@@ -35,11 +27,7 @@ export const sbdSettings: Check = {
 		'sbd-cluster.c: with two_node it requires both nodes present. ' +
 		'Pacemaker exits where stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT.',
 	gate: true,
-	questions: [],
 	denies: ['users'],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	finds: ['unfenced'],
 	judge({network}) {
@@ -50,14 +38,18 @@ export const sbdSettings: Check = {
 			return (
 				judgeFenceTimeout(network, fencing, values) ??
 				judgeMultipath(fencing, workload) ??
-				passed('static', describeFenceTimes(network, fencing), values)
+				passed(describeFenceTimes(network, fencing), values)
 			);
 		}
 		if (cluster?.fencing?.agent !== 'fence_watchdog') {
-			return notApplicable(TEXT.noSbd);
+			return notApplicable('The design does not use sbd.');
 		}
 		return cluster.quorum.twoNode
-			? failed('static', {reason: TEXT.pair, remedy: TEXT.addWitness})
+			? failed({
+					reason:
+						'With `two_node`, diskless sbd needs both nodes: when one is lost, the watchdog resets the other as well.',
+					remedy: 'Add a third node or a QDevice, or use `fence_sbd` with a shared disk.',
+				})
 			: judgeDiskless(network, cluster.fencing);
 	},
 };
@@ -72,10 +64,12 @@ function judgeMultipath(fencing: Fencing, {sharedDisks}: Workload): CheckOutcome
 		return null;
 	}
 	const words = {
-		reason: TEXT.slowPath(failoverMs, fencing),
+		reason:
+			`When a path to sbd’s disk fails, requests wait ${formatDurationMs(failoverMs)} (fast_io_fail_tmo); ` +
+			`sbd declares the disk dead after ${formatDurationMs(fencing.watchdogMs)}. A node that has no peer meanwhile is reset.`,
 		remedy: TEXT.set('SBD_WATCHDOG_TIMEOUT', failoverMs),
 	};
-	return {...failed('static', words, {failoverMs, watchdogMs: fencing.watchdogMs}), gate: false};
+	return {...failed(words, {failoverMs, watchdogMs: fencing.watchdogMs}), gate: false};
 }
 
 function judgeDiskless(network: Network, fencing: Fencing): CheckOutcome {
@@ -86,10 +80,14 @@ function judgeDiskless(network: Network, fencing: Fencing): CheckOutcome {
 		return timeout;
 	}
 	if (assumedAfterMs >= 2 * watchdogMs) {
-		return passed('static', TEXT.watchdog(fencing), values);
+		return passed(TEXT.watchdog(fencing), values);
 	}
 	const gate = assumedAfterMs <= watchdogMs;
-	const reason = TEXT.watchdog(fencing) + (gate ? TEXT.tooEarly : TEXT.noMargin);
+	const reason =
+		TEXT.watchdog(fencing) +
+		(gate
+			? ' Guests would run twice, so Pacemaker refuses such a timeout and shuts down.'
+			: ' That leaves little time for sbd to notice the loss of quorum.');
 	const remedy = TEXT.set('stonith-watchdog-timeout', 2 * watchdogMs);
-	return {...failed('static', {reason, remedy}, values), gate};
+	return failed({reason, remedy, gate}, values);
 }

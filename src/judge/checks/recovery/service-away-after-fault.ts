@@ -16,25 +16,15 @@ import {timeMs} from '../../../model/network/times.ts';
 import {startsInTurns} from '../../../model/workload/start-turns.ts';
 import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
-	noLimit: 'The design limits no guest downtime.',
-	untested: 'No scenario showed where guests run.',
 	longest: (
 		{guest, longestMs, run, isBack, waitsForRepair}: GuestDowntimeInFault,
 		required: string,
 	) =>
 		`${guest} can be down for ${formatDurationMs(longestMs)}${waitsForRepair ? ' after the repair' : ''} ` +
 		`in ${nameTests([run])}${isBack ? '' : ' and did not restart'}; required: ${required}.`,
-	onlyIf: (required: string, condition: string) =>
-		`The guests’ downtime stays ${required} ${condition}.`,
-	state: (key: string) => `Time it on a node, and write it as \`${key}\`.`,
-	afterRepair: 'HA guests restart within the limit once the cluster has quorum',
-	withoutBoot: ' Guest boot time comes on top.',
-	moreWorkers:
-		' Guests also wait for their starts; raise `traffic.migration.workers` to start more at a time.',
-	remedy:
-		'HA manager timeouts are fixed. For faster failover, run a second instance elsewhere and move an address between them.',
 };
 
 export const serviceAwayAfterFault: Check = {
@@ -49,44 +39,47 @@ export const serviceAwayAfterFault: Check = {
 		'or 180 to 200 s for the guests of the node that was the HA master (pve-ha-manager 5.2.0).',
 	gate: true,
 	failsWithRows: true,
-	questions: [],
 	denies: ['users'],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	figures: {longestMs: 'outage'},
 	costs: 'failures',
 	judge({network, runs}) {
 		const requirement = lowestLimit(network, 'service-away');
 		if (requirement === undefined || movedGuests(network).length === 0) {
-			return notApplicable(TEXT.noLimit);
+			return notApplicable('The design limits no guest downtime.');
 		}
 		const bootMs = timeMs(network, 'guest-boot');
 		const downtimes = listGuestDowntimes(network, runs);
-		const [longest] = [...downtimes].sort((a, b) => b.longestMs - a.longestMs);
+		const longest = maxBy(downtimes, ({longestMs}) => longestMs);
 		if (longest === undefined) {
-			return leftToSimulator(network, TEXT.untested);
+			return leftToSimulator(network);
 		}
 		const evidence = evidenceOf(downtimes.map(({run}) => run));
 		const values = figures({longestMs: roundedMs(longest.longestMs), limitMs: requirement.value});
 
 		const reason =
 			TEXT.longest(longest, formatRequirementLimit(requirement)) +
-			(bootMs === 0 ? TEXT.withoutBoot : '');
+			(bootMs === 0 ? ' Guest boot time comes on top.' : '');
 		if (!longest.isBack || !isMet(requirement, longest.longestMs)) {
-			const remedy = TEXT.remedy + (startsInTurns(network) ? TEXT.moreWorkers : '');
-			return failed(evidence, {reason, remedy}, values);
+			const remedy =
+				'HA manager timeouts are fixed. For faster failover, run a second instance elsewhere and move an address between them.' +
+				(startsInTurns(network)
+					? ' Guests also wait for their starts; raise `traffic.migration.workers` to start more at a time.'
+					: '');
+			return failed({reason, remedy}, values, evidence);
 		}
 		const condition = findTimeCondition(network, downtimes, requirement.value - bootMs);
 		return condition === undefined
 			? {
-					...passed(evidence, reason, values),
-					...(downtimes.some(({waitsForRepair}) => waitsForRepair) && {title: TEXT.afterRepair}),
+					...passed(reason, values, evidence),
+					...(downtimes.some(({waitsForRepair}) => waitsForRepair) && {
+						title: 'HA guests restart within the limit once the cluster has quorum',
+					}),
 				}
 			: {
 					...unknown(
-						TEXT.onlyIf(formatRequirementLimit(requirement), condition.text),
-						TEXT.state(condition.key),
+						`The guests’ downtime stays ${formatRequirementLimit(requirement)} ${condition.text}.`,
+						`Time it on a node, and write it as \`${condition.key}\`.`,
 						evidence,
 					),
 					values,

@@ -1,9 +1,9 @@
-import {uniq} from 'es-toolkit/array';
+import {maxBy, uniq} from 'es-toolkit/array';
 import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, untested} from '../_outcome.ts';
+import {evidenceOf, failed, passed, untested} from '../_outcome.ts';
 import {
 	leftToSimulator,
 	listGuestDowntimes,
@@ -27,24 +27,15 @@ import {guestsWith} from '../../../outcome/fates.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isFrozen} from '../../../outcome/quorum.ts';
 import {longestMsOf} from '../../../engines/interface/spans.ts';
+import {NO_MOVED_GUESTS} from '../_nothing-to-check.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noServices: 'The cluster moves no guests of this design.',
-	untested: 'No scenario showed where guests run.',
 	stranded: (guests: string, test: string, {waitsForRepair}: GuestDowntimeInFault) =>
 		`In ${test}, ${guests} did not restart ${waitsForRepair ? 'even after' : 'before'} the repair.`,
 	longest: ({guest, longestMs, run, waitsForRepair}: GuestDowntimeInFault, faults: number) =>
 		`The longest downtime is at most ${formatDurationMs(longestMs)}${waitsForRepair ? ' after the repair' : ''} ` +
 		`(${guest}, in ${nameTests([run])}). ${counted(faults, 'fault')} tested`,
-	exceptions: (rows: readonly Row[]) =>
-		` They stay down if ${joinRowTitles(rows)} fails, which breaks no requirement.`,
-	losesMore: (rows: readonly Row[]) =>
-		`the table already shows that they stay down if ${joinRowTitles(rows)} fails`,
-	noWatchdog: 'no watchdog fired',
-	watchdogs: (resets: number, nodes: readonly string[]) =>
-		`watchdogs fired ${counted(resets, 'time')}, on ${listed(nodes)}`,
-	remedy:
-		'Let another node run them: add it to their `group`, with access to their storage and enough resources.',
 };
 
 export const servicesComeBack: Check = {
@@ -59,38 +50,35 @@ export const servicesComeBack: Check = {
 	gate: false,
 	questions: ['users'],
 	denies: ['users'],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	costs: 'failures',
 	readsTable: true,
 	followsFrom: ['storage-reachable'],
 	judge({network, runs}) {
 		if (movedGuests(network).length === 0) {
-			return notApplicable(TEXT.noServices);
+			return NO_MOVED_GUESTS;
 		}
 		const downtimes = listGuestDowntimes(network, runs);
-		const [longest] = [...downtimes].sort((a, b) => b.longestMs - a.longestMs);
+		const longest = maxBy(downtimes, ({longestMs}) => longestMs);
 		const fenced = listWatchdogResets(network, runs);
 		const values = {...downtimeByRun(downtimes), reset: labelResets(fenced).join(', ')};
 		const rows = buildImpactTable(network, runs) ?? [];
 		const down = rows.filter(row => keepsHaGuestsDown(network, row));
 		if (down[0] !== undefined) {
 			return failed(
-				down[0].evidence,
 				{reason: describeRowFindings(groupRowsIntoFindings(down, rows))},
 				values,
+				down[0].evidence,
 			);
 		}
 		if (longest === undefined) {
-			return leftToSimulator(network, TEXT.untested);
+			return leftToSimulator(network);
 		}
 		const evidence = evidenceOf(downtimes.map(({run}) => run));
 		// The impact table has not reported these guests: it allows the failure, or they stayed down after the repair, which the table does not cover.
 		const stranded = downtimes.filter(({isBack}) => !isBack);
 		if (stranded.length > 0) {
 			return failed(
-				evidence,
 				{
 					reason: describeWorstRun(stranded, (cases, test) =>
 						TEXT.stranded(
@@ -102,9 +90,11 @@ export const servicesComeBack: Check = {
 							cases[0],
 						),
 					),
-					remedy: TEXT.remedy,
+					remedy:
+						'Let another node run them: add it to their `group`, with access to their storage and enough resources.',
 				},
 				values,
+				evidence,
 			);
 		}
 		const faults = new Set(downtimes.map(({run}) => run.id)).size;
@@ -112,13 +102,21 @@ export const servicesComeBack: Check = {
 			row => !isCombination(row) && haGuestsDown(network, row).length > 0,
 		);
 		const required = lasting.filter(({status}) => status === 'violated' || status === 'unclear');
-		const exceptions = lasting.length === 0 ? '' : TEXT.exceptions(lasting);
+		const exceptions =
+			lasting.length === 0
+				? ''
+				: ` They stay down if ${joinRowTitles(lasting)} fails, which breaks no requirement.`;
 		const outcome = passed(
-			evidence,
 			`${TEXT.longest(longest, faults)}; ${describeResets(fenced)}.${exceptions}`,
 			values,
+			evidence,
 		);
-		return required.length === 0 ? outcome : untested(outcome, TEXT.losesMore(required));
+		return required.length === 0
+			? outcome
+			: untested(
+					outcome,
+					`the table already shows that they stay down if ${joinRowTitles(required)} fails`,
+				);
 	},
 };
 
@@ -130,13 +128,15 @@ const keepsHaGuestsDown = (network: Network, row: Row): boolean =>
 
 function haGuestsDown(network: Network, row: Row): readonly Disruption[] {
 	const stopped = row.class === 'cold-start' ? [] : guestsWith(row, 'stopped');
-	const moved = new Set(stopped.length === 0 ? [] : movedGuests(network).map(({name}) => name));
+	const moved = new Set(stopped.length === 0 ? [] : toNames(movedGuests(network)));
 	return onlyFor(stopped, name => moved.has(name));
 }
 
 function describeResets(fenced: readonly WatchdogReset[]): string {
 	const nodes = uniq(fenced.map(({node}) => node)).sort();
-	return nodes.length === 0 ? TEXT.noWatchdog : TEXT.watchdogs(fenced.length, nodes);
+	return nodes.length === 0
+		? 'no watchdog fired'
+		: `watchdogs fired ${counted(fenced.length, 'time')}, on ${listed(nodes)}`;
 }
 
 /** Returns the longest time for which any guest did not run in each run, with that run's own timing. */

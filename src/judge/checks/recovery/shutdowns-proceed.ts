@@ -7,14 +7,6 @@ import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
 import {runsWithGuests} from '../_guest-downtime.ts';
 
-const TEXT = {
-	notTried: 'No scenario shut a node down in maintenance mode or under the `migrate` policy.',
-	proceeded: (runs: number) =>
-		`The nodes were evacuated and shut down in ${counted(runs, 'scenario')}.`,
-	remedy:
-		'Give each HA guest a second node that its rules and its disk allow, or stop it before the reboot: `ha-manager set SID --state stopped`.',
-};
-
 export const shutdownsProceed: Check = {
 	id: 'shutdowns-proceed',
 	titles: {
@@ -26,10 +18,6 @@ export const shutdownsProceed: Check = {
 		'pve-ha-manager 5.2, LRM.pm: in maintenance mode and under the `migrate` shutdown policy, ' +
 		'a node shuts down only after its last HA guest has left. systemd forces a shutdown after 30 minutes.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	judge({network, runs}) {
 		const tried = runsWithGuests(runs).filter(run => emptiesNode(network, run));
@@ -42,11 +30,25 @@ export const shutdownsProceed: Check = {
 		const values = {blocked: blocked.length, scenarios: tried.length};
 		if (reason !== undefined) {
 			const guests = uniq(blocked.map(note => note.values['guests'])).join(', ');
-			return failed(evidenceOf(tried), {reason, remedy: TEXT.remedy}, {...values, guests});
+			return failed(
+				{
+					reason,
+					remedy:
+						'Give each HA guest a second node that its rules and its disk allow, or stop it before the reboot: `ha-manager set SID --state stopped`.',
+				},
+				{...values, guests},
+				evidenceOf(tried),
+			);
 		}
 		return tried.length === 0
-			? notApplicable(TEXT.notTried)
-			: passed(evidenceOf(tried), TEXT.proceeded(tried.length), values);
+			? notApplicable(
+					'No scenario shut a node down in maintenance mode or under the `migrate` policy.',
+				)
+			: passed(
+					`The nodes were evacuated and shut down in ${counted(tried.length, 'scenario')}.`,
+					values,
+					evidenceOf(tried),
+				);
 	},
 };
 

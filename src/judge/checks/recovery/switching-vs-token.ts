@@ -1,23 +1,18 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
+import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {listGapCosts, failoverGaps, gapCaveat} from './_gaps.ts';
-import {listFailoverMechanisms, COVERED_TITLE} from './_failover-mechanisms.ts';
+import {listFailoverMechanisms, passAsCovered} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 import {slowFailover} from '../_symptoms.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
-	noFailover: 'The corosync path has no spanning tree and no LACP.',
-	figures: (title: string, silentMs: number, reformMs: number) =>
-		`${title} needs ${formatDurationMs(silentMs)} to fail over when a cable goes silent; corosync times out after ${formatDurationMs(reformMs)}`,
-	otherLink: 'Another corosync link covers the gap.',
-	unnoticed: 'Corosync does not notice.',
-	tokenLost: 'The token is lost, but all nodes rejoin.',
 	late: 'Nodes behind the cable drop out of the cluster.',
 	lateBySwitch: 'Nodes can then drop out of the cluster.',
 };
@@ -35,9 +30,6 @@ export const switchingVsToken: Check = {
 	gate: false,
 	// With the other check of a silent cable, it counts less than a cable whose every failure resets a node.
 	riskPoints: 0.05,
-	questions: [],
-	harm: null,
-	premises: [],
 	symptoms: {rank: 3, include: slowFailover},
 	figures: {silentMs: 'estimate'},
 	costs: network => listGapCosts(listGaps(network)),
@@ -50,25 +42,24 @@ export const switchingVsToken: Check = {
 		if (cluster === null) {
 			return NO_CLUSTER;
 		}
-		const [slowest] = workingLinks(network)
-			.flatMap(ring => listFailoverMechanisms(network, ring))
-			.sort((a, b) => b.silentMs - a.silentMs);
+		const slowest = maxBy(
+			workingLinks(network).flatMap(ring => listFailoverMechanisms(network, ring)),
+			({silentMs}) => silentMs,
+		);
 		if (slowest === undefined) {
-			return notApplicable(TEXT.noFailover);
+			return notApplicable('The corosync path has no spanning tree and no LACP.');
 		}
 		const [uncovered] = listUncoveredFailovers(network);
 		const {title, silentMs, carrierMs, remedy} = uncovered ?? slowest;
 		const reformMs = reformMsOf(cluster);
 		const values = {...figures({silentMs}), carrierMs, tokenAndConsensusMs: reformMs};
-		const summary = TEXT.figures(title, silentMs, reformMs);
+		const summary = `${title} needs ${formatDurationMs(silentMs)} to fail over when a cable goes silent; corosync times out after ${formatDurationMs(reformMs)}`;
 		if (uncovered === undefined) {
-			const covered = passed('static', `${summary}. ${TEXT.otherLink}`, values);
-			return silentMs <= reformMs ? covered : withOutcomeTitle(COVERED_TITLE, covered);
+			return passAsCovered(summary, values, silentMs > reformMs);
 		}
 		return silentMs <= reformMs
-			? passed('static', `${summary}. ${describeEffect(cluster, silentMs)}`, values)
+			? passed(`${summary}. ${describeEffect(cluster, silentMs)}`, values)
 			: failed(
-					'static',
 					{
 						reason: `${summary}. ${whyUncovered(network, uncovered)}${uncovered.switches === undefined ? TEXT.late : TEXT.lateBySwitch}`,
 						remedy: `${remedy}.`,
@@ -84,7 +75,9 @@ export const switchingVsToken: Check = {
  */
 function describeEffect({transport, totem}: Cluster, silentMs: number): string {
 	const unnoticedMs = transport === 'knet' ? totem.effectiveTokenMs / 2 : totem.effectiveTokenMs;
-	return silentMs < unnoticedMs ? TEXT.unnoticed : TEXT.tokenLost;
+	return silentMs < unnoticedMs
+		? 'Corosync does not notice.'
+		: 'The token is lost, but all nodes rejoin.';
 }
 
 const listGaps = (network: Network) =>

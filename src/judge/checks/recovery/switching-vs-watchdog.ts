@@ -2,11 +2,11 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {safeOutageMs} from '../../../model/cluster/ha/times.ts';
 import type {Overlay, Network} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
-import {overlayBeneath} from '../_reach-causes.ts';
+import {failed, notApplicable, passed} from '../_outcome.ts';
+import {tunnelsOfLinks} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {listGapCosts, failoverGaps, gapCaveat, tunnelGaps} from './_gaps.ts';
-import {listFailoverMechanisms, COVERED_TITLE} from './_failover-mechanisms.ts';
+import {listFailoverMechanisms, passAsCovered} from './_failover-mechanisms.ts';
 import {
 	switchesText,
 	type UncoveredFailover,
@@ -16,20 +16,18 @@ import {
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 import {resetsHealthyNodes} from '../_symptoms.ts';
+import {NO_WATCHDOG} from '../_nothing-to-check.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
-	noWatchdog: 'No watchdog resets nodes of this design.',
-	noFailover: 'The corosync path has no spanning tree, LACP or tunnel.',
 	figures: ({title, silentMs}: Recovery, safeMs: number) =>
 		`${title} needs ${silentMs === 0 ? 'no time' : `up to ${formatDurationMs(silentMs)}`} to recover from a silent failure; ` +
 		`the watchdog allows an outage of ${formatDurationMs(safeMs)}`,
-	otherLink: 'Another corosync link covers the gap.',
 	late: 'Healthy nodes can be reset before the network recovers.',
 	oneSwitch: 'The bond has no other switch, so nodes are then reset at any LACP rate.',
 	gist: ({title, silentMs, switches, hasOneSwitch}: Recovery) =>
 		`${title} ${hasOneSwitch === true ? 'has no other switch to fail over to' : `can take ${formatDurationMs(silentMs)} to recover`}` +
 		`${switches === undefined ? '' : ` if ${switchesText(switches)} hangs`}, and nodes are then reset.`,
-	tunnelRemedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel`,
 };
 
 type Recovery = Pick<
@@ -52,7 +50,6 @@ export const switchingVsWatchdog: Check = {
 	riskPoints: 0.05,
 	questions: ['quorum'],
 	harm: 'every-guest',
-	premises: [],
 	symptoms: {rank: 2, include: resetsHealthyNodes},
 	figures: {mendsMs: 'estimate'},
 	costs: network => listGapCosts(listGaps(network)),
@@ -61,16 +58,16 @@ export const switchingVsWatchdog: Check = {
 		status === 'fail' ? listGaps(network).map(gap => gapCaveat(gap, true)) : [],
 	judge({network}) {
 		if (network.cluster?.haFencing !== true) {
-			return notApplicable(TEXT.noWatchdog);
+			return NO_WATCHDOG;
 		}
 		const links = workingLinks(network);
-		const tunnels = links.flatMap(ring => overlayBeneath(network, ring) ?? []).map(tunnelRecovery);
+		const tunnels = tunnelsOfLinks(network).map(tunnelRecovery);
 		const slowest = slowestOf([
 			...links.flatMap(ring => listFailoverMechanisms(network, ring)),
 			...tunnels,
 		]);
 		if (slowest === undefined) {
-			return notApplicable(TEXT.noFailover);
+			return notApplicable('The corosync path has no spanning tree, LACP or tunnel.');
 		}
 		const safeMs = safeOutageMs(network.cluster.totem.effectiveTokenMs);
 		const uncovered = slowestOf([
@@ -81,13 +78,11 @@ export const switchingVsWatchdog: Check = {
 		const values = {...figures({mendsMs: recovery.silentMs}), watchdogMs: safeMs};
 		const summary = TEXT.figures(recovery, safeMs);
 		if (uncovered === undefined) {
-			const covered = passed('static', `${summary}. ${TEXT.otherLink}`, values);
-			return recovery.silentMs <= safeMs ? covered : withOutcomeTitle(COVERED_TITLE, covered);
+			return passAsCovered(summary, values, recovery.silentMs > safeMs);
 		}
 		return recovery.silentMs <= safeMs
-			? passed('static', `${summary}.`, values)
+			? passed(`${summary}.`, values)
 			: failed(
-					'static',
 					{
 						reason: `${summary}. ${whyUncovered(network, recovery)}${recovery.hasOneSwitch === true ? TEXT.oneSwitch : TEXT.late}`,
 						gist: TEXT.gist(recovery),
@@ -99,13 +94,13 @@ export const switchingVsWatchdog: Check = {
 };
 
 const slowestOf = (recoveries: readonly Recovery[]): Recovery | undefined =>
-	recoveries.toSorted((a, b) => b.silentMs - a.silentMs)[0];
+	maxBy(recoveries, ({silentMs}) => silentMs);
 
 function tunnelRecovery({id, kind, recovery}: Overlay): Recovery {
 	return {
 		title: `The ${kind} tunnel ${id}`,
 		silentMs: recovery.peerLossNoticedMsMax,
-		remedy: TEXT.tunnelRemedy(id),
+		remedy: `Shorten the timers of ${id}, or take corosync off that tunnel`,
 	};
 }
 

@@ -17,10 +17,6 @@ export const tokenAndConsensus: Check = {
 	source:
 		'pve-docs 9.2, pvecm, Changing the Token Coefficient: token and consensus together should stay below 30 s, with or without HA.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	followsFrom: ['token-vs-watchdog'],
 	judge({network}) {
@@ -29,9 +25,9 @@ export const tokenAndConsensus: Check = {
 			return NOT_PROXMOX;
 		}
 		const reason = `${describeReformTime(cluster)}; Proxmox VE suggests less than ${formatDurationMs(SUGGESTED_MS)}.`;
-		const values = {tokenAndConsensusMs: reformMsOf(cluster), suggestedMs: SUGGESTED_MS};
+		const values = {tokenAndConsensusMs: reformMsOf(cluster)};
 		return reformMsOf(cluster) < SUGGESTED_MS
-			? passed('static', reason, values)
-			: asNote(failed('static', {reason, remedy: reformRemedy(cluster)}, values));
+			? passed(reason, values)
+			: asNote(failed({reason, remedy: reformRemedy(cluster)}, values));
 	},
 };

@@ -1,9 +1,9 @@
-import {uniq} from 'es-toolkit/array';
+import {maxBy, uniq} from 'es-toolkit/array';
 import {formatDurationMs} from '../../../core/units.ts';
 import {reconnectMsMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
-import {overlayBeneath} from '../_reach-causes.ts';
+import {tunnelsOfLinks} from '../_reach-causes.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {listGapCosts, gapCaveat, tunnelGaps} from './_gaps.ts';
 import {figures} from '../_figures.ts';
@@ -17,15 +17,8 @@ const recoveryText = (ms: number): string =>
 		: `may need ${formatDurationMs(ms)} to recover from a failure`;
 
 const TEXT = {
-	noTunnel: 'Corosync uses no tunnel.',
-	otherLink: 'Another corosync link needs no tunnel.',
 	figures: ({kind, id, ms}: {kind: string; id: string; ms: number}, reformMs: number) =>
 		`The ${kind} tunnel ${id} ${recoveryText(ms)}; corosync times out after ${formatDurationMs(reformMs)}`,
-	afterLongOutage: (id: string, ms: number) =>
-		` After a long outage, ${id} may need ${formatDurationMs(ms)} to reconnect.`,
-	late: 'A tunnel failure can then drop nodes from the cluster.',
-	gist: (id: string) => `Corosync times out before the tunnel ${id} recovers.`,
-	remedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel.`,
 };
 
 export const tokenVsTunnelRestart: Check = {
@@ -38,9 +31,6 @@ export const tokenVsTunnelRestart: Check = {
 	source:
 		'The tunnel’s own timers against corosync’s token and consensus (totemconfig.c): a tunnel that recovers later can drop nodes.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
 	symptoms: {rank: 3, include: slowFailover},
 	figures: {tunnelMs: 'estimate'},
 	costs: network =>
@@ -63,15 +53,16 @@ export const tokenVsTunnelRestart: Check = {
 		if (cluster === null) {
 			return NO_CLUSTER;
 		}
-		const carriers = workingLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? []);
-		const [slowest] = carriers
-			.map(overlay => ({id: overlay.id, kind: overlay.kind, ms: recoveryMsOf(overlay)}))
-			.sort((a, b) => b.ms - a.ms);
+		const carriers = tunnelsOfLinks(network);
+		const slowest = maxBy(
+			carriers.map(overlay => ({id: overlay.id, kind: overlay.kind, ms: recoveryMsOf(overlay)})),
+			({ms}) => ms,
+		);
 		if (slowest === undefined) {
-			return notApplicable(TEXT.noTunnel);
+			return notApplicable('Corosync uses no tunnel.');
 		}
 		if (carriers.length < workingLinks(network).length) {
-			return notApplicable(TEXT.otherLink);
+			return notApplicable('Another corosync link needs no tunnel.');
 		}
 		const reformMs = reformMsOf(cluster);
 		const values = {
@@ -82,16 +73,18 @@ export const tokenVsTunnelRestart: Check = {
 		const summary = TEXT.figures(slowest, reformMs);
 		const later = uniq(carriers)
 			.filter(overlay => reconnectMsMax(network, overlay) > slowest.ms)
-			.map(overlay => TEXT.afterLongOutage(overlay.id, reconnectMsMax(network, overlay)))
+			.map(
+				overlay =>
+					` After a long outage, ${overlay.id} may need ${formatDurationMs(reconnectMsMax(network, overlay))} to reconnect.`,
+			)
 			.join('');
 		return slowest.ms <= reformMs
-			? passed('static', `${summary}.${later}`, values)
+			? passed(`${summary}.${later}`, values)
 			: failed(
-					'static',
 					{
-						reason: `${summary}. ${TEXT.late}${later}`,
-						gist: TEXT.gist(slowest.id),
-						remedy: TEXT.remedy(slowest.id),
+						reason: `${summary}. A tunnel failure can then drop nodes from the cluster.${later}`,
+						gist: `Corosync times out before the tunnel ${slowest.id} recovers.`,
+						remedy: `Shorten the timers of ${slowest.id}, or take corosync off that tunnel.`,
 					},
 					values,
 				);

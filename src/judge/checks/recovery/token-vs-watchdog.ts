@@ -1,26 +1,22 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import {SAFE_STALL_MS, safeOutageMs} from '../../../model/cluster/ha/times.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, passed} from '../_outcome.ts';
 import {reformRemedy, describeReformTime} from './_reform.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {isOutageOrReset} from '../_symptoms.ts';
 import {oneNodeCanKeepQuorum} from '../../../outcome/forecast/votes.ts';
 import {reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {NO_WATCHDOG} from '../_nothing-to-check.ts';
 
 /** Proxmox VE's limit for token and consensus together in a cluster with HA. */
 const LIMIT_MS = 45_000;
 
 const TEXT = {
-	noWatchdog: 'No watchdog resets nodes of this design.',
-	limit: `the watchdog allows less than ${formatDurationMs(LIMIT_MS)}`,
 	outage: (safeMs: number, hasException: boolean) =>
 		`If all corosync links are down for more than ${formatDurationMs(safeMs)}, every node with HA guests can be reset` +
 		`${hasException ? ', unless it keeps quorum without the other nodes' : ''}.`,
-	noMargin: (repeatedMs: number) =>
-		`One late answer means a second consensus round, ${formatDurationMs(repeatedMs)} in total, and every node is reset.`,
-	late: 'Healthy nodes can be reset while the cluster re-forms.',
 };
 
 export const tokenVsWatchdog: Check = {
@@ -34,15 +30,13 @@ export const tokenVsWatchdog: Check = {
 		'pve-docs 9.2, pvecm, Changing the Token Coefficient: with HA, token and consensus together must stay below 45 s, with a margin. ' +
 		'pve-ha-manager, watchdog-mux: 60 s client timeout.',
 	gate: true,
-	questions: [],
 	harm: 'every-guest',
-	premises: [],
 	symptoms: {rank: 2, include: isOutageOrReset},
 	figures: {tokenAndConsensusMs: 'estimate'},
 	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster?.haFencing !== true) {
-			return notApplicable(TEXT.noWatchdog);
+			return NO_WATCHDOG;
 		}
 		const {effectiveTokenMs, consensusMs} = cluster.totem;
 		const remedy = reformRemedy(cluster);
@@ -54,16 +48,19 @@ export const tokenVsWatchdog: Check = {
 			...figures({safeOutageMs: safeMs}),
 			...(oneNodeCanKeepQuorum(cluster) && outcomeFlags({oneNodeCanKeepQuorum: true})),
 		};
-		const summary = `${describeReformTime(cluster)}; ${TEXT.limit}`;
+		const summary = `${describeReformTime(cluster)}; the watchdog allows less than ${formatDurationMs(LIMIT_MS)}`;
 		if (reformMs >= LIMIT_MS) {
-			return failed('static', {reason: `${summary}. ${TEXT.late}`, remedy}, values);
+			return failed(
+				{reason: `${summary}. Healthy nodes can be reset while the cluster re-forms.`, remedy},
+				values,
+			);
 		}
 		// If one node answers late, all nodes wait for a second consensus timeout.
 		const repeatedMs = reformMs + consensusMs;
-		const reason = `${summary}. ${TEXT.noMargin(repeatedMs)}`;
+		const reason = `${summary}. One late answer means a second consensus round, ${formatDurationMs(repeatedMs)} in total, and every node is reset.`;
 		return repeatedMs >= SAFE_STALL_MS
-			? {...failed('static', {reason, remedy}, values), gate: false}
-			: passed('static', `${summary}. ${safeOutageText({values}) ?? ''}`.trim(), values);
+			? failed({reason, remedy, gate: false}, values)
+			: passed(`${summary}. ${safeOutageText({values}) ?? ''}`.trim(), values);
 	},
 };
 

@@ -15,21 +15,8 @@ import type {SurvivingState} from '../../../outcome/forecast/surviving-state.typ
 import {forecastSurvivingStates} from '../../../outcome/forecast/surviving-states.ts';
 
 const TEXT = {
-	onePath: 'No shared disk has several paths.',
-	apartTitle: 'No switch or cable carries every path to a shared disk',
-	apart: (disks: number) =>
-		`Each node keeps a path to ${counted(disks, 'shared disk')} if a switch or a cable fails.`,
 	shared: (disk: string, users: readonly string[], parts: readonly string[]) =>
 		`If ${joined(folded(parts), 'or')} fails, ${listed(users)} can lose every path to ${disk}.`,
-	oneSegment: (disk: string, users: readonly string[]) =>
-		`The paths from ${listed(users)} to ${disk} are in one broadcast domain. ` +
-		'Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.',
-	idle: (disk: string, ports: readonly string[]) =>
-		`${listed(ports)} ${oneOrMany(ports, 'reaches', 'reach')} no target of ${disk}, even while nothing has failed.`,
-	connect: 'Check the cables, VLANs and addresses of these interfaces, or take them out of `over`.',
-	ownVlans: 'Give each path its own subnet and VLAN.',
-	remedy:
-		'Run each path over a NIC, a cable and a switch of its own, to a port of its own on each controller.',
 };
 
 export const diskPathsIndependent: Check = {
@@ -42,17 +29,13 @@ export const diskPathsIndependent: Check = {
 	source:
 		'multipath(8): a disk survives the loss of a path for as long as there is another one. Paths through one switch or NIC are lost together.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {sharedParts: 'count'},
 	costs: listCosts,
 	finds: ['storage-path'],
 	judge({network}) {
 		const disks = listMultipathDisks(network);
 		if (disks.length === 0) {
-			return notApplicable(TEXT.onePath);
+			return notApplicable('No shared disk has several paths.');
 		}
 		const losses = findSharedParts(network);
 		if (losses === null) {
@@ -63,25 +46,40 @@ export const diskPathsIndependent: Check = {
 		for (const {name, multipath} of disks) {
 			const deadPorts = multipath?.idlePorts.map(portKey) ?? [];
 			if (deadPorts.length > 0) {
-				return failed('static', {reason: TEXT.idle(name, deadPorts), remedy: TEXT.connect}, values);
+				return failed(
+					{
+						reason: `${listed(deadPorts)} ${oneOrMany(deadPorts, 'reaches', 'reach')} no target of ${name}, even while nothing has failed.`,
+						remedy:
+							'Check the cables, VLANs and addresses of these interfaces, or take them out of `over`.',
+					},
+					values,
+				);
 			}
 		}
 		const mixed = disks.find(disk => usersInOneSegment(network, disk).length > 0);
 		if (first === undefined && mixed !== undefined) {
-			const reason = TEXT.oneSegment(mixed.name, usersInOneSegment(network, mixed));
-			return failed('static', {reason, remedy: TEXT.ownVlans}, values);
+			const reason =
+				`The paths from ${listed(usersInOneSegment(network, mixed))} to ${mixed.name} are in one broadcast domain. ` +
+				'Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.';
+			return failed({reason, remedy: 'Give each path its own subnet and VLAN.'}, values);
 		}
 		return first === undefined
-			? withOutcomeTitle(TEXT.apartTitle, passed('static', TEXT.apart(disks.length), values))
+			? withOutcomeTitle(
+					'No switch or cable carries every path to a shared disk',
+					passed(
+						`Each node keeps a path to ${counted(disks.length, 'shared disk')} if a switch or a cable fails.`,
+						values,
+					),
+				)
 			: failed(
-					'static',
 					{
 						reason: TEXT.shared(
 							first.disk.name,
 							uniq(losses.filter(({disk}) => disk === first.disk).flatMap(({users}) => users)),
 							losses.filter(({disk}) => disk === first.disk).map(({title}) => title),
 						),
-						remedy: TEXT.remedy,
+						remedy:
+							'Run each path over a NIC, a cable and a switch of its own, to a port of its own on each controller.',
 					},
 					values,
 				);

@@ -2,32 +2,18 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {type FirewallPair, firewallPairs} from '../../../model/network/queries/firewall-pairs.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import {rankedHolders} from '../../../model/network/queries/address-holders.ts';
-import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
+import type {FloatingAddress} from '../../../model/network/workload.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {cableFailuresAt} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
+import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noPair: 'No guest relies on a pair of firewalls.',
-	fine: 'Firewalls on one line share an outside address, and those on their own lines ping them, unless the loss of the line is accepted.',
 	silent: (names: string, address: string) =>
 		`If a line dies behind its modem, the link stays up and its firewall keeps ${address}: users are cut off, although ${names} each have a line.`,
-	probe: (name: string, port: string) =>
-		`Have keepalived ping the line: set \`track: ${port}\` and \`probe: true\` under \`addresses.${name}\`.`,
-	noOutside: (names: string) =>
-		`${names} share one line but no outside address, so users who know the address of one are lost with it.`,
-	share: (port: string) =>
-		`Add a second entry under \`addresses\` with \`over: ${port}\` and the same priorities, and let each entry \`track\` the other’s interface.`,
-	crossed: (inside: FloatingAddress, outside: FloatingAddress) =>
-		`${inside.address} and ${outside.address} prefer different firewalls, so users come in through one and are answered through the other.`,
-	samePriorities: 'Give both entries under `addresses` the same priorities.',
-	staysBehind: ({device, port}: AddressHolder, address: string) =>
-		`If ${port} of ${device} loses its link, ${device} keeps ${address}, and users cannot reach the guests.`,
-	track: (name: string, port: string) =>
-		`Use keepalived, and set \`track: ${port}\` under \`addresses.${name}\`.`,
 };
 
 export const firewallsTakeOver: Check = {
@@ -41,10 +27,6 @@ export const firewallsTakeOver: Check = {
 		'keepalived.conf(5): track_interface follows only the interface’s state. ' +
 		'OPNsense, Configure CARP: a pair also shares an outside address, and uses it for NAT.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: network =>
 		failsFor(
 			firewallPairs(network)
@@ -63,26 +45,31 @@ export const firewallsTakeOver: Check = {
 	judge({network}) {
 		const pairs = firewallPairs(network);
 		return pairs.length === 0
-			? notApplicable(TEXT.noPair)
+			? notApplicable('No guest relies on a pair of firewalls.')
 			: (pairs.map(pair => findFlaw(network, pair)).find(flaw => flaw !== null) ??
-					passed('static', TEXT.fine));
+					passed(
+						'Firewalls on one line share an outside address, and those on their own lines ping them, unless the loss of the line is accepted.',
+					));
 	},
 };
 
 function findFlaw(network: Network, pair: FirewallPair): CheckOutcome | null {
 	const {inside, outside, sharesOneLine, outsideAddress} = pair;
-	const names = listed(outside.map(({device}) => device));
+	const names = listed(toDevices(outside));
 	const port = outside[0]?.port ?? '';
 	if (sharesOneLine) {
 		return outsideAddress === undefined
-			? failed('static', {reason: TEXT.noOutside(names), remedy: TEXT.share(port)})
+			? failed({
+					reason: `${names} share one line but no outside address, so users who know the address of one are lost with it.`,
+					remedy: `Add a second entry under \`addresses\` with \`over: ${port}\` and the same priorities, and let each entry \`track\` the other’s interface.`,
+				})
 			: findSplitAddresses(inside, outsideAddress);
 	}
 	return inside.holders.every(({probe}) => probe !== null) || isLineAccepted(network, pair)
 		? null
-		: failed('static', {
+		: failed({
 				reason: TEXT.silent(names, inside.address),
-				remedy: TEXT.probe(inside.name, port),
+				remedy: `Have keepalived ping the line: set \`track: ${port}\` and \`probe: true\` under \`addresses.${inside.name}\`.`,
 			});
 }
 
@@ -96,13 +83,16 @@ function findSplitAddresses(
 ): CheckOutcome | null {
 	const [[gateway], [other]] = [rankedHolders(inside), rankedHolders(outside)];
 	if (gateway === undefined || gateway.device !== other?.device) {
-		return failed('static', {reason: TEXT.crossed(inside, outside), remedy: TEXT.samePriorities});
+		return failed({
+			reason: `${inside.address} and ${outside.address} prefer different firewalls, so users come in through one and are answered through the other.`,
+			remedy: 'Give both entries under `addresses` the same priorities.',
+		});
 	}
 	return other.tracked.includes(gateway.port)
 		? null
-		: failed('static', {
-				reason: TEXT.staysBehind(gateway, outside.address),
-				remedy: TEXT.track(outside.name, gateway.port),
+		: failed({
+				reason: `If ${gateway.port} of ${gateway.device} loses its link, ${gateway.device} keeps ${outside.address}, and users cannot reach the guests.`,
+				remedy: `Use keepalived, and set \`track: ${gateway.port}\` under \`addresses.${outside.name}\`.`,
 			});
 }
 

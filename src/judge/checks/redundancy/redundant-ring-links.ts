@@ -17,33 +17,17 @@ import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
 import {inSentence, withoutRepeatedKind} from '../../../report/failures/failure-names.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	oneLink: 'Corosync has only one link, so one fault on it can cut nodes off.',
-	tooFew: (parts: readonly string[]) =>
-		`Corosync has only one link, which depends on ${listed(parts.map(inSentence))}.`,
-	oneSetting:
-		'Corosync’s only link has a path around each cable and switch, but none around a wrong address, VLAN or firewall rule.',
-	shared: (links: number, parts: readonly string[]) =>
-		`${allOf(links, 'corosync links')} depend on ${listed(parts.map(inSentence))}.`,
-	oneWorks: (links: number) => `Only one of corosync’s ${links} links connects all nodes.`,
 	samePort: (links: number, {port, nodes}: SharedPort) =>
 		`${allOf(links, 'corosync links')} use the ${port.over?.kind === 'bond' ? 'bond' : 'NIC'} ${port.name} of ${listed(nodes)}, ` +
 		'so they are not independent: one faulty NIC or cable can take them together.',
 	onePort: ({port, nodes}: SharedPort) =>
 		`Corosync’s links share the ${port.over?.kind === 'bond' ? 'bond' : 'NIC'} ${port.name} of ${listed(nodes)}, so they are not independent.`,
-	ownNic: 'Move one of the links to a NIC and a switch of its own.',
 	independent: (links: number) =>
 		`No single NIC, cable, switch, provider or tunnel takes ${links === 2 ? 'both' : `all ${links}`} links between two nodes.`,
-	oneSegment: (links: number) =>
-		`The ${links} links are in one broadcast domain. Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.`,
-	ownVlans: 'Give each link its own VLAN.',
 	addLink: 'Add a corosync link over separate cables and switches.',
-	useKnet: (transport: string) =>
-		`Switch to the knet transport, and add a link over a separate network: ${transport} takes no second link, and does not encrypt.`,
-	upgrade: (transport: string) =>
-		`Move to corosync 3 with two links over separate networks: ${transport} supports only a passive second ring.`,
-	reroute: 'Route one of the links around these components.',
 };
 
 const LINKS_WANTED = 2;
@@ -58,11 +42,8 @@ export const redundantRingLinks: Check = {
 	source:
 		'pve-docs, pvecm: at least two links on different physical networks; corosync takes up to eight.',
 	gate: false,
-	questions: [],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
-	costs: network => failsFor(sharedParts(network).map(({id}) => id)),
+	costs: network => failsFor(toIds(sharedParts(network))),
 	finds: ['partition', 'qdevice-path'],
 	judge({network}) {
 		const {cluster} = network;
@@ -71,15 +52,16 @@ export const redundantRingLinks: Check = {
 		}
 		const links = cluster.rings.length;
 		const shared = sharedParts(network);
-		const sharedIds = shared.map(({id}) => id).join(', ');
+		const sharedIds = toIds(shared).join(', ');
 		const values = {links, ...figures({shared: sharedIds})};
 		if (links < LINKS_WANTED) {
 			return failed(
-				'static',
 				{
 					reason:
-						shared.length > 0 ? TEXT.tooFew(shared.map(withoutRepeatedKind)) : TEXT.oneSetting,
-					gist: TEXT.oneLink,
+						shared.length > 0
+							? `Corosync has only one link, which depends on ${listed(shared.map(withoutRepeatedKind).map(inSentence))}.`
+							: 'Corosync’s only link has a path around each cable and switch, but none around a wrong address, VLAN or firewall rule.',
+					gist: 'Corosync has only one link, so one fault on it can cut nodes off.',
 					remedy: secondLinkAdvice(cluster),
 				},
 				values,
@@ -87,18 +69,20 @@ export const redundantRingLinks: Check = {
 		}
 		const working = workingLinks(network);
 		if (working.length < LINKS_WANTED) {
-			const texts = {reason: TEXT.oneWorks(links), remedy: TEXT.addLink};
-			return failed('static', texts, {...values, ...outcomeFlags({followsFrom: 'spare-links'})});
+			const texts = {
+				reason: `Only one of corosync’s ${links} links connects all nodes.`,
+				remedy: TEXT.addLink,
+			};
+			return failed(texts, {...values, ...outcomeFlags({followsFrom: 'spare-links'})});
 		}
 		const samePort = sharedPort(network, working);
 		if (samePort !== null) {
 			// An owner who accepts the loss of a switch has not accepted that the second link is useless.
 			const outcome = failed(
-				'static',
 				{
 					reason: TEXT.samePort(working.length, samePort),
 					gist: TEXT.onePort(samePort),
-					remedy: TEXT.ownNic,
+					remedy: 'Move one of the links to a NIC and a switch of its own.',
 				},
 				{
 					...values,
@@ -110,15 +94,20 @@ export const redundantRingLinks: Check = {
 			return shareOnlyTheRentedPort(network, shared) ? asNote(outcome) : outcome;
 		}
 		if (shared.length === 0 && areInOneSegment(network, cluster.rings)) {
-			return failed('static', {reason: TEXT.oneSegment(links), remedy: TEXT.ownVlans}, values);
+			return failed(
+				{
+					reason: `The ${links} links are in one broadcast domain. Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.`,
+					remedy: 'Give each link its own VLAN.',
+				},
+				values,
+			);
 		}
 		return shared.length === 0
-			? passed('static', TEXT.independent(working.length), values)
+			? passed(TEXT.independent(working.length), values)
 			: failed(
-					'static',
 					{
-						reason: TEXT.shared(links, shared.map(withoutRepeatedKind)),
-						remedy: TEXT.reroute,
+						reason: `${allOf(links, 'corosync links')} depend on ${listed(shared.map(withoutRepeatedKind).map(inSentence))}.`,
+						remedy: 'Route one of the links around these components.',
 					},
 					{...values, ...figures({harmfulFailures: sharedIds})},
 				);
@@ -135,7 +124,9 @@ function secondLinkAdvice({transport, corosyncVersion}: Cluster): string {
 	if (transport === 'knet') {
 		return TEXT.addLink;
 	}
-	return corosyncVersion === 3 ? TEXT.useKnet(transport) : TEXT.upgrade(transport);
+	return corosyncVersion === 3
+		? `Switch to the knet transport, and add a link over a separate network: ${transport} takes no second link, and does not encrypt.`
+		: `Move to corosync 3 with two links over separate networks: ${transport} supports only a passive second ring.`;
 }
 
 type SharedPort = {readonly port: Port; readonly nodes: readonly string[]};

@@ -2,7 +2,7 @@ import {counted} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {causesValue, describeRowFindings} from '../_row-findings.ts';
-import {describeRowEvidence} from '../_words.ts';
+import {describeRowEvidence, RUN_AGAIN} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {describeHowToAccept} from '../../../report/failures/remedies.ts';
 import {groupRowsIntoFindings} from '../../impact/findings.ts';
@@ -10,16 +10,12 @@ import {hasNothingToJudge} from '../../impact/nothing-to-judge.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {staysDown} from '../../../outcome/severity.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	nothing: 'Nothing to judge: no two servers form a cluster, or share storage or an address.',
-	describe:
-		'Add the other nodes and the `stack` to the design, or import corosync.conf and the files of every node.',
 	survived: (rows: readonly Row[], others: number) =>
 		`None of ${counted(rows.length, 'single failure')} costs more than the requirements allow. ${describeRowEvidence(rows)}` +
 		(others === 0 ? '' : ` The requirements set no limit for ${counted(others, 'other failure')}.`),
-	withinRequirements: 'No failure costs more than the requirements allow',
-	runAgain: 'Run these scenarios again, with other seeds.',
 };
 
 export const requiredFailuresSurvived: Check = {
@@ -33,17 +29,17 @@ export const requiredFailuresSurvived: Check = {
 		'The design’s requirements (`purpose`, `survive`, `accept`), or the purpose that its guests suggest.',
 	gate: true,
 	failsWithRows: true,
-	questions: [],
 	// The rows of the table say which answers they deny.
 	denies: [],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	costs: 'failures',
 	readsTable: true,
 	judge({network, runs}) {
 		if (hasNothingToJudge(network)) {
-			return unknown(TEXT.nothing, TEXT.describe);
+			return unknown(
+				'Nothing to judge: no two servers form a cluster, or share storage or an address.',
+				'Add the other nodes and the `stack` to the design, or import corosync.conf and the files of every node.',
+			);
 		}
 		const rows = buildImpactTable(network, runs);
 		if (rows === null) {
@@ -55,42 +51,40 @@ export const requiredFailuresSurvived: Check = {
 		const evidence = [...broken, ...unclear, ...rows][0]?.evidence ?? 'static';
 		const values = {
 			failures: rows.length,
-			violated: broken.map(({id}) => id).join(', '),
-			accepted: accepted.map(({id}) => id).join(', '),
+			violated: toIds(broken).join(', '),
+			accepted: toIds(accepted).join(', '),
 			tried: rows.filter(row => row.runs.length > 0).length,
 		};
 		if (broken.length > 0) {
 			const findings = groupRowsIntoFindings(broken, rows);
 			return failed(
-				evidence,
 				{
 					reason: describeRowFindings(findings),
 					acceptance: describeHowToAccept(network, broken),
 				},
 				{...values, causes: causesValue(findings)},
+				evidence,
 			);
 		}
 		if (unclear.length > 0) {
 			return {
-				...unknown(
-					describeRowFindings(groupRowsIntoFindings(unclear, rows)),
-					TEXT.runAgain,
-					evidence,
-				),
+				...unknown(describeRowFindings(groupRowsIntoFindings(unclear, rows)), RUN_AGAIN, evidence),
 				values,
 			};
 		}
 		const outcome = passed(
-			evidence,
 			TEXT.survived(
 				rows.filter(({status}) => status !== 'accepted'),
 				accepted.length,
 			),
 			values,
+			evidence,
 		);
 		const isAboutGuests =
 			network.workload.services.length > 0 &&
 			!rows.some(row => row.status === 'survived' && staysDown(row));
-		return isAboutGuests ? outcome : withOutcomeTitle(TEXT.withinRequirements, outcome);
+		return isAboutGuests
+			? outcome
+			: withOutcomeTitle('No failure costs more than the requirements allow', outcome);
 	},
 };

@@ -8,18 +8,14 @@ import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {joined, folded, oneOrMany} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 import {findStoreLoss} from '../_store-loss.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noServices: 'No guest uses a shared disk.',
-	localTitle: 'No guest depends on a single target on another node',
-	local: 'Guests use shared disks with a single target on that node only.',
 	several: (arrays: readonly string[]) =>
 		'Every shared disk has a second ' +
 		`controller.${arrays.length === 0 ? '' : ` A failure of the chassis of ${joined(folded(arrays), 'or')} still stops its guests.`}`,
 	alone: (targets: readonly string[], guests: string, count: number) =>
 		`If ${joined(folded(targets), 'or')} fails, ${guests} ${oneOrMany(count, 'loses its disk', 'lose their disks')}.`,
-	remedy:
-		'Mirror the disk to a second target in another failure domain, or use storage replicated between the nodes.',
 };
 
 export const servicesOutliveTheirStorage: Check = {
@@ -32,16 +28,13 @@ export const servicesOutliveTheirStorage: Check = {
 	source:
 		'RFC 3720: an iSCSI session ends at one target. A disk that is neither mirrored nor reached through a second target is as available as that server.',
 	gate: false,
-	questions: [],
 	harm: 'every-guest',
-	premises: [],
-	symptoms: null,
 	costs: network => failsFor(listDiskUses({network, runs: []}).flatMap(({lost}) => lost)),
 	finds: ['storage-host'],
 	judge({network, runs}) {
 		const users = listDiskUses({network, runs});
 		if (users.length === 0) {
-			return notApplicable(TEXT.noServices);
+			return notApplicable('No guest uses a shared disk.');
 		}
 		const {services} = network.workload;
 		const fragile = users.filter(({lost}) => lost.length > 0);
@@ -53,18 +46,21 @@ export const servicesOutliveTheirStorage: Check = {
 			.map(({name}) => name);
 		if (fragile.length === 0) {
 			return users.every(({needed}) => needed.length === 0)
-				? passed('static', TEXT.several(unmirrored), values)
-				: withOutcomeTitle(TEXT.localTitle, passed('static', TEXT.local, values));
+				? passed(TEXT.several(unmirrored), values)
+				: withOutcomeTitle(
+						'No guest depends on a single target on another node',
+						passed('Guests use shared disks with a single target on that node only.', values),
+					);
 		}
 		return failed(
-			'static',
 			{
 				reason: TEXT.alone(
 					uniq(fragile.flatMap(({needed}) => needed)),
 					guestsText(network, lost),
 					lost.length,
 				),
-				remedy: TEXT.remedy,
+				remedy:
+					'Mirror the disk to a second target in another failure domain, or use storage replicated between the nodes.',
 			},
 			values,
 		);
@@ -89,6 +85,6 @@ function listDiskUses({network, runs}: CheckInput): readonly DiskUse[] {
 		const lost = users.filter(({group}) =>
 			needed.some(controller => group.some(server => server !== controller)),
 		);
-		return users.length === 0 ? [] : [{disk, needed, lost: lost.map(({name}) => name)}];
+		return users.length === 0 ? [] : [{disk, needed, lost: toNames(lost)}];
 	});
 }

@@ -3,11 +3,11 @@ import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {causesValue, describeRowFindings} from '../_row-findings.ts';
 import {clusterHasFormed} from '../_premises.ts';
-import {domainsHoldingEveryNode} from '../../../outcome/catalogue/single-failures.ts';
 import {groupRowsIntoFindings} from '../../impact/findings.ts';
 import {isOnlySite} from '../../impact/risk-state.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {isCombination, isSinglePoint} from '../../../outcome/rows.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
 	none: (failures: number, site?: string) =>
@@ -24,10 +24,7 @@ export const singlePointsOfFailure: Check = {
 	category: 'redundancy',
 	source: 'A cluster is built to survive the loss of any one node, cable, switch or tunnel.',
 	gate: false,
-	questions: [],
-	harm: null,
 	premises: [clusterHasFormed],
-	symptoms: null,
 	costs: 'failures',
 	readsTable: true,
 	judge({network, runs}) {
@@ -44,24 +41,21 @@ export const singlePointsOfFailure: Check = {
 		const evidence = single[0]?.evidence ?? 'static';
 		const values = {
 			count: single.length,
-			domains: single.map(({id}) => id).join(', '),
-			holdTheWholeCluster: domainsHoldingEveryNode(network)
-				.map(({id}) => id)
-				.join(', '),
+			domains: toIds(single).join(', '),
 		};
 		return single.length === 0
 			? passed(
-					evidence,
 					TEXT.none(
 						rows.filter(row => row.class !== 'cold-start' && !isCombination(row)).length,
 						site?.title,
 					),
 					values,
+					evidence,
 				)
 			: failed(
-					evidence,
 					{reason: describeRowFindings(findings)},
 					{...values, causes: causesValue(findings)},
+					evidence,
 				);
 	},
 };

@@ -10,18 +10,11 @@ import {findAnsweringServers} from '../../../outcome/forecast/addresses.ts';
 import {observationsOf} from '../../../outcome/history/single-fault.ts';
 import {durationMs, isLasting} from '../../../outcome/disruptions.ts';
 import {readOutcome} from '../../../outcome/history/read.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
-	noAddresses: 'The design has no moving addresses.',
-	once: 'All holders of each address receive each other’s advertisements.',
-	twice: (holders: readonly string[], address: string) =>
-		`${listed(holders)} do not receive each other’s advertisements, so each of them holds ${address}.`,
 	twoGateways: (address: string, failure: string, forMs: number) =>
 		`Two servers held the gateway’s address ${address} for ${formatDurationMs(forMs)} in “${failure}”. Connections through it can break meanwhile.`,
-	twoGatewaysTitle: 'After a failure, two servers hold the gateway’s address for a while',
-	ownPath:
-		'Give the holders a path to each other that no other node’s failure interrupts, or let the network beneath them fail over within 3 s.',
-	sameVlan: 'Put all holders into one VLAN, and allow it on every switch and trunk between them.',
 	multicast: (devices: readonly string[]) =>
 		`${listed(devices)} ${oneOrMany(devices, 'drops', 'drop')} multicast: send the advertisements over a network that forwards it.`,
 };
@@ -36,10 +29,7 @@ export const addressHeldOnce: Check = {
 	source:
 		'RFC 5798, 6.4.2: a VRRP backup that hears no advertisement takes the address, whether its master is dead or only not heard. CARP does the same.',
 	gate: true,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	figures: {heldTwice: 'count'},
 	costs: network =>
 		failsFor(
@@ -50,7 +40,7 @@ export const addressHeldOnce: Check = {
 	judge({network, runs}) {
 		const {addresses} = network.workload;
 		if (addresses.length === 0) {
-			return notApplicable(TEXT.noAddresses);
+			return notApplicable('The design has no moving addresses.');
 		}
 		const twice = addresses
 			.map(address => ({address, holders: findAnsweringServers(network, address)}))
@@ -58,11 +48,11 @@ export const addressHeldOnce: Check = {
 		const [first] = twice;
 		const values = {addresses: addresses.length, heldTwice: twice.length};
 		return first === undefined
-			? (judgeDoubleGateway(network, runs, values) ?? passed('static', TEXT.once, values))
+			? (judgeDoubleGateway(network, runs, values) ??
+					passed('All holders of each address receive each other’s advertisements.', values))
 			: failed(
-					'static',
 					{
-						reason: TEXT.twice(first.holders, first.address.address),
+						reason: `${listed(first.holders)} do not receive each other’s advertisements, so each of them holds ${first.address.address}.`,
 						remedy: remedyFor(network),
 					},
 					values,
@@ -97,14 +87,22 @@ function judgeDoubleGateway(
 	}
 	const {address, run, longestMs} = worst;
 	const reason = TEXT.twoGateways(address.address, run.title, longestMs);
-	return {
-		...failed(run.evidence, {reason, remedy: TEXT.ownPath}, {...values, twoHoldersMs: longestMs}),
-		title: TEXT.twoGatewaysTitle,
-		gate: false,
-	};
+	return failed(
+		{
+			reason,
+			remedy:
+				'Give the holders a path to each other that no other node’s failure interrupts, or let the network beneath them fail over within 3 s.',
+			title: 'After a failure, two servers hold the gateway’s address for a while',
+			gate: false,
+		},
+		{...values, twoHoldersMs: longestMs},
+		run.evidence,
+	);
 }
 
 function remedyFor({devices}: Network): string {
 	const blocking = devices.filter(device => device.kind !== 'server' && !device.carriesMulticast);
-	return blocking.length === 0 ? TEXT.sameVlan : TEXT.multicast(blocking.map(({id}) => id));
+	return blocking.length === 0
+		? 'Put all holders into one VLAN, and allow it on every switch and trunk between them.'
+		: TEXT.multicast(toIds(blocking));
 }

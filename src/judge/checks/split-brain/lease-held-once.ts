@@ -1,16 +1,12 @@
 import {counted} from '../../../core/text.ts';
-import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, failed, passed, unknown} from '../_outcome.ts';
 import {judgeGuestOverlaps} from '../_guest-downtime.ts';
 import {tellsHolders} from '../../../engines/interface/guest-spans.ts';
+import {NO_LEASES} from '../_nothing-to-check.ts';
+import {findUsedLeases} from '../_network.ts';
 
 const TEXT = {
-	noLeases: 'No guest runs under a lease.',
-	noWatchdog:
-		'No watchdog stops a node whose guests hang on the disk, so another node takes their leases while they still run.',
-	untested: 'By its timers a lease has one holder at a time, but no scenario tested it.',
-	held: (scenarios: number) => `No guest ran twice in ${counted(scenarios, 'scenario')}.`,
 	remedy: 'Run wdmd with a hardware watchdog on every node that takes leases.',
 };
 
@@ -25,15 +21,12 @@ export const leaseHeldOnce: Check = {
 		'sanlock, src/timeouts.h: a lease moves after eight operations and the watchdog’s 60 s, ' +
 		'because by then the watchdog has reset its owner. Without a watchdog nothing has.',
 	gate: true,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	costs: 'failures',
 	judge({network, runs}) {
-		const leased = leasedDisk(network.workload);
-		if (leased === null || leased.guests.length === 0) {
-			return notApplicable(TEXT.noLeases);
+		const leased = findUsedLeases(network);
+		if (leased === null) {
+			return NO_LEASES;
 		}
 		const seen = runs.filter(run => tellsHolders(run, 'lease'));
 		const shown = judgeGuestOverlaps({network, runs: seen}, 'lease', TEXT.remedy);
@@ -41,16 +34,21 @@ export const leaseHeldOnce: Check = {
 			return shown;
 		}
 		if (!leased.watchdog) {
-			return failed('static', {
-				reason: TEXT.noWatchdog,
+			return failed({
+				reason:
+					'No watchdog stops a node whose guests hang on the disk, so another node takes their leases while they still run.',
 				remedy: TEXT.remedy,
 			});
 		}
 		return seen.length === 0
-			? unknown(TEXT.untested)
-			: passed(evidenceOf(seen), TEXT.held(seen.length), {
-					twice: 0,
-					scenarios: seen.length,
-				});
+			? unknown('By its timers a lease has one holder at a time, but no scenario tested it.')
+			: passed(
+					`No guest ran twice in ${counted(seen.length, 'scenario')}.`,
+					{
+						twice: 0,
+						scenarios: seen.length,
+					},
+					evidenceOf(seen),
+				);
 	},
 };

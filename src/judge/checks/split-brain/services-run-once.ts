@@ -4,26 +4,17 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
+import {evidenceOf, failed, passed} from '../_outcome.ts';
 import {findPossibleSplit} from '../_possible-split.ts';
 import {runsWithGuests, judgeGuestOverlaps} from '../_guest-downtime.ts';
 import {outcomeFlags} from '../_flags.ts';
+import {NO_MOVED_GUESTS} from '../_nothing-to-check.ts';
+import {joinSentences} from '../_sentences.ts';
 
 const TEXT = {
-	noServices: 'The cluster moves no guests of this design.',
-	noFencing:
-		'Nothing fences an isolated node: it keeps running its guests while others start them.',
-	bothQuorate:
-		'A watchdog resets only a node without quorum, so each side starts the guests of the other.',
 	oneQuorum:
 		'Let only one side have quorum: use a QDevice in place of `two_node`, `last_man_standing` or a lowered `expected_votes`.',
-	early: 'The others take over a lost node’s guests before its watchdog has reset it.',
 	waitLonger: 'Set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`.',
-	fencedFirst: 'Others start a lost node’s guests only after it has been fenced.',
-	byTimers: 'An isolated node is reset within 70 s; other nodes take its guests after 120 s.',
-	once: (scenarios: number) => `No guest ran on two nodes in ${counted(scenarios, 'scenario')}.`,
-	fenceFailed:
-		'Fencing is on, but did not stop that node in time. Check its timeouts, and that it works while the node is cut off.',
 	remedy: 'Enable fencing: give every node a watchdog, or a device that reliably powers it off.',
 };
 
@@ -39,16 +30,13 @@ export const servicesRunOnce: Check = {
 		'and others may take the lock after 120 s (pve-cluster, memdb.c). ' +
 		'Without the watchdog nothing ends the guests of a node that was cut off.',
 	gate: true,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	costs: 'failures',
 	followsFrom: ['sbd-settings', 'split-brain-never'],
 	finds: ['runs-twice'],
 	judge({network, runs}) {
 		if (movedGuests(network).length === 0) {
-			return notApplicable(TEXT.noServices);
+			return NO_MOVED_GUESTS;
 		}
 		const guestRuns = runsWithGuests(runs);
 		const judgeRuns = (remedy: string) =>
@@ -66,8 +54,10 @@ export const servicesRunOnce: Check = {
 		return split === null || split.takes === 'series'
 			? judgeWithoutOverlap(network, guestRuns)
 			: failed(
-					'static',
-					{reason: `${split.reason} ${TEXT.bothQuorate}`, remedy: TEXT.oneQuorum},
+					{
+						reason: `${split.reason} A watchdog resets only a node without quorum, so each side starts the guests of the other.`,
+						remedy: TEXT.oneQuorum,
+					},
 					{twice: 0},
 				);
 	},
@@ -83,21 +73,41 @@ const waitsTooBriefly = ({cluster}: Network): boolean =>
 
 /** The remedy for a cluster whose fencing is on. */
 const adviseOnFencing = (network: Network): string =>
-	waitsTooBriefly(network) ? TEXT.waitLonger : TEXT.fenceFailed;
+	waitsTooBriefly(network)
+		? TEXT.waitLonger
+		: 'Fencing is on, but did not stop that node in time. Check its timeouts, and that it works while the node is cut off.';
 
 function judgeWithoutOverlap(network: Network, guestRuns: readonly ScenarioRun[]): CheckOutcome {
 	const values = {twice: 0, scenarios: guestRuns.length};
 	if (waitsTooBriefly(network)) {
-		return failed('static', {reason: TEXT.early, remedy: TEXT.waitLonger}, {twice: 0});
+		return failed(
+			{
+				reason: 'The others take over a lost node’s guests before its watchdog has reset it.',
+				remedy: TEXT.waitLonger,
+			},
+			{twice: 0},
+		);
 	}
 	return guestRuns.length === 0
-		? passed('static', isFencedFirst(network.cluster) ? TEXT.fencedFirst : TEXT.byTimers, values)
-		: passed(evidenceOf(guestRuns), TEXT.once(guestRuns.length), values);
+		? passed(
+				isFencedFirst(network.cluster)
+					? 'Others start a lost node’s guests only after it has been fenced.'
+					: 'An isolated node is reset within 70 s; other nodes take its guests after 120 s.',
+				values,
+			)
+		: passed(
+				`No guest ran on two nodes in ${counted(guestRuns.length, 'scenario')}.`,
+				values,
+				evidenceOf(guestRuns),
+			);
 }
 
 /** No change to the votes makes up for missing fencing, so this outcome is not merged into another check's finding. */
 function describeMissingFencing(shown: CheckOutcome | null): CheckOutcome {
-	const reason = [TEXT.noFencing, ...(shown === null ? [] : [shown.reason])].join(' ');
+	const reason = joinSentences(
+		'Nothing fences an isolated node: it keeps running its guests while others start them.',
+		shown?.reason,
+	);
 	const values = {twice: 0, ...shown?.values, ...outcomeFlags({standsAlone: true})};
-	return failed(shown?.evidence ?? 'static', {reason, remedy: TEXT.remedy}, values);
+	return failed({reason, remedy: TEXT.remedy}, values, shown?.evidence);
 }

@@ -11,33 +11,25 @@ import {
 } from '../../../model/network/queries/fencing.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
-import {roundedMs, nameTests} from '../_words.ts';
+import {nameTests, roundedMs, WAIT_FOR_PEER} from '../_words.ts';
 import {describeSplitLength, lastingSplits} from '../../../engines/readings/harm/splits.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import {findPossibleSplit} from '../_possible-split.ts';
 import {sharesAnything} from '../../../outcome/forecast/votes.ts';
 import {uniq} from 'es-toolkit/array';
 import {lengthOf} from '../../../engines/interface/spans.ts';
+import {memberVotes} from '../../../model/network/queries/votes.ts';
 
 const TEXT = {
 	overlap: (test: string, groups: readonly string[], length: string) =>
 		`In ${test}, ${groups.length} partitions had quorum at the same time ${length}: ${groups.join(' on one side, ')} on the other.`,
 	corrupts: 'Each side may start the other’s guests and write to the same data.',
 	losesChanges: 'What is changed on one side is lost when they meet again.',
-	fencedTitle: 'Fencing keeps two partitions from running the same guests',
-	fencedFirst:
-		'Two partitions can have quorum, but one node is fenced before the other starts anything.',
-	loopTitle: 'A fenced node can come back with quorum of its own',
 	loop: {
 		reason:
 			'After each boot of a fenced node that is still cut off, both nodes have quorum until the next fence.',
-		remedy: 'Remove `wait_for_all: 0`, so that a booting node waits for its peer.',
+		remedy: WAIT_FOR_PEER,
 	},
-	noPartition: 'No partition leaves two sides with quorum.',
-	qdeviceTimers: 'Whether the QDevice can briefly vote for two sides depends on its timers.',
-	neverSeen: (scenarios: number) =>
-		`In ${counted(scenarios, 'scenario')} no two partitions had quorum at once for more than ` +
-		`${formatDurationMs(HARM_MS.noticed)}, and votequorum’s rules allow no such partition.`,
 };
 
 export const splitBrainNever: Check = {
@@ -51,10 +43,7 @@ export const splitBrainNever: Check = {
 		'votequorum(5). Two partitions with quorum both write, and nobody can merge that later. ' +
 		'An overlap that ends by itself within one round of the HA manager (10 s) starts nothing.',
 	gate: true,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	costs: 'failures',
 	finds: ['split-brain'],
 	judge(input) {
@@ -64,7 +53,11 @@ export const splitBrainNever: Check = {
 		}
 		// Neither side starts a guest before its fence is confirmed, so the failure table decides whether this blocks.
 		if (mayFenceInLoop(cluster)) {
-			return {...failed('static', TEXT.loop, {overlaps: 0}), title: TEXT.loopTitle, gate: false};
+			return {
+				...failed(TEXT.loop, {overlaps: 0}),
+				title: 'A fenced node can come back with quorum of its own',
+				gate: false,
+			};
 		}
 		const runs = input.runs.filter(run => run.events.length > 0);
 		const found =
@@ -102,7 +95,6 @@ function judgeOverlaps(
 	const groups = worst.groups.map(nodeids => listed(nodeids.map(nameOf)));
 	const reason = TEXT.overlap(nameTests([run]), groups, describeSplitLength(network, run, worst));
 	return failed(
-		run.evidence,
 		{reason, remedy: adviseOnSplitBrain(cluster)},
 		{
 			overlaps: overlaps.length,
@@ -110,6 +102,7 @@ function judgeOverlaps(
 			totalMs: roundedMs(sum(overlaps.map(lengthOf))),
 			scenarios: uniq(overlaps.map(overlap => overlap.run.id)).join(', '),
 		},
+		run.evidence,
 	);
 }
 
@@ -118,25 +111,31 @@ function judgeWithoutOverlap(cluster: Cluster, runs: readonly ScenarioRun[]): Ch
 	if (split !== null) {
 		return isFencedFirst(cluster)
 			? withOutcomeTitle(
-					TEXT.fencedTitle,
-					passed(evidenceOf(runs), TEXT.fencedFirst, {overlaps: 0}),
-				)
-			: {
-					...failed(
-						'static',
-						{reason: split.reason, remedy: adviseOnSplitBrain(cluster)},
+					'Fencing keeps two partitions from running the same guests',
+					passed(
+						'Two partitions can have quorum, but one node is fenced before the other starts anything.',
 						{overlaps: 0},
+						evidenceOf(runs),
 					),
-					gate: split.takes !== 'series',
-				};
+				)
+			: failed(
+					{
+						reason: split.reason,
+						remedy: adviseOnSplitBrain(cluster),
+						gate: split.takes !== 'series',
+					},
+					{overlaps: 0},
+				);
 	}
 	if (runs.length === 0) {
 		return cluster.qdevice === null
-			? passed('static', TEXT.noPartition, {overlaps: 0})
-			: unknown(TEXT.qdeviceTimers);
+			? passed('No partition leaves two sides with quorum.', {overlaps: 0})
+			: unknown('Whether the QDevice can briefly vote for two sides depends on its timers.');
 	}
-	const reason = TEXT.neverSeen(runs.length);
-	return passed(evidenceOf(runs), reason, {overlaps: 0, scenarios: runs.length});
+	const reason =
+		`In ${counted(runs.length, 'scenario')} no two partitions had quorum at once for more than ` +
+		`${formatDurationMs(HARM_MS.noticed)}, and votequorum’s rules allow no such partition.`;
+	return passed(reason, {overlaps: 0, scenarios: runs.length}, evidenceOf(runs));
 }
 
 function adviseOnSplitBrain(cluster: Cluster): string {
@@ -145,7 +144,7 @@ function adviseOnSplitBrain(cluster: Cluster): string {
 			? 'Add a QDevice in place of `two_node`: a watchdog alone cannot tell which side has to stop.'
 			: 'Disable two_node: add a third vote, or fencing that reliably reaches the other node.';
 	}
-	if ((cluster.quorum.expectedVotes ?? Infinity) < sum(cluster.members.map(({votes}) => votes))) {
+	if ((cluster.quorum.expectedVotes ?? Infinity) < memberVotes(cluster.members)) {
 		return 'Remove `expected_votes` from corosync.conf: with fewer votes than the nodes have, a minority has quorum.';
 	}
 	const option = findPossibleSplit(cluster)?.option;

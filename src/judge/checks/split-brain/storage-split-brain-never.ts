@@ -7,15 +7,7 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import {divergedStores} from '../../../engines/readings/harm/incidents.ts';
 import {describeWorstRun} from '../_words.ts';
 import {failsFor} from '../_costs.ts';
-
-const TEXT = {
-	noCopies: 'The design has no replicated storage.',
-	diverged: (tests: string, stores: readonly string[]) =>
-		`Copies of ${listed(stores.map(storeText))} diverged in ${tests}: both sides had written.`,
-	byRule: (rule: string) => `${rule}, but no scenario tested it.`,
-	held: (scenarios: number, rule: string) =>
-		`No copies diverged in ${counted(scenarios, 'scenario')}. ${rule}.`,
-};
+import {toIds} from '../../../core/named-items.ts';
 
 export const storageSplitBrainNever: Check = {
 	id: 'storage-split-brain-never',
@@ -29,10 +21,7 @@ export const storageSplitBrainNever: Check = {
 		'two copies that each took a write without the other; reads give EIO until somebody throws one of them away. ' +
 		'DRBD 9 User’s Guide, Configuring quorum: without it both sides of a partition may be Primary.',
 	gate: true,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	costs: network =>
 		failsFor(
 			sharedStores(network)
@@ -45,24 +34,25 @@ export const storageSplitBrainNever: Check = {
 			splitBrain === null ? [] : {name, mayDiverge, ...splitBrain},
 		);
 		if (stores.length === 0) {
-			return notApplicable(TEXT.noCopies);
+			return notApplicable('The design has no replicated storage.');
 		}
 		const seen = runs.filter(({events}) => events.some(({kind}) => kind === 'storage'));
 		const split = seen.filter(({events}) => divergedStores(events).length > 0);
 		if (split.length > 0) {
 			const names = divergedStores(split.flatMap(({events}) => events));
-			const scenarios = split.map(({id}) => id);
+			const scenarios = toIds(split);
 			const remedies = stores.filter(({name}) => names.includes(name)).map(({remedy}) => remedy);
 			return failed(
-				evidenceOf(split),
 				{
 					reason: describeWorstRun(
 						split.map(run => ({run})),
-						([{run}], test) => TEXT.diverged(test, divergedStores(run.events)),
+						([{run}], test) =>
+							`Copies of ${listed(divergedStores(run.events).map(storeText))} diverged in ${test}: both sides had written.`,
 					),
 					remedy: uniq(remedies).join(' '),
 				},
 				{splitBrains: split.length, scenarios: scenarios.join(', ')},
+				evidenceOf(split),
 			);
 		}
 		const open = stores.filter(({mayDiverge}) => mayDiverge);
@@ -72,14 +62,18 @@ export const storageSplitBrainNever: Check = {
 				.filter(({remedy}) => remedy === first.remedy)
 				.map(({name}) => name.slice(name.indexOf(':') + 1));
 			const reason = first.risk(listed(names));
-			return failed('static', {reason, remedy: first.remedy}, {splitBrains: 0});
+			return failed({reason, remedy: first.remedy}, {splitBrains: 0});
 		}
 		const rule = uniq(stores.map(store => store.rule)).join('. ');
 		return seen.length === 0
-			? unknown(TEXT.byRule(rule))
-			: passed(evidenceOf(seen), TEXT.held(seen.length, rule), {
-					splitBrains: 0,
-					scenarios: seen.length,
-				});
+			? unknown(`${rule}, but no scenario tested it.`)
+			: passed(
+					`No copies diverged in ${counted(seen.length, 'scenario')}. ${rule}.`,
+					{
+						splitBrains: 0,
+						scenarios: seen.length,
+					},
+					evidenceOf(seen),
+				);
 	},
 };

@@ -3,16 +3,6 @@ import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
-const TEXT = {
-	noBackup: 'The design has no backup.',
-	outside: (target: string) => `Backups go to ${target}, which is no guest of the cluster.`,
-	guest: (target: string, host: string) =>
-		`Backups go to ${target}, which is itself a guest on ${host}. ` +
-		`They are unavailable when the cluster is down, and a job that backs up ${target} can hang on its own target.`,
-	remedy: (target: string) =>
-		`Back up to a server outside the cluster. Until then, leave ${target} out of the job and copy its backups elsewhere.`,
-};
-
 export const backupOutsideCluster: Check = {
 	id: 'backup-outside-cluster',
 	titles: {
@@ -23,21 +13,23 @@ export const backupOutsideCluster: Check = {
 	source:
 		'A restore needs the backup server, and a guest starts only on a working node with quorum. A backup also freezes or stops the guest that it reads.',
 	gate: false,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	costs: 'whole',
 	judge({network}) {
 		const target = network.traffic.backup?.ends[0]?.device;
 		if (target === undefined) {
-			return notApplicable(TEXT.noBackup);
+			return notApplicable('The design has no backup.');
 		}
 		const guest = guestMachines(network).find(
 			({machine, server}) => machine === target && memberIds(network).includes(server),
 		);
 		return guest === undefined
-			? passed('static', TEXT.outside(target))
-			: failed('static', {reason: TEXT.guest(target, guest.server), remedy: TEXT.remedy(target)});
+			? passed(`Backups go to ${target}, which is no guest of the cluster.`)
+			: failed({
+					reason:
+						`Backups go to ${target}, which is itself a guest on ${guest.server}. ` +
+						`They are unavailable when the cluster is down, and a job that backs up ${target} can hang on its own target.`,
+					remedy: `Back up to a server outside the cluster. Until then, leave ${target} out of the job and copy its backups elsewhere.`,
+				});
 	},
 };

@@ -1,6 +1,5 @@
 import {sum} from 'es-toolkit/math';
 import type {DeviceId} from '../../../core/ids.ts';
-import type {Ceph} from '../../../model/network/workload.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatGiB} from '../../../model/workload/capacity.ts';
 import {guestsOn} from '../../../model/workload/storage/kind.ts';
@@ -17,30 +16,16 @@ import {
 } from '../../../model/workload/storage/_ceph-capacity.ts';
 import {figures} from '../_figures.ts';
 import {costOf} from '../_costs.ts';
+import {osdDiskBytes} from '../_network.ts';
 
 const TEXT = {
-	onlyFits: 'Ceph has room for the guests’ disks',
 	noDisks: 'The design has no Ceph with disks.',
-	notRebuilt: 'Ceph has no spare node on which to rebuild lost copies.',
-	noSizes: 'The design gives the size of neither Ceph’s disks nor the guests’.',
-	sizeUnknown: 'The design does not give the disk size of every Ceph node.',
-	addSizes: 'Add `resources` to every node with OSDs.',
 	figures: ({neededGiB, thereGiB, isRebuilt, site}: Figures) =>
 		`${isRebuilt ? 'With the largest host down, guest' : 'Guest'} disks need ${formatGiB(neededGiB * GIB)} ` +
 		`including replicas; Ceph${site === null ? '' : ` at ${site}`} is full at ${formatGiB(thereGiB * GIB)}`,
-	backfillFull: (rebuiltGiB: number) =>
-		`. It stops rebuilding at ${formatGiB(rebuiltGiB * GIB)} (backfillfull), so lost copies stay missing.`,
-	waits: ', and stays degraded until a lost node is back, as there is no spare one.',
-	nearfull: (fillRatio: number) =>
-		`Guest disks fill Ceph to ${percent(fillRatio)}. ` +
-		`It warns from ${percent(NEARFULL_RATIO)} (nearfull), and rebuilds nothing from ${percent(BACKFILL_FULL_RATIO)}.`,
 	lostDisk: ({host, osds}: {host: string; osds: number}, fillRatio: number, ratioMax: number) =>
 		`Guest disks fill Ceph to ${percent(fillRatio)}. When one of the ${osds} OSDs of ${host} fails, ` +
 		`Ceph rebuilds its copies on the same node, which has room for them only up to ${percent(ratioMax)}.`,
-	needsDisks: ({host}: {host: string}) =>
-		`If a disk of ${host} fails, Ceph has no room to rebuild its data.`,
-	moreOsds:
-		'Add disks to each node, or spread its space over more and smaller OSDs, or add a node.',
 	remedy: 'Add disks, to the smallest nodes first, or a node, or store less data.',
 };
 
@@ -72,10 +57,6 @@ export const capacityWithOneNodeDown: Check = {
 		'Ceph documentation, mon_osd_full_ratio: the copies of a lost host are rebuilt on the others, ' +
 		'and at 95 % all writes stop. Ceph warns at 85 %, and stops rebuilding at 90 %.',
 	gate: true,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {neededGiB: 'size'},
 	costs: listCosts,
 	judge({network}) {
@@ -83,15 +64,21 @@ export const capacityWithOneNodeDown: Check = {
 		if (ceph === null || ceph.osdHosts.length === 0) {
 			return notApplicable(TEXT.noDisks);
 		}
-		const disks = disksOf(network, ceph);
+		const disks = osdDiskBytes(network);
 		const groups = rebuildGroups(network);
 		if (disks === null) {
 			if (guestsOn(network.workload, 'ceph').every(({diskBytes}) => diskBytes === 0)) {
-				return notApplicable(TEXT.noSizes);
+				return notApplicable('The design gives the size of neither Ceph’s disks nor the guests’.');
 			}
 			return groups.some(({spareHosts}) => spareHosts.length > 0)
-				? {...unknown(TEXT.sizeUnknown, TEXT.addSizes), gate: false}
-				: notApplicable(TEXT.notRebuilt);
+				? {
+						...unknown(
+							'The design does not give the disk size of every Ceph node.',
+							'Add `resources` to every node with OSDs.',
+						),
+						gate: false,
+					}
+				: notApplicable('Ceph has no spare node on which to rebuild lost copies.');
 		}
 		const tightest = findTightestCapacity(network, disks);
 		if (tightest === undefined) {
@@ -100,7 +87,7 @@ export const capacityWithOneNodeDown: Check = {
 		const outcome = judgeCapacity(tightest);
 		const [risk] =
 			outcome.status === 'pass' ? groups.flatMap(group => fillRisks(network, group, disks)) : [];
-		return risk === undefined ? outcome : {...failed('static', risk, outcome.values), gate: false};
+		return risk === undefined ? outcome : {...failed(risk, outcome.values), gate: false};
 	},
 };
 
@@ -109,8 +96,7 @@ export const capacityWithOneNodeDown: Check = {
  * copies are not rebuilt takes its share of the free space with it.
  */
 export function cephReserveBytes(network: Network): number | null {
-	const {ceph} = network.workload;
-	const disks = ceph && ceph.osdHosts.length > 0 ? disksOf(network, ceph) : null;
+	const disks = osdDiskBytes(network);
 	const capacities = disks
 		? rebuildGroups(network).map(group => capacityOf(network, group, disks))
 		: [];
@@ -149,7 +135,7 @@ function capacityOf(
 	group: RebuildGroup,
 	disks: ReadonlyMap<DeviceId, number>,
 ): Capacity {
-	const guests = workload.services.filter(({storage}) => storage === 'ceph');
+	const guests = guestsOn(workload, 'ceph');
 	return {
 		site: group.site,
 		copies: group.copies,
@@ -166,13 +152,19 @@ function fillRisks(network: Network, group: RebuildGroup, disks: ReadonlyMap<Dev
 	const fillRatio = neededBytes / allBytes;
 	const lost = usableWithoutOneOsd(network, group, disks);
 	if (fillRatio > NEARFULL_RATIO) {
-		return {reason: TEXT.nearfull(fillRatio), remedy: TEXT.remedy};
+		return {
+			reason:
+				`Guest disks fill Ceph to ${percent(fillRatio)}. ` +
+				`It warns from ${percent(NEARFULL_RATIO)} (nearfull), and rebuilds nothing from ${percent(BACKFILL_FULL_RATIO)}.`,
+			remedy: TEXT.remedy,
+		};
 	}
 	return lost !== null && neededBytes > lost.bytes * BACKFILL_FULL_RATIO
 		? {
 				reason: TEXT.lostDisk(lost, fillRatio, (lost.bytes * BACKFILL_FULL_RATIO) / allBytes),
-				gist: TEXT.needsDisks(lost),
-				remedy: TEXT.moreOsds,
+				gist: `If a disk of ${lost.host} fails, Ceph has no room to rebuild its data.`,
+				remedy:
+					'Add disks to each node, or spread its space over more and smaller OSDs, or add a node.',
 			}
 		: [];
 }
@@ -185,31 +177,26 @@ function judgeCapacity({neededBytes, diskBytes, isRebuilt, site}: Capacity): Che
 	const summary = TEXT.figures({neededGiB, thereGiB, isRebuilt, site});
 	const {remedy} = TEXT;
 	if (neededBytes > diskBytes * FULL_RATIO) {
-		return failed('static', {reason: `${summary} and stops all writes.`, remedy}, values);
+		return failed({reason: `${summary} and stops all writes.`, remedy}, values);
 	}
 	if (isRebuilt && neededBytes > diskBytes * BACKFILL_FULL_RATIO) {
 		const rebuiltGiB = Math.floor((diskBytes * BACKFILL_FULL_RATIO) / GIB);
-		const reason = `${summary}${TEXT.backfillFull(rebuiltGiB)}`;
-		return {...failed('static', {reason, remedy}, {...values, rebuiltGiB}), gate: false};
+		const reason = `${summary}. It stops rebuilding at ${formatGiB(rebuiltGiB * GIB)} (backfillfull), so lost copies stay missing.`;
+		return failed({reason, remedy, gate: false}, values);
 	}
 	return isRebuilt
-		? passed('static', `${summary}.`, values)
-		: withOutcomeTitle(TEXT.onlyFits, passed('static', summary + TEXT.waits, values));
-}
-
-/** The disk space of each OSD host, or `null` if one of them does not state it. */
-function disksOf({devices}: Network, {osdHosts}: Ceph): ReadonlyMap<DeviceId, number> | null {
-	const sizes = osdHosts.flatMap(({device}) => {
-		const host = devices.find(({id}) => id === device);
-		const bytes = host?.kind === 'server' ? host.resources?.diskBytes : undefined;
-		return typeof bytes !== 'number' ? [] : [[device, bytes] as const];
-	});
-	return sizes.length < osdHosts.length ? null : new Map(sizes);
+		? passed(`${summary}.`, values)
+		: withOutcomeTitle(
+				'Ceph has room for the guests’ disks',
+				passed(
+					summary + ', and stays degraded until a lost node is back, as there is no spare one.',
+					values,
+				),
+			);
 }
 
 function listCosts(network: Network): readonly Cost[] {
-	const {ceph} = network.workload;
-	const disks = ceph && disksOf(network, ceph);
+	const disks = osdDiskBytes(network);
 	// The amount is the share of the space that the copies need.
 	return disks === null
 		? []

@@ -1,21 +1,11 @@
 import {minOf} from '../../../core/lists.ts';
 import {copyLayout, findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {describeDisruption} from '../../../report/failures/disruption.ts';
 import {findStoreLoss} from '../_store-loss.ts';
-
-const TEXT = {
-	none: 'The design has no Ceph with OSDs on several nodes.',
-	left: (left: number, size: number, minSize: number) =>
-		`With one node down, ${left} of ${size} copies ${oneOrMany(left, 'is', 'are')} left, and writes need ${minSize} (min_size).`,
-	blocked: ' Guests hang until enough copies are back.',
-	stopped: (host: string, why: string) => `If ${host} fails, ${why}.`,
-	single: ' The next disk failure then loses data.',
-	twoHosts: 'Give each site two nodes with OSDs, and keep min_size 2.',
-	remedy: 'Use size 3 and min_size 2, with each copy on another node.',
-};
+import {NO_SPREAD_CEPH} from '../_nothing-to-check.ts';
 
 export const cephWritesWithOneHostDown: Check = {
 	id: 'ceph-writes-with-one-host-down',
@@ -27,10 +17,6 @@ export const cephWritesWithOneHostDown: Check = {
 	source:
 		'Ceph documentation, Pools: an object with fewer than min_size copies takes no I/O. CRUSH places one copy a host by default.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'failures',
 	followsFrom: ['ceph-keeps-two-copies', 'stretch-sites-redundant'],
 	finds: ['monitors', 'copies'],
@@ -38,7 +24,7 @@ export const cephWritesWithOneHostDown: Check = {
 		const {ceph} = network.workload;
 		const layout = copyLayout(network);
 		if (ceph === null || layout === null || ceph.osdHosts.length < 2) {
-			return notApplicable(TEXT.none);
+			return NO_SPREAD_CEPH;
 		}
 		const {osdHosts, size, minSize} = ceph;
 		// `findCopyShortage` counts the remaining copies only if there are fewer than `minSize`. Requiring every copy makes it count after any loss.
@@ -50,7 +36,7 @@ export const cephWritesWithOneHostDown: Check = {
 			),
 		);
 		const values = {hosts: osdHosts.length, size, minSize, copiesWithOneHostDown: left};
-		const reason = TEXT.left(left, size, minSize);
+		const reason = `With one node down, ${left} of ${size} copies ${oneOrMany(left, 'is', 'are')} left, and writes need ${minSize} (min_size).`;
 		const [outage] = osdHosts.flatMap(({device}) => {
 			const loss = findStoreLoss({network, runs}, device, 'ceph');
 			return loss && !loss.nodes ? {device, loss} : [];
@@ -58,14 +44,22 @@ export const cephWritesWithOneHostDown: Check = {
 		if (outage !== undefined && left >= minSize) {
 			const {evidence} = outage.loss;
 			const text = describeDisruption(network, outage.loss);
-			return failed(evidence, {reason: TEXT.stopped(outage.device, text)}, values);
+			return failed({reason: `If ${outage.device} fails, ${text}.`}, values, evidence);
 		}
-		const remedy = layout.isStretched ? TEXT.twoHosts : TEXT.remedy;
+		const remedy = layout.isStretched
+			? 'Give each site two nodes with OSDs, and keep min_size 2.'
+			: 'Use size 3 and min_size 2, with each copy on another node.';
 		return left >= Math.max(2, minSize)
-			? passed('static', reason, values)
+			? passed(reason, values)
 			: failed(
-					'static',
-					{reason: reason + (left < minSize ? TEXT.blocked : TEXT.single), remedy},
+					{
+						reason:
+							reason +
+							(left < minSize
+								? ' Guests hang until enough copies are back.'
+								: ' The next disk failure then loses data.'),
+						remedy,
+					},
 					values,
 				);
 	},

@@ -1,4 +1,4 @@
-import {difference, uniq} from 'es-toolkit/array';
+import {difference, minBy, uniq} from 'es-toolkit/array';
 import {diskUsage, type DiskUsage, formatGiB} from '../../../model/workload/capacity.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
@@ -6,19 +6,13 @@ import {listed} from '../../../core/text.ts';
 import {costOf} from '../_costs.ts';
 
 const TEXT = {
-	unstated: 'No node that holds whole guest disks states its disk space.',
-	ofOsds: ' The `disk` of a Ceph host is that of its OSDs, and says nothing about local disks.',
 	figures: ({server, localBytes, copyBytes, totalBytes}: DiskUsage) =>
 		`Guest disks${copyBytes > 0 ? ' and replicas' : ''} need ${formatGiB(localBytes + copyBytes)} on ${server}, ` +
 		`which has room for ${formatGiB(totalBytes ?? 0)}.`,
 	array: (name: string, {copyBytes, totalBytes}: DiskUsage) =>
 		`Guest disks need ${formatGiB(copyBytes)} on the array ${name}, which has room for ${formatGiB(totalBytes ?? 0)}.`,
-	asFarAsStated: 'Disk space is enough as far as the design states it',
-	full: ' Once they fill it, writes fail.',
 	unchecked: (servers: readonly string[]) =>
 		servers.length === 0 ? '' : ` Not checked, for lack of a \`disk\`: ${listed(servers)}.`,
-	remedy: (servers: readonly string[]) =>
-		`Add disk space to ${listed(servers)}. For a thin-provisioned guest, set \`disk\` to the space that it will really use.`,
 };
 
 export const disksFit: Check = {
@@ -31,10 +25,6 @@ export const disksFit: Check = {
 	source:
 		'A ZFS replica, a DRBD node with a disk and a Gluster brick each hold a full copy of a guest’s disk.',
 	gate: true,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: {overfull: 'count'},
 	costs: network =>
 		diskUsage(network)
@@ -43,12 +33,16 @@ export const disksFit: Check = {
 	judge({network}) {
 		const usage = diskUsage(network);
 		const stated = usage.filter(({totalBytes}) => totalBytes !== null);
-		const [tightest] = stated.toSorted((a, b) => freeBytes(a) - freeBytes(b));
+		const tightest = minBy(stated, freeBytes);
 		const hasOsds = ({server}: DiskUsage) =>
 			network.workload.ceph?.osdHosts.some(({device}) => device === server) === true;
-		const aboutOsds = usage.some(hasOsds) ? TEXT.ofOsds : '';
+		const aboutOsds = usage.some(hasOsds)
+			? ' The `disk` of a Ceph host is that of its OSDs, and says nothing about local disks.'
+			: '';
 		if (tightest === undefined) {
-			return notApplicable(TEXT.unstated + aboutOsds);
+			return notApplicable(
+				'No node that holds whole guest disks states its disk space.' + aboutOsds,
+			);
 		}
 		const over = stated.filter(server => freeBytes(server) < 0);
 		const values = {servers: stated.length, overfull: over.length};
@@ -60,15 +54,17 @@ export const disksFit: Check = {
 		const figures = array === undefined ? TEXT.figures(tightest) : TEXT.array(array, tightest);
 		if (over.length === 0) {
 			const unstated = namesOf(difference(usage, stated));
-			const fits = passed('static', figures + TEXT.unchecked(unstated) + aboutOsds, values);
+			const fits = passed(figures + TEXT.unchecked(unstated) + aboutOsds, values);
 			const isComplete =
 				unstated.length === 0 && network.workload.services.every(({diskBytes}) => diskBytes > 0);
-			return isComplete ? fits : withOutcomeTitle(TEXT.asFarAsStated, fits);
+			return isComplete
+				? fits
+				: withOutcomeTitle('Disk space is enough as far as the design states it', fits);
 		}
-		const remedy = TEXT.remedy(namesOf(over));
+		const remedy = `Add disk space to ${listed(namesOf(over))}. For a thin-provisioned guest, set \`disk\` to the space that it will really use.`;
 		// Local disks alone are often thin-provisioned, and no failover depends on them.
 		const gate = over.some(({copyBytes}) => copyBytes > 0);
-		return {...failed('static', {reason: figures + TEXT.full, remedy}, values), gate};
+		return failed({reason: figures + ' Once they fill it, writes fail.', remedy, gate}, values);
 	},
 };
 

@@ -7,15 +7,8 @@ import {asNote} from '../_vendor-rules.ts';
 import {failsFor} from '../_costs.ts';
 
 const TEXT = {
-	noDrbd: 'The design has no replicated DRBD resource.',
-	synchronous: 'DRBD confirms a write only when the other copies have received it.',
 	loses: (resources: readonly string[], guests: string) =>
 		`With protocol A, ${listed(resources)} confirms writes before another node has them: after a crash, ${guests} may restart without the last of them.`,
-	errorTitle: 'DRBD fails the guests’ writes when it loses quorum',
-	errors: (resources: readonly string[]) =>
-		`With \`on-no-quorum: io-error\` on ${listed(resources)}, even a short loss of DRBD’s quorum gives guests I/O errors, and they may need a restart.`,
-	suspend: 'Set `on-no-quorum: suspend-io`, so that writes wait until quorum is back.',
-	remedy: 'Set `protocol: C`, unless the copies are too far apart to wait for each other.',
 };
 
 export const failoverKeepsWrites: Check = {
@@ -28,10 +21,7 @@ export const failoverKeepsWrites: Check = {
 	source:
 		'DRBD User’s Guide, Replication modes: with protocol A a write is complete once it is in the local send buffer, and a forced failover may lose data.',
 	gate: false,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	costs: ({workload}) =>
 		failsFor(
 			workload.drbd
@@ -41,7 +31,7 @@ export const failoverKeepsWrites: Check = {
 	judge({network}) {
 		const resources = network.workload.drbd.filter(({copies}) => copies > 1);
 		if (resources.length === 0) {
-			return notApplicable(TEXT.noDrbd);
+			return notApplicable('The design has no replicated DRBD resource.');
 		}
 		const asyncStores = resources
 			.filter(({isAsynchronous}) => isAsynchronous)
@@ -61,11 +51,24 @@ export const failoverKeepsWrites: Check = {
 			)
 			.map(({store}) => store);
 		if (asyncStores.length === 0 && failing.length > 0) {
-			const texts = {reason: TEXT.errors(failing), remedy: TEXT.suspend};
-			return asNote({...failed('static', texts, values), title: TEXT.errorTitle});
+			const texts = {
+				reason: `With \`on-no-quorum: io-error\` on ${listed(failing)}, even a short loss of DRBD’s quorum gives guests I/O errors, and they may need a restart.`,
+				remedy: 'Set `on-no-quorum: suspend-io`, so that writes wait until quorum is back.',
+			};
+			return asNote({
+				...failed(texts, values),
+				title: 'DRBD fails the guests’ writes when it loses quorum',
+			});
 		}
 		return asyncStores.length === 0
-			? passed('static', TEXT.synchronous, values)
-			: failed('static', {reason, remedy: TEXT.remedy}, values);
+			? passed('DRBD confirms a write only when the other copies have received it.', values)
+			: failed(
+					{
+						reason,
+						remedy:
+							'Set `protocol: C`, unless the copies are too far apart to wait for each other.',
+					},
+					values,
+				);
 	},
 };

@@ -12,20 +12,8 @@ import {listMissingPathCosts, missingPathOutcome} from '../_missing-path.ts';
 import {listJobCosts, jobValues} from './_job-figures.ts';
 
 const TEXT = {
-	noJobs: 'The design has no backup job, and no replication with `traffic.changedPerDay`.',
-	noSizes: 'The design does not say how much each backup sends, as its guests have no disk sizes.',
-	addSizes: 'Give each guest its `disk` size.',
-	fullFits: ({durationMs, bottleneck}: TrafficJob, everyMs: number) =>
-		`Even a full backup fits into the interval of ${formatDurationMs(everyMs)}: ` +
-		`it needs at least ${formatDurationMs(durationMs)}, limited by ${describeBottleneck(bottleneck)}.`,
 	fullIsLate: ({durationMs}: TrafficJob, everyMs: number) =>
 		`A full backup needs at least ${formatDurationMs(durationMs)} and backups run every ${formatDurationMs(everyMs)}, so it depends on how much data changes.`,
-	addChanges:
-		'Set `traffic.changedPerDay` to the share of the disks that changes in a day, such as `5%`.',
-	noBackup: 'Guests are never backed up',
-	lags: 'The replicas never catch up, so a failover may lose any amount of data.',
-	metadata:
-		'Each backup reads all files of a container; set `traffic.backup.changeDetection: metadata` to skip unchanged ones.',
 	takes: ({kind, repeat}: RepeatedJob) =>
 		`Each ${kind} needs at least ${formatDurationMs(repeat.durationMs)}, ` +
 		`limited by ${describeBottleneck(repeat.bottleneck)}, and runs every ${formatDurationMs(repeat.everyMs)}.`,
@@ -58,10 +46,6 @@ export const jobsFinishInTime: Check = {
 	source:
 		'The guests’ sizes over the rates of the cables and tunnels on the way. Disks and CPUs can only make a job slower, and are not modelled.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	figures: listJobCosts,
 	costs: network => listMissingPathCosts(network, 'jobs-finish-in-time'),
 	judge({network}) {
@@ -69,7 +53,7 @@ export const jobsFinishInTime: Check = {
 		const values = jobs.flatMap(job => Object.entries(valuesOf(job)));
 		const timed = judgeJobs(network, jobs);
 		const missing = timed.gate === true ? null : missingPathOutcome(network, 'jobs-finish-in-time');
-		const outcome = missing === null ? timed : {...missing, title: TEXT.noBackup};
+		const outcome = missing === null ? timed : {...missing, title: 'Guests are never backed up'};
 		return {...outcome, values: {...Object.fromEntries(values), ...outcome.values}};
 	},
 };
@@ -85,17 +69,23 @@ function judgeJobs(network: Network, jobs: readonly TrafficJob[]): CheckOutcome 
 		const isReading = late.some(({kind}) => kind === 'backup') && readsUnchangedFiles(network);
 		const lags = late.some(({kind}) => kind === 'replication');
 		const words = {
-			reason: lags ? `${reason} ${TEXT.lags}` : reason,
-			remedy: isReading ? `${TEXT.metadata} ${remedy}` : remedy,
+			reason: lags
+				? `${reason} The replicas never catch up, so a failover may lose any amount of data.`
+				: reason,
+			remedy: isReading
+				? `Each backup reads all files of a container; set \`traffic.backup.changeDetection: metadata\` to skip unchanged ones. ${remedy}`
+				: remedy,
 		};
-		return {...failed('static', words), gate: lags};
+		return {...failed(words), gate: lags};
 	}
 	if (senders.length > 0 && !repeated.some(({kind}) => kind === 'backup')) {
 		const full = jobs.find(({kind}) => kind === 'backup');
 		return judgeByFullCopy(full, backup?.everyMs ?? 0, repeated);
 	}
 	return repeated.length === 0
-		? notApplicable(TEXT.noJobs)
+		? notApplicable(
+				'The design has no backup job, and no replication with `traffic.changedPerDay`.',
+			)
 		: describePass(repeated, repeated.map(TEXT.takes));
 }
 
@@ -106,11 +96,26 @@ function judgeByFullCopy(
 	others: readonly RepeatedJob[],
 ): CheckOutcome {
 	if (full === undefined) {
-		return asNote(unknown(TEXT.noSizes, TEXT.addSizes));
+		return asNote(
+			unknown(
+				'The design does not say how much each backup sends, as its guests have no disk sizes.',
+				'Give each guest its `disk` size.',
+			),
+		);
 	}
 	return full.durationMs > everyMs
-		? unknown(TEXT.fullIsLate(full, everyMs), TEXT.addChanges)
-		: describePass([full, ...others], [TEXT.fullFits(full, everyMs), ...others.map(TEXT.takes)]);
+		? unknown(
+				TEXT.fullIsLate(full, everyMs),
+				'Set `traffic.changedPerDay` to the share of the disks that changes in a day, such as `5%`.',
+			)
+		: describePass(
+				[full, ...others],
+				[
+					`Even a full backup fits into the interval of ${formatDurationMs(everyMs)}: ` +
+						`it needs at least ${formatDurationMs(full.durationMs)}, limited by ${describeBottleneck(full.bottleneck)}.`,
+					...others.map(TEXT.takes),
+				],
+			);
 }
 
 /** Only the network is timed, and only for the jobs whose size is known. */
@@ -118,7 +123,7 @@ function describePass(jobs: readonly TrafficJob[], sentences: readonly string[])
 	const kinds = uniq(jobs.map(({kind}) => `${kind}s`));
 	return withOutcomeTitle(
 		`The network is fast enough for the ${kinds.join(' and ')}`,
-		passed('static', sentences.join(' ')),
+		passed(sentences.join(' ')),
 	);
 }
 

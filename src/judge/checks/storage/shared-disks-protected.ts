@@ -4,15 +4,11 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {isFenceOnlyDisk} from '../../../model/network/queries/fencing.ts';
 import {failsFor} from '../_costs.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {
-	notShared: 'No disk is used by more than one node.',
-	locked: (disks: number) =>
-		`On ${counted(disks, 'shared disk')}, locks, a file server or a single user keep two nodes from writing to the same blocks.`,
 	open: (disks: readonly string[]) =>
 		`Nothing stops two nodes from writing to the same blocks: ${listed(disks)}.`,
-	remedy:
-		'Add locking (lvmlockd with the cluster, or sanlock leases), or let the target admit one node only.',
 };
 
 export const sharedDisksProtected: Check = {
@@ -26,10 +22,7 @@ export const sharedDisksProtected: Check = {
 		'lvmlockd(8): without locks, commands of two hosts on one volume group corrupt it. ' +
 		'A file system that is no cluster file system, mounted twice, is destroyed.',
 	gate: true,
-	questions: [],
 	harm: 'data',
-	premises: [],
-	symptoms: null,
 	figures: {unprotected: 'count'},
 	costs: network =>
 		failsFor(
@@ -40,22 +33,22 @@ export const sharedDisksProtected: Check = {
 	judge({network}) {
 		const shared = listSharedDisks(network);
 		if (shared.length === 0) {
-			return notApplicable(TEXT.notShared);
+			return notApplicable('No disk is used by more than one node.');
 		}
 		const open = shared.filter(({protection}) => protection === 'none');
 		const values = {sharedDisks: shared.length, unprotected: open.length};
 		return open.length === 0
-			? passed('static', TEXT.locked(shared.length), values)
+			? passed(
+					`On ${counted(shared.length, 'shared disk')}, locks, a file server or a single user keep two nodes from writing to the same blocks.`,
+					values,
+				)
 			: failed(
-					'static',
 					{
 						reason: TEXT.open(
-							open.map(
-								({name, initiators}) =>
-									`disk ${name} on ${listed(initiators.map(({device}) => device))}`,
-							),
+							open.map(({name, initiators}) => `disk ${name} on ${listed(toDevices(initiators))}`),
 						),
-						remedy: TEXT.remedy,
+						remedy:
+							'Add locking (lvmlockd with the cluster, or sanlock leases), or let the target admit one node only.',
 					},
 					values,
 				);

@@ -9,25 +9,15 @@ import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
-import {highEndMs, describeHowToMeasure, largest, leavesOpen} from '../latency/_ranges.ts';
+import {describeHowToMeasure, highEndMs, leavesOpen} from '../latency/_ranges.ts';
 import {storageBudgets, judgedRttMs, type PairBudget} from '../latency/_round-trips.ts';
 import {storageIsKnown} from '../_premises.ts';
 import {listSlowPaths} from '../_costs.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
-	noStorage: 'No write waits for the network.',
 	rtt: ({title, from, to, rttMs}: TimedPath, limit: string) =>
 		`${capital(title)} has a round trip of ${formatDurationMs(rttMs)} between ${from.device} and ${to.device}; required: ${limit}.`,
-	slow: (rttMs: number) =>
-		` Every guest write waits that long, so one thread manages at most ${Math.floor(1000 / rttMs)} writes per second.`,
-	remedy: 'Keep all copies on servers in one data centre, and send only backups to distant sites.',
-	typical: (rttMs: number) =>
-		`At typical delays, the storage has a round trip of ${formatDurationMs(rttMs)}.`,
-	idle: 'Its round trips under load are not modelled.',
-	raise: ({source}: Requirement, rttMs: number) =>
-		`To accept this latency, raise \`${source}\` to ${roundLimitMs(rttMs)}ms.`,
-	acceptance: (rttMs: number) =>
-		`To accept this latency, set your own limit in \`requirements.lines\`, such as "storage-rtt: max < ${roundLimitMs(rttMs)}ms".`,
 };
 
 export const storageLatency: Check = {
@@ -40,10 +30,7 @@ export const storageLatency: Check = {
 	source: `Ceph and Gluster answer a write when every copy has it. ${USUAL_STORAGE_LIMIT.source}`,
 	gate: true,
 	answersFor: ['steady-state'],
-	questions: [],
-	harm: null,
 	premises: [storageIsKnown],
-	symptoms: null,
 	figures: {rttMs: 'time'},
 	costs: network => listSlowPaths(storageBudgets(network), storageLimits(network), judgedRttMs),
 	judge({network}) {
@@ -52,7 +39,9 @@ export const storageLatency: Check = {
 			return slowest === null ? [] : judgeLimit(network, limit, slowest);
 		});
 		return (
-			outcomes.find(({status}) => status === 'fail') ?? outcomes[0] ?? notApplicable(TEXT.noStorage)
+			outcomes.find(({status}) => status === 'fail') ??
+			outcomes[0] ??
+			notApplicable('No write waits for the network.')
 		);
 	},
 };
@@ -62,17 +51,34 @@ function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): C
 	const reason = TEXT.rtt(slowest, formatRequirementLimit(limit));
 	const values = {rttMs, from: from.device, to: to.device};
 	if (isMet(limit, rttMs)) {
-		return passed('static', isRttGate(limit) ? `${reason} ${TEXT.idle}` : reason, values);
+		return passed(
+			isRttGate(limit) ? `${reason} Its round trips under load are not modelled.` : reason,
+			values,
+		);
 	}
 	if (isRttGate(limit) && slowReplies === null && isMissOnlyEstimated(network, limit)) {
-		return {...unknown(TEXT.typical(rttMs), describeHowToMeasure(network, slowest)), values};
+		return {
+			...unknown(
+				`At typical delays, the storage has a round trip of ${formatDurationMs(rttMs)}.`,
+				describeHowToMeasure(network, slowest),
+			),
+			values,
+		};
 	}
 	return failed(
-		'static',
 		{
-			reason: slowReplies === null ? reason + TEXT.slow(rttMs) : `${reason} ${slowReplies}`,
-			remedy: slowReplies === null ? TEXT.remedy : SLOW_REPLIES_ADVICE,
-			acceptance: isRttGate(limit) ? TEXT.raise(limit, rttMs) : TEXT.acceptance(rttMs),
+			reason:
+				slowReplies === null
+					? reason +
+						` Every guest write waits that long, so one thread manages at most ${Math.floor(1000 / rttMs)} writes per second.`
+					: `${reason} ${slowReplies}`,
+			remedy:
+				slowReplies === null
+					? 'Keep all copies on servers in one data centre, and send only backups to distant sites.'
+					: SLOW_REPLIES_ADVICE,
+			acceptance: isRttGate(limit)
+				? `To accept this latency, raise \`${limit.source}\` to ${roundLimitMs(rttMs)}ms.`
+				: `To accept this latency, set your own limit in \`requirements.lines\`, such as "storage-rtt: max < ${roundLimitMs(rttMs)}ms".`,
 		},
 		values,
 	);
@@ -97,5 +103,5 @@ function slowestPair(network: Network, limit: Requirement): TimedPath | null {
 			slowReplies: pingedMs > 2 * budget.rttMs ? budget.slowReplies : null,
 		};
 	});
-	return largest(pairs, ({rttMs}) => rttMs) ?? null;
+	return maxBy(pairs, ({rttMs}) => rttMs) ?? null;
 }

@@ -10,21 +10,16 @@ import {noteAtHome} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {costOf, pathName} from '../_costs.ts';
 import {withEquivalentFailures} from '../_caveats.ts';
+import {minBy} from 'es-toolkit/array';
 
 const TEXT = {
-	noRate: 'No replicated storage crosses a cable of a known rate.',
 	rate: ({title, from, to, rateBps, tunnel}: Slowest) =>
-		`${capital(title)} has ${rateBps < 1e9 ? `${Number((rateBps / 1e6).toPrecision(3))} Mbit/s` : `${Number((rateBps / 1e9).toPrecision(3))} Gbit/s`} ` +
+		`${capital(title)} has ${formatRateBps(rateBps)} ` +
 		`${tunnel === undefined ? '' : `through tunnel ${tunnel.id} `}between ${from} and ${to}: ` +
 		`rebuilding 1 TB over this path alone takes ${formatDurationMs((TERABYTE_BITS / rateBps) * 1000)}.`,
-	remedy: 'Give storage a 10 Gbit/s network, or at least 1 Gbit/s.',
-	cephTitle: 'Ceph’s network is slower than 10 Gbit/s',
-	cephAsks: 'Proxmox and Ceph ask for at least 10 Gbit/s.',
 	cephIsSlow: ({from, to, rateBps}: Slowest) =>
 		`Ceph has only ${formatRateBps(rateBps)} between ${from} and ${to}, and should have 10.`,
 	cephRemedy: 'Give Ceph a 10 Gbit/s network.',
-	offTheTunnel: ({id}: Overlay) =>
-		`Take storage off tunnel ${id}, onto a private network of 10 Gbit/s. Faster NICs do not speed up a tunnel’s software.`,
 };
 
 type Slowest = {
@@ -54,38 +49,42 @@ export const storageRate: Check = {
 		'Ceph documentation, Hardware Recommendations: replicating 1 TB takes three hours over 1 Gbit/s, and a second failure meanwhile is a data loss. ' +
 		'That page and pve-docs, pveceph, Network, ask for at least 10 Gbit/s for Ceph.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: listCosts,
 	judge({network}) {
 		const slowest = slowestPath(network);
 		if (slowest === null) {
-			return notApplicable(TEXT.noRate);
+			return notApplicable('No replicated storage crosses a cable of a known rate.');
 		}
 		const cephPaths = storagePaths(network).filter(({store}) => store === 'ceph');
 		const ceph = slowestOf(network, cephPaths);
 		if (slowest.rateBps < RATE_BPS_MIN) {
-			const remedy = remedyFor(slowest, ceph === null ? TEXT.remedy : TEXT.cephRemedy);
-			return failed('static', {reason: TEXT.rate(slowest), remedy}, valuesOf(slowest));
+			const remedy = remedyFor(
+				slowest,
+				ceph === null ? 'Give storage a 10 Gbit/s network, or at least 1 Gbit/s.' : TEXT.cephRemedy,
+			);
+			return failed({reason: TEXT.rate(slowest), remedy}, valuesOf(slowest));
 		}
 		if (ceph === null || ceph.rateBps >= CEPH_RATE_BPS_MIN) {
-			return passed('static', TEXT.rate(slowest), valuesOf(slowest));
+			return passed(TEXT.rate(slowest), valuesOf(slowest));
 		}
 		const texts = {
-			reason: `${TEXT.rate(ceph)} ${TEXT.cephAsks}`,
+			reason: `${TEXT.rate(ceph)} Proxmox and Ceph ask for at least 10 Gbit/s.`,
 			gist: TEXT.cephIsSlow(ceph),
 			remedy: remedyFor(ceph, TEXT.cephRemedy),
 		};
-		return noteAtHome(network, {...failed('static', texts, valuesOf(ceph)), title: TEXT.cephTitle});
+		return noteAtHome(network, {
+			...failed(texts, valuesOf(ceph)),
+			title: 'Ceph’s network is slower than 10 Gbit/s',
+		});
 	},
 };
 
 const valuesOf = ({rateBps, from, to}: Slowest) => ({rateBps, from, to});
 
 const remedyFor = ({tunnel}: Slowest, onCables: string): string =>
-	tunnel === undefined ? onCables : TEXT.offTheTunnel(tunnel);
+	tunnel === undefined
+		? onCables
+		: `Take storage off tunnel ${tunnel.id}, onto a private network of 10 Gbit/s. Faster NICs do not speed up a tunnel’s software.`;
 
 /** Returns the slowest storage path. If that is fast enough, a path that is too slow after a single failure is returned instead. */
 function slowestPath(network: Network): Slowest | null {
@@ -107,7 +106,7 @@ function slowestOf(network: Network, ways: readonly StoragePath[]): Slowest | nu
 		const tunnel = overlaysOn(network, path).find(overlay => overlay.rateBps === rateBps);
 		return rateBps === null ? [] : [{title, from: from.device, to: to.device, rateBps, tunnel}];
 	});
-	return paths.sort((a, b) => a.rateBps - b.rateBps)[0] ?? null;
+	return minBy(paths, ({rateBps}) => rateBps) ?? null;
 }
 
 function listCosts(network: Network): readonly Cost[] {

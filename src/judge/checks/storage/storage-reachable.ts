@@ -2,17 +2,11 @@ import {storageGaps} from '../../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {listMissingPathCosts, missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import type {MissingPath} from '../_missing-path.types.ts';
-import {notApplicable, passed} from '../_outcome.ts';
+import {passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {figures} from '../_figures.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
-
-const TEXT = {
-	none: 'The design has no shared storage.',
-	reachable: 'All servers of each storage network reach each other.',
-	noReplicas: 'Replicas cannot be sent',
-	noPath: 'Storage has no path',
-};
+import {NO_SHARED_STORAGE} from '../_nothing-to-check.ts';
 
 export const storageReachable: Check = {
 	id: 'storage-reachable',
@@ -25,8 +19,6 @@ export const storageReachable: Check = {
 		'Ceph, Network Configuration Reference: clients talk to every monitor and OSD directly. Gluster, DRBD and shared disks need each of their paths too.',
 	gate: false,
 	questions: ['users'],
-	harm: null,
-	premises: [],
 	// If the loss of a server cuts the path to storage, the other nodes had no path except through that server.
 	symptoms: {
 		rank: 1,
@@ -40,8 +32,8 @@ export const storageReachable: Check = {
 		const outcome = missingPathOutcome(network, 'storage-reachable');
 		if (outcome === null) {
 			return sharedStores(network).length === 0
-				? notApplicable(TEXT.none)
-				: passed('static', TEXT.reachable);
+				? NO_SHARED_STORAGE
+				: passed('All servers of each storage network reach each other.');
 		}
 		const paths = missingPathsOf(network, 'storage-reachable');
 		const values = {
@@ -62,7 +54,7 @@ const listGuestsWithoutDisk = ({use, port, guests}: MissingPath) =>
 
 /** The first screen may show nothing but the title, so it names both ends. */
 function titleOf({use, port, peer}: MissingPath): {readonly title?: string} {
-	const what = use === 'replication' ? TEXT.noReplicas : TEXT.noPath;
+	const what = use === 'replication' ? 'Replicas cannot be sent' : 'Storage has no path';
 	if (port !== null && peer !== undefined) {
 		return {title: `${what} between ${port.device} and ${peer}`};
 	}

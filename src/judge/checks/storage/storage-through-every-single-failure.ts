@@ -1,18 +1,13 @@
 import {maxOf} from '../../../core/lists.ts';
 import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
-import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
+import {CANNOT_START, failed, passed} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
 import type {Check} from '../check.types.ts';
 import {storageOutages, joinRowTitles} from './_storage-outages.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {about} from '../../../outcome/disruptions.ts';
 import {longestPassingMs} from '../../../outcome/rows.ts';
-
-const TEXT = {
-	none: 'The design has no shared storage.',
-	usable: 'Shared storage is usable after every failure that it has to survive.',
-	lost: (failures: string) => `Shared storage stops with the failure of ${failures}.`,
-};
+import {NO_SHARED_STORAGE} from '../_nothing-to-check.ts';
 
 export const storageThroughEverySingleFailure: Check = {
 	id: 'storage-through-every-single-failure',
@@ -26,15 +21,11 @@ export const storageThroughEverySingleFailure: Check = {
 		'without client quorum no file is written. iSCSI (RFC 3720): a disk is there while a session to its target is.',
 	gate: false,
 	failsWithRows: true,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'failures',
 	readsTable: true,
 	judge(input) {
 		if (sharedStoresOf(input.network).length === 0) {
-			return notApplicable(TEXT.none);
+			return NO_SHARED_STORAGE;
 		}
 		const outages = storageOutages(input, () => true);
 		if (outages === null) {
@@ -50,9 +41,12 @@ export const storageThroughEverySingleFailure: Check = {
 			longestMs: roundedMs(maxOf(pausesMs, 0)),
 		};
 		const [first] = outages.violated;
-		const reason = TEXT.lost(joinRowTitles(outages.violated));
+		const reason = `Shared storage stops with the failure of ${joinRowTitles(outages.violated)}.`;
 		return first === undefined
-			? passed('static', TEXT.usable + outages.note, values)
-			: failed(first.evidence, {reason}, values);
+			? passed(
+					'Shared storage is usable after every failure that it has to survive.' + outages.note,
+					values,
+				)
+			: failed({reason}, values, first.evidence);
 	},
 };

@@ -8,14 +8,6 @@ import {removal} from '../../../model/network/queries/removal.ts';
 import {storageOutages, joinRowTitles} from './_storage-outages.ts';
 import {cutOffVoters} from '../../../outcome/forecast/cut-off-voters.ts';
 
-const TEXT = {
-	none: 'The design has no Ceph and no Gluster volume with three bricks.',
-	apart: 'No failure that has to be survived takes half of the monitors or bricks.',
-	together: (domains: string) =>
-		`Half or more of the monitors or bricks depend on ${domains}; the rest have no majority.`,
-	remedy: 'Move a monitor or the arbiter brick into a failure domain of its own.',
-};
-
 export const storageVotersApart: Check = {
 	id: 'storage-voters-apart',
 	titles: {
@@ -26,10 +18,6 @@ export const storageVotersApart: Check = {
 	source:
 		'Ceph: a quorum is more than half of the monitors. Gluster documentation, Arbiter volumes: the arbiter must not be lost together with a brick.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: 'failures',
 	readsTable: true,
 	judge(input) {
@@ -38,7 +26,7 @@ export const storageVotersApart: Check = {
 			.map(({voters = [], networks}) => ({voters, networks}))
 			.filter(({voters}) => voters.length > 2);
 		if (groups.length === 0) {
-			return notApplicable(TEXT.none);
+			return notApplicable('The design has no Ceph and no Gluster volume with three bricks.');
 		}
 		const cutsOffHalf = (id: string, devices: readonly DeviceId[]): boolean =>
 			isOfKind(id, 'switch') &&
@@ -53,11 +41,16 @@ export const storageVotersApart: Check = {
 		if (outages === null) {
 			return CANNOT_START;
 		}
-		const values = {sharedDomains: shared.length};
-		const reason = TEXT.together(joinRowTitles(outages.violated));
+
+		const reason = `Half or more of the monitors or bricks depend on ${joinRowTitles(outages.violated)}; the rest have no majority.`;
 		return outages.violated.length === 0
-			? passed('static', TEXT.apart + outages.note, values)
-			: failed('static', {reason, remedy: TEXT.remedy}, values);
+			? passed(
+					'No failure that has to be survived takes half of the monitors or bricks.' + outages.note,
+				)
+			: failed({
+					reason,
+					remedy: 'Move a monitor or the arbiter brick into a failure domain of its own.',
+				});
 	},
 };
 

@@ -6,19 +6,17 @@ import {
 } from '../../../model/workload/storage/_ceph-capacity.ts';
 import type {Check} from '../check.types.ts';
 import {costOf} from '../_costs.ts';
-import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
+import {failed, passed, withOutcomeTitle} from '../_outcome.ts';
+import {NOT_STRETCHED} from '../_nothing-to-check.ts';
 
 const TEXT = {
-	notStretched: 'The design has no Ceph in stretch mode.',
 	sizes: (sites: readonly StretchSite[]) =>
 		`Ceph has ${sites.map(({site, diskBytes}) => `${formatBytes(diskBytes ?? 0)} at ${site}`).join(' and ')}.`,
 	counts: (sites: readonly StretchSite[]) =>
 		`Ceph has ${sites.map(({site, osds}) => `${counted(osds, 'OSD')} at ${site}`).join(' and ')}, of sizes that the design does not give.`,
-	sameCount: 'Both sites of the stretch cluster have the same number of OSDs',
 	refused: 'It refuses stretch mode unless both sites have the same CRUSH weight.',
 	refusedByReef:
 		'Ceph Reef refuses stretch mode unless both sites have the same CRUSH weight; Tentacle allows a tenth more.',
-	remedy: 'Give both sites the same disk space, and write it as `resources.disk` of each node.',
 };
 
 /** The default of mon_stretch_max_bucket_weight_delta in Tentacle. */
@@ -37,28 +35,31 @@ export const stretchSitesEqual: Check = {
 	source:
 		'Ceph, src/mon/OSDMonitor.cc, try_enable_stretch_mode: Reef refuses sites of different weights, and Tentacle a difference of more than 10 %.',
 	gate: true,
-	questions: [],
-	harm: null,
-	premises: [],
-	symptoms: null,
 	costs: network => [
 		costOf('the gap between the sites', 'size', weigh(cephStretchSites(network)).differenceRatio),
 	],
 	judge({network}) {
 		const sites = cephStretchSites(network);
 		if (sites.length === 0) {
-			return notApplicable(TEXT.notStretched);
+			return NOT_STRETCHED;
 		}
 		const {isSized, differenceRatio} = weigh(sites);
 		const figures = isSized ? TEXT.sizes(sites) : TEXT.counts(sites);
 		if (differenceRatio <= ROUNDING_RATIO) {
 			return isSized
-				? passed('static', figures)
-				: withOutcomeTitle(TEXT.sameCount, passed('static', figures));
+				? passed(figures)
+				: withOutcomeTitle(
+						'Both sites of the stretch cluster have the same number of OSDs',
+						passed(figures),
+					);
 		}
 		const isAlwaysRefused = differenceRatio > DIFFERENCE_RATIO_MAX;
 		const reason = `${figures} ${isAlwaysRefused ? TEXT.refused : TEXT.refusedByReef}`;
-		return {...failed('static', {reason, remedy: TEXT.remedy}), gate: isSized && isAlwaysRefused};
+		return failed({
+			reason,
+			remedy: 'Give both sites the same disk space, and write it as `resources.disk` of each node.',
+			gate: isSized && isAlwaysRefused,
+		});
 	},
 };
 

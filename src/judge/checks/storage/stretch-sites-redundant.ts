@@ -1,18 +1,14 @@
 import {counted, joined} from '../../../core/text.ts';
 import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import {failsFor, about} from '../_costs.ts';
+import {NOT_STRETCHED} from '../_nothing-to-check.ts';
 
 const TEXT = {
-	notStretched: 'The design has no Ceph in stretch mode.',
-	enough: 'Each site has at least two monitors and two nodes with OSDs.',
 	lacking: (what: readonly string[]) =>
 		`Ceph has ${joined(what)}, and stretch mode needs two at each site.`,
-	monitors: 'OSDs use only the monitors of their own site.',
-	hosts: 'Each site has to hold two of the four copies.',
-	remedy: 'Give each site two nodes with OSDs and two monitors, and keep four copies.',
 };
 
 /** The monitors, and the hosts with OSDs, that each site needs. */
@@ -28,9 +24,6 @@ export const stretchSitesRedundant: Check = {
 	source:
 		'Ceph documentation, Stretch Clusters, Limitations of Stretch Mode: two monitors and two copies in each data center.',
 	gate: false,
-	questions: [],
-	harm: null,
-	premises: [],
 	symptoms: {
 		rank: 1,
 		include: ({cause, failures}) =>
@@ -48,7 +41,7 @@ export const stretchSitesRedundant: Check = {
 	judge({network}) {
 		const layout = copyLayout(network);
 		if (layout?.isStretched !== true) {
-			return notApplicable(TEXT.notStretched);
+			return NOT_STRETCHED;
 		}
 		const lacking = (part: 'monitors' | 'hosts', noun: string) =>
 			layout.places
@@ -57,12 +50,18 @@ export const stretchSitesRedundant: Check = {
 		const [monitors, hosts] = [lacking('monitors', 'monitor'), lacking('hosts', 'OSD node')];
 		const values = {sitesLackingMonitors: monitors.length, sitesLackingHosts: hosts.length};
 		if (monitors.length + hosts.length === 0) {
-			return passed('static', TEXT.enough, values);
+			return passed('Each site has at least two monitors and two nodes with OSDs.', values);
 		}
 		const reason =
 			hosts.length > 0
-				? `${TEXT.lacking(hosts)} ${TEXT.hosts}`
-				: `${TEXT.lacking(monitors)} ${TEXT.monitors}`;
-		return failed('static', {reason, remedy: TEXT.remedy}, values);
+				? `${TEXT.lacking(hosts)} Each site has to hold two of the four copies.`
+				: `${TEXT.lacking(monitors)} OSDs use only the monitors of their own site.`;
+		return failed(
+			{
+				reason,
+				remedy: 'Give each site two nodes with OSDs and two monitors, and keep four copies.',
+			},
+			values,
+		);
 	},
 };

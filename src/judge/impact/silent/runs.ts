@@ -8,6 +8,7 @@ import {type ObservedFault, observationsOf} from '../../../outcome/history/singl
 import {type Tested, withRuns} from '../row.ts';
 import {signatureOfDomain, signatureOfEffects} from '../../../outcome/catalogue/single-failures.ts';
 import {byAnalogy} from '../table.ts';
+import {hasId} from '../../../core/named-items.ts';
 
 export type SilentTest = Tested & {readonly isOneWay?: boolean};
 
@@ -64,7 +65,7 @@ export function testSilently(
 				effect => effect.kind === 'cut' && effect.direction !== 'both',
 			);
 			const untested = interchangeableDomains(network)
-				.filter(group => group.some(domain => domain.id === id))
+				.filter(group => hasId(group, id))
 				.flat()
 				.flatMap(domain => (silentRuns.has(domain.id) ? [] : (findForecast(domain.id) ?? [])));
 			return [tested, ...untested.map(other => byAnalogy(network, other, tested))].map(own => ({

@@ -5,11 +5,10 @@ import {decideLatencyAnswer} from './latency.ts';
 import {decideQuorumAnswer} from './quorum.ts';
 import type {Answers} from './schema.ts';
 import {addAnswerTexts} from './statements/index.ts';
+import {findCheckWith} from '../findings/read.ts';
 
 export function decideAnswers(judged: AnswerInput, {trips, guestsWithoutHa}: AnswerFacts): Answers {
-	const hasCluster = !judged.checks.some(
-		({id, status}) => id === 'split-brain-never' && status === 'not-applicable',
-	);
+	const hasCluster = !findCheckWith(judged, 'split-brain-never', 'not-applicable');
 	const {users} = judged;
 	return addAnswerTexts(judged, {
 		...(hasCluster && {

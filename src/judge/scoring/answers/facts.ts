@@ -25,17 +25,19 @@ import {roundedMs} from '../../checks/_words.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {fallbackLinks, linkUse} from '../../checks/latency/_fallback.ts';
 import {
-	hasHa,
 	describeLoadCause,
+	hasHa,
+	listUndeclaredLoads,
 	slowestUnderLoad,
+	slowestWithoutFailure,
 	unlessHostWasBusy,
 } from '../../checks/latency/_loaded.ts';
 import {
 	findUsualReply,
 	highEndMs,
-	largest,
-	isOwnPing,
 	isFullyPinged,
+	isOwnPing,
+	nullIfUnbounded,
 } from '../../checks/latency/_ranges.ts';
 import type {Latency} from '../latency.schema.ts';
 import {isStandIn} from '../unconfirmed.ts';
@@ -53,6 +55,8 @@ import {
 	isOnLinks,
 } from '../../checks/latency/_round-trips.ts';
 import {CLOSE_SHARE} from './statements/slower-figures.ts';
+import {corosyncLinks} from '../../checks/_network.ts';
+import {maxBy} from 'es-toolkit/array';
 
 export function collectAnswerFacts(input: CheckInput, latency: Latency | undefined): AnswerFacts {
 	return {
@@ -82,7 +86,7 @@ function roundTripsOf(
 		afterFailure,
 		loaded,
 		...namedLoads,
-		links: (network.cluster?.rings ?? []).map(ring => ({
+		links: corosyncLinks(network).map(ring => ({
 			link: ring.linkNumber,
 			over: ring.over,
 			use: linkUse(network, ring),
@@ -107,7 +111,7 @@ export function combineSlowestRange(ranges: readonly (DelayRange | Range)[]): Ra
 	return {
 		lowMs: roundedMs(maxOf(ranges.map(({lowMs}) => lowMs))),
 		typicalMs: roundedMs(maxOf(ranges.map(({typicalMs}) => typicalMs))),
-		highMs: highMs === Infinity ? null : roundedMs(highMs),
+		highMs: nullIfUnbounded(highMs),
 	};
 }
 
@@ -137,7 +141,7 @@ function afterFailureOf(
 		...findUsualReply([...ringBudgets(network), ...detours]),
 	};
 	const isSlower = highEndMs(range) > highEndMs(idle) || range.typicalMs > idle.typicalMs;
-	const worst = largest(
+	const worst = maxBy(
 		detours,
 		detour => Math.min(highEndMs(detour), Number.MAX_VALUE) + detour.typicalMs,
 	);
@@ -241,7 +245,7 @@ function withUndeclaredAfterFailures(
 	if (range === null || mayMissTarget(range) || !hasUndeclaredLoads(network)) {
 		return known;
 	}
-	const loads = listTrafficLoads(network).filter(load => !judgedLoadsOf(network).includes(load));
+	const loads = listUndeclaredLoads(network);
 	const trip = worstInUse(network, {loads});
 	const undeclared = trip && withDeepest(network, trip);
 	const isSlower =
@@ -282,9 +286,7 @@ const withDeepest = (network: Network, typical: LoadedRoundTrip): LoadedTrips =>
 /** Storage on corosync's link keeps the answer from a yes, however fast that link is. */
 function findStorageTrips(network: Network): LoadedTrips | null {
 	const loads = judgedLoadsOf(network).filter(({kind}) => kind === 'disks' || kind === 'rebuild');
-	const trip = slowest(
-		linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})),
-	);
+	const trip = slowestWithoutFailure(network, loads);
 	return trip && withDeepest(network, trip);
 }
 
@@ -298,9 +300,7 @@ function findRoleOfFailure(
 	}
 	const traffic = trafficOf(network, trip);
 	const loads = listTrafficLoads(network).filter(load => trafficOf(network, {load}) === traffic);
-	const healthy = slowest(
-		linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})),
-	);
+	const healthy = slowestWithoutFailure(network, loads);
 	const isClearlyLess = healthy !== null && healthy.rttMs < CLOSE_SHARE * trip.rttMs;
 	return {isAfterFailure: healthy === null, ...(isClearlyLess && {peaksAfterFailure: true})};
 }
@@ -370,7 +370,7 @@ function loadedRange(
 	return {
 		lowMs: Math.min(typicalMs, roundedMs(idle.lowMs + leastMs)),
 		typicalMs,
-		highMs: highMs === Infinity ? null : roundedMs(highMs),
+		highMs: nullIfUnbounded(highMs),
 		...(idle.usualMs !== undefined && {
 			usualMs: roundedMs(
 				((trip.failure && afterFailure.usualMs) ?? idle.usualMs) + queuedMs(typical),

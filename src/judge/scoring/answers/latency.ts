@@ -4,7 +4,7 @@
  */
 import {type CheckId, hasCheck} from '../../../model/network/check-ids.ts';
 import {isFatal} from '../findings/draft.ts';
-import {type Finding, UNTESTED} from '../findings/read.ts';
+import {findCheckWith, type Finding, UNTESTED} from '../findings/read.ts';
 import type {CheckResult, Result} from '../result.types.ts';
 import type {AnswerInput, AnswerRoundTrips, Unworded} from './answers.types.ts';
 import type {LatencyAnswer, Range} from './schema.ts';
@@ -20,6 +20,8 @@ import {readCheckFigures} from '../../checks/_figures.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
 import {isAllowedByOwner} from '../../../model/network/rtt-gate.ts';
 import {allRttLimitsIn, rttLimitsIn} from '../../../model/network/stored-requirements.ts';
+import {minBy} from 'es-toolkit/array';
+import {findById, hasId} from '../../../core/named-items.ts';
 
 /**
  * The situation that keeps the answer from a yes: round trips when idle, under load, after a failure, on the fallback link, or on the fallback link
@@ -83,7 +85,7 @@ function withoutPass(
 }
 
 export const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
-	limits.toSorted((a, b) => a.value - b.value)[0];
+	minBy(limits, ({value}) => value);
 
 /** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
 const sharesWithStorage = ({checks}: Pick<AnswerInput, 'checks'>): boolean =>
@@ -171,7 +173,7 @@ export function chooseLatencySubject(judged: AnswerInput, trips: AnswerRoundTrip
 	if (worst !== undefined && (worst.finding.state === 'blocks' || !mayMiss(trips.idle))) {
 		return worst;
 	}
-	const isUntested = behind.some(({id}) => id === UNTESTED);
+	const isUntested = hasId(behind, UNTESTED);
 	const situation = isUntested && !mayMiss(trips.idle) ? 'idle' : situationOfFigures(judged, trips);
 	return (
 		subjects.find(subject => subject.situation === situation) ?? {situation, finding: undefined}
@@ -203,16 +205,14 @@ const hasSlowFallback = ({links}: AnswerRoundTrips): boolean =>
 /** Whether the answer is a yes, or its only exception is a spare link that meets the limit but not the 2 ms. A slow spare link is better than none. */
 export function isFastButForSpare(judged: Pick<Result, 'answers' | 'checks'>): boolean {
 	const {mark, idle = null, loaded = null, afterFailure = null} = judged.answers.latency ?? {};
-	const isSpareTooSlow = judged.checks.some(
-		({id, status}) => id === 'spare-links' && status === 'fail',
-	);
+	const isSpareTooSlow = findCheckWith(judged, 'spare-links', 'fail') !== undefined;
 	const hasOtherException = [idle, loaded, afterFailure].some(mayMiss) || sharesWithStorage(judged);
 	return mark === 'pass' || (mark === 'accepted' && !isSpareTooSlow && !hasOtherException);
 }
 
 function situationOfFinding(judged: AnswerInput, {checks}: Finding): LatencySituation {
 	const [id, situation = 'other'] = SITUATIONS.find(([check]) => checks.includes(check)) ?? [];
-	const check = judged.checks.find(result => result.id === id);
+	const check = findById(judged.checks, id);
 	const isOfFallback =
 		situation === 'load' && check?.status === 'fail' && missesOnlyOnFallback(judged, check);
 	return isOfFallback && !hasCheck(checks, 'ring-and-storage') ? 'loaded-fallback' : situation;

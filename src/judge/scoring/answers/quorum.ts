@@ -16,6 +16,7 @@ import {
 } from './state-and-mark.ts';
 import {losesQuorum, splitsQuorum} from '../../../outcome/quorum.ts';
 import {silentlyTakesQuorum} from '../../../outcome/weights.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 type SplitBrain = QuorumAnswer['splitBrain'];
 
@@ -35,7 +36,7 @@ export function decideQuorumAnswer(judged: AnswerInput): Unworded<QuorumAnswer> 
 			decideStateAndMark(state, behind),
 			judged.silentFailures.some(silentlyTakesQuorum),
 		),
-		exceptions: lost.map(({id}) => id),
+		exceptions: toIds(lost),
 		// No run has partitioned a cluster that never formed.
 		splitBrain: splitBrain === 'ruled-out' && isUnformed(judged) ? 'not-tested' : splitBrain,
 	};

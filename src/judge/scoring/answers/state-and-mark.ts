@@ -5,6 +5,7 @@
 import {isFatal} from '../findings/draft.ts';
 import {isGap} from '../findings/of-gaps.ts';
 import {
+	findCheckWith,
 	type Finding,
 	findingsByFailure,
 	isOfCheck,
@@ -15,6 +16,7 @@ import {FINDING_STATES} from '../findings/schema.ts';
 import type {Result} from '../result.types.ts';
 import type {StoredAnswer} from './schema.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 type Question = Finding['questions'][number];
 
@@ -26,8 +28,8 @@ type UnwordedAnswer = Omit<StoredAnswer, 'text'>;
 export const findingsOn = (judged: WithFindings, question: Question): readonly Finding[] =>
 	judged.findings.filter(({questions}) => questions.includes(question));
 
-export const isUnformed = ({checks}: Pick<WithFindings, 'checks'>): boolean =>
-	checks.some(({id, status}) => id === 'cluster-forms' && status === 'fail');
+export const isUnformed = (judged: Pick<WithFindings, 'checks'>): boolean =>
+	findCheckWith(judged, 'cluster-forms', 'fail') !== undefined;
 
 /** Whether nothing shows on which side of 2 ms the round trips lie. */
 export const isLatencyUnknown = ({
@@ -55,7 +57,7 @@ export const hasUnknownAnswer = ({
  *   there is none                                    yes       ✓
  */
 export function decideStateAndMark(state: AnswerState, behind: readonly Finding[]): UnwordedAnswer {
-	const findings = behind.map(({id}) => id);
+	const findings = toIds(behind);
 	if (behind.some(isFatal)) {
 		return {state: 'no', mark: 'fail', findings};
 	}

@@ -5,11 +5,10 @@ import {mayMissTarget, missesTarget} from '../../../model/network/two-ms.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {storageLimits} from '../../checks/_storage-limit.ts';
 import {
+	describeHowToMeasure,
 	highEndMs,
 	isFullyPinged,
 	isStated,
-	largest,
-	describeHowToMeasure,
 } from '../../checks/latency/_ranges.ts';
 import type {WithFindings} from '../findings/read.ts';
 import type {Unworded} from './answers.types.ts';
@@ -19,6 +18,7 @@ import type {StorageLatency} from './schema.ts';
 import {type AnswerState, decideStateAndMark} from './state-and-mark.ts';
 import {type PairBudget, storageBudgets} from '../../checks/latency/_round-trips.ts';
 import {combineSlowestRange} from './facts.ts';
+import {maxBy} from 'es-toolkit/array';
 
 export function decideStorageLatencyAnswer(network: Network, judged: WithFindings): StorageLatency {
 	const answer = decideState(network, judged);
@@ -27,7 +27,7 @@ export function decideStorageLatencyAnswer(network: Network, judged: WithFinding
 
 function decideState(network: Network, {findings}: WithFindings): Unworded<StorageLatency> {
 	const budgets = storageBudgets(network);
-	const slowest = largest(budgets.filter(missesTarget), highEndMs) ?? largest(budgets, highEndMs);
+	const slowest = maxBy(budgets.filter(missesTarget), highEndMs) ?? maxBy(budgets, highEndMs);
 	const [limit] = storageLimits(network);
 	if (slowest === undefined || limit === undefined) {
 		const isCutOff = findings.some(({checks}) => hasCheck(checks, 'storage-reachable'));

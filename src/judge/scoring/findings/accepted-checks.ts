@@ -2,6 +2,7 @@
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 import type {FindingId} from './schema.ts';
+import {findById} from '../../../core/named-items.ts';
 
 const PREFIX = 'check:';
 
@@ -26,7 +27,7 @@ export function withAcceptedChecks(
 	accepted: Readonly<Record<string, string>>,
 ): readonly FindingDraft[] {
 	const judged = drafts.map((draft): FindingDraft => {
-		const check = results.find(({id}) => id === draft.id);
+		const check = findById(results, draft.id);
 		if (!isAcceptableCheck(draft, check)) {
 			return draft;
 		}

@@ -15,6 +15,9 @@ export const DRAFT_DEFAULTS = {
 	riskPoints: 0,
 } as const satisfies Partial<FindingDraft>;
 
+/** The same for a finding that asks for a missing answer. */
+export const QUESTION_DEFAULTS = {...DRAFT_DEFAULTS, unanswered: true} as const;
+
 /**
  * Merges two findings that have the same cause. The first keeps its words and its state, and gains the checks, failures, questions and points of the
  * other.

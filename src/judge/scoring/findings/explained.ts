@@ -13,6 +13,7 @@ import {type FindingDraft, compareFindingSeverity, isFatal, mergeFindings} from 
 import {findingOfCheck} from './of-one-check.ts';
 import {isOfCheck, titleAsClause} from './read.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
+import {findById, toIds} from '../../../core/named-items.ts';
 
 const isKnownFlaw = ({state, unanswered}: FindingDraft): boolean =>
 	unanswered !== true && (state === 'blocks' || state === 'to-decide');
@@ -50,7 +51,7 @@ function withCause(
 	symptoms: readonly FindingDraft[],
 ): readonly FindingDraft[] {
 	const [worst] = symptoms.toSorted(compareFindingSeverity);
-	const checkDraft = drafts.find(({id}) => id === check.id);
+	const checkDraft = findById(drafts, check.id);
 	const isAvailable =
 		checkDraft !== undefined || symptoms.some(({checks}) => checks.includes(check.id));
 	if (worst === undefined || !isAvailable) {
@@ -63,7 +64,7 @@ function withCause(
 	};
 	const joined: FindingDraft = {
 		...symptoms.reduce(mergeFindings, cause),
-		explains: symptoms.map(({id}) => id),
+		explains: toIds(symptoms),
 		...(isFatal(cause)
 			? {text: `${cause.text} ${resultText(worst)}`}
 			: {
@@ -103,7 +104,7 @@ function withWeakSpot(
 	if (target === undefined) {
 		return drafts;
 	}
-	const checkDraft = drafts.find(({id}) => id === check.id);
+	const checkDraft = findById(drafts, check.id);
 	const joined: FindingDraft = {
 		...(checkDraft === undefined ? target : mergeFindings(target, checkDraft)),
 		checks: uniq([...target.checks, check.id]),

@@ -13,7 +13,7 @@ import {countGuestsWith} from '../../../outcome/fates.ts';
 import {countLostGuests, takesGuests} from '../../../outcome/rows.ts';
 
 function classifyCheck(check: CheckResult): Harm | undefined {
-	const harm = findCheck(check.id)?.harm ?? undefined;
+	const harm = findCheck(check.id)?.harm;
 	if (check.status !== 'fail') {
 		return check.status === 'unknown' && harm === 'hidden-dependency' ? harm : undefined;
 	}

@@ -5,7 +5,7 @@ import {expectationDrafts} from '../expectations.ts';
 import type {Result} from '../result.types.ts';
 import {withGuessedFailures} from '../unconfirmed.ts';
 import {withAcceptedChecks} from './accepted-checks.ts';
-import {type FindingDraft, compareFindingSeverity, DRAFT_DEFAULTS} from './draft.ts';
+import {compareFindingSeverity, type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {withCausesFirst} from './explained.ts';
 import {withHarm} from './harm.ts';
 import {deadLabDrafts, whatDidNotComeUp} from './not-up.ts';
@@ -87,10 +87,9 @@ export function listFindings(
 }
 
 const NOTHING_SHOWN: FindingDraft = {
-	...DRAFT_DEFAULTS,
+	...QUESTION_DEFAULTS,
 	id: 'nothing-shown',
 	state: 'blocks',
-	unanswered: true,
 	title: 'Nothing was shown',
 	text: 'No mandatory check applies to this design.',
 	remedy: 'Describe the cluster under `stack`, and its guests under `services`.',

@@ -5,7 +5,7 @@ import {partsNotUp} from '../../../engines/interface/parts-not-up.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 
 export type NotUp = Pick<FindingDraft, 'id' | 'title' | 'text' | 'remedy'>;
 
@@ -48,10 +48,9 @@ export function deadLabDrafts({network, runs}: CheckInput): readonly FindingDraf
 	const what = parts.length === 0 ? 'the cluster' : listed(parts);
 	return [
 		{
-			...DRAFT_DEFAULTS,
+			...QUESTION_DEFAULTS,
 			id: 'not-up',
 			state: 'blocks',
-			unanswered: true,
 			evidence: 'measured',
 			title: 'The live lab ran no fault',
 			text: `The two engines disagree: ${what} came up in the simulator, but not in the live lab. So the lab ran no fault.`,

@@ -9,11 +9,11 @@ import type {Check} from '../../checks/check.types.ts';
 import type {CheckResult} from '../result.types.ts';
 import {checkPoints} from '../risk.ts';
 import {
-	type FindingDraft,
 	compareFindingSeverity,
+	type FindingDraft,
 	isFatal,
 	mergeFindings,
-	DRAFT_DEFAULTS,
+	QUESTION_DEFAULTS,
 } from './draft.ts';
 import type {NotUp} from './not-up.ts';
 import {REQUIRED_FAILURES_CHECK} from './of-failures.ts';
@@ -22,6 +22,7 @@ import {awaitsRun, isNoted, UNTESTED} from './read.ts';
 import {markAsUntried} from './untried.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
+import {findById, toIds} from '../../../core/named-items.ts';
 
 type Rule = Partial<Pick<Check, 'id' | 'finds' | 'followsFrom' | 'explains' | 'readsTable'>>;
 
@@ -109,7 +110,7 @@ function softenByTableCheck(
 	drafts: readonly FindingDraft[],
 	results: readonly CheckResult[],
 ): readonly FindingDraft[] {
-	const check = results.find(({id}) => id === REQUIRED_FAILURES_CHECK);
+	const check = findById(results, REQUIRED_FAILURES_CHECK);
 	const fatal = drafts.filter(
 		draft => isFatal(draft) && draft.checks.includes(REQUIRED_FAILURES_CHECK),
 	);
@@ -254,16 +255,15 @@ function draftUntested(
 		awaitsRun(check) ? askForRun({file}) : (check.remedy ?? []),
 	);
 	return {
-		...DRAFT_DEFAULTS,
+		...QUESTION_DEFAULTS,
 		id: UNTESTED,
 		state: others.some(isFatal) ? 'note' : state,
-		unanswered: true,
 		title: checks.every(awaitsRun) ? 'The failures are not tested yet' : open,
 		remedy: uniq(remedies).join(' '),
 		text: has('blocks')
 			? `The result ${hasOthers ? 'also ' : ''}has ${open}.`
 			: `No ${has('to-decide') ? 'fatal ' : ''}flaw found so far. \`${formatCommand('prove', {file})}\` tests the failures.`,
-		checks: checks.map(({id}) => id),
+		checks: toIds(checks),
 		riskPoints: sum(checks.map(checkPoints)),
 	};
 }

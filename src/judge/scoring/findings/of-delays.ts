@@ -8,7 +8,7 @@ import {placeSuggestedBy} from '../../../model/network/places/read-place.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {LOSS_RATIO_MAX} from '../../checks/_loss.ts';
 import {percent} from '../../checks/_words.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {ringBudgets} from '../../checks/latency/_round-trips.ts';
 
 export const delayDrafts = (network: Network): readonly FindingDraft[] => [
@@ -34,10 +34,9 @@ function setAsideDrafts({delays: {pingsSetAside}}: Network): readonly FindingDra
 	];
 	return [
 		{
-			...DRAFT_DEFAULTS,
+			...QUESTION_DEFAULTS,
 			id: 'ping-set-aside',
 			state: isLossy(ping) ? 'blocks' : 'to-decide',
-			unanswered: true,
 			title: 'A ping is set aside',
 			text: sentences.flat().join(' '),
 			remedy: ping.remedy,
@@ -54,10 +53,9 @@ function placeDrafts(network: Network): readonly FindingDraft[] {
 		const decides = ringBudgets(network).some(({highMs}) => highMs === null);
 		return [
 			{
-				...DRAFT_DEFAULTS,
+				...QUESTION_DEFAULTS,
 				id: `doubtful-place:${id}`,
 				state: decides ? 'blocks' : 'to-decide',
-				unanswered: true,
 				title: `Where is the site ${id}?`,
 				text: `${placeQuestion.text} Until that is clear, the site ${id} has no place.`,
 				remedy: placeQuestion.remedy,
@@ -93,10 +91,9 @@ function namedSiteDrafts(network: Network): readonly FindingDraft[] {
 	const {site, location} = guessed;
 	return [
 		{
-			...DRAFT_DEFAULTS,
+			...QUESTION_DEFAULTS,
 			id: `doubtful-place:${site.id}`,
 			state: 'blocks',
-			unanswered: true,
 			title: `Where is the site ${site.id}?`,
 			text: `Is the site ${site.id} in ${location.name}? Then its nodes may be too far from the others.`,
 			remedy: 'Give each site a `place`, or the cables between them a `length`.',

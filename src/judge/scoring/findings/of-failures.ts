@@ -18,6 +18,8 @@ import {isSinglePoint, losesService, usersOutageOf} from '../../../outcome/rows.
 import {listFates} from '../../../outcome/fates.ts';
 import {needsRepair} from '../../../outcome/severity.ts';
 import {idsOf} from '../../../outcome/disruptions.ts';
+import {toIds} from '../../../core/named-items.ts';
+import {RUN_AGAIN} from '../../checks/_words.ts';
 
 /** The id of the gate that reports the violations in the impact table. */
 export const REQUIRED_FAILURES_CHECK = 'required-failures-survived' satisfies CheckId;
@@ -56,7 +58,7 @@ export function failureDrafts({network}: CheckInput, all: readonly Row[]): reado
 				...(group[0].riskState.state === 'blocks' ? [REQUIRED_FAILURES_CHECK] : []),
 				...(network.cluster !== null && rows.some(countsAsSinglePoint) ? [SINGLE_POINTS] : []),
 			],
-			failures: rows.map(({id}) => id),
+			failures: toIds(rows),
 			...(rows[0].cause !== undefined && {cause}),
 			questions: questionsOf(network, rows),
 			evidence: rows[0].evidence,
@@ -103,7 +105,7 @@ function describeAcceptance(
 		return {state, remedy: null};
 	}
 	if (status === 'unclear') {
-		return {state, unanswered: true, remedy: 'Run these scenarios again, with other seeds.'};
+		return {state, unanswered: true, remedy: RUN_AGAIN};
 	}
 	const acceptance =
 		riskState.state === 'to-decide' && riskState.isGuess

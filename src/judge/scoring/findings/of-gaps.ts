@@ -4,7 +4,7 @@ import {lacksLinkInUse} from '../../../model/network/delays/open-path.ts';
 import {ADD_THE_LINK} from '../../checks/_words.ts';
 import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 import {feedsOf} from '../../../model/network/queries/power.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {NO_GUEST_NETWORK, usersBasisOf} from '../../impact/users-summary.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {isPauseUnknown} from '../../../outcome/fates.ts';
@@ -12,10 +12,9 @@ import {isPauseUnknown} from '../../../outcome/fates.ts';
 export const isGap = ({id}: Pick<FindingDraft, 'id'>): boolean => id.startsWith('gap:');
 
 export const LINK_GAP: FindingDraft = {
-	...DRAFT_DEFAULTS,
+	...QUESTION_DEFAULTS,
 	id: 'gap:corosync-link',
 	state: 'blocks',
-	unanswered: true,
 	title: 'whether the nodes have quorum',
 	text: 'Whether the nodes have quorum is not known, because the link that corosync uses was left out.',
 	remedy: ADD_THE_LINK,
@@ -23,7 +22,7 @@ export const LINK_GAP: FindingDraft = {
 };
 
 export function gapDrafts(network: Network, rows: readonly Row[]): readonly FindingDraft[] {
-	const gap = {...DRAFT_DEFAULTS, state: 'note', unanswered: true} as const;
+	const gap = {...QUESTION_DEFAULTS, state: 'note'} as const;
 	const drafts: FindingDraft[] = lacksLinkInUse(network) ? [LINK_GAP] : [];
 	if (network.workload.services.length === 0) {
 		drafts.push({
@@ -64,10 +63,9 @@ function bmcPowerDrafts(network: Network): readonly FindingDraft[] {
 		({member, sharesPower}) => sharesPower && feedsOf(network, member).length === 0,
 	);
 	const draft: FindingDraft = {
-		...DRAFT_DEFAULTS,
+		...QUESTION_DEFAULTS,
 		id: 'gap:bmc-power',
 		state: 'note',
-		unanswered: true,
 		title: 'whether a node without power can be fenced',
 		text: 'The table has each node’s crash. A node that loses all power takes its BMC with it, so it cannot be fenced and its guests stay down.',
 		remedy:

@@ -5,14 +5,15 @@ import {slowestMs, timeMs} from '../../../model/network/times.ts';
 import {networkBeforeCluster} from '../../checks/recovery/network-before-cluster.ts';
 import {serviceAwayAfterFault} from '../../checks/recovery/service-away-after-fault.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {DRAFT_DEFAULTS, type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {readCheckFigures} from '../../checks/_figures.ts';
+import {findCheckWith} from './read.ts';
 
 export function timeDrafts(
 	network: Network,
 	results: readonly CheckResult[],
 ): readonly FindingDraft[] {
-	const passed = (id: string) => results.find(check => check.id === id && check.status === 'pass');
+	const passed = (id: string) => findCheckWith({checks: results}, id, 'pass');
 	const restart = passed(serviceAwayAfterFault.id);
 	return [
 		...(restart === undefined ? [] : guestBootDrafts(network, restart)),
@@ -34,10 +35,9 @@ function guestBootDrafts(network: Network, restart: CheckResult): readonly Findi
 	}
 	return [
 		{
-			...DRAFT_DEFAULTS,
+			...QUESTION_DEFAULTS,
 			id: 'time:guest-boot',
 			state: 'note',
-			unanswered: true,
 			title: 'how long guests boot',
 			text:
 				`Guests are started in time, but they are back in service within ${formatDurationMs(limitMs)} ` +
@@ -59,10 +59,9 @@ function edgePortDrafts(network: Network): readonly FindingDraft[] {
 	}
 	return [
 		{
-			...DRAFT_DEFAULTS,
+			...QUESTION_DEFAULTS,
 			id: 'time:edge-port',
 			state: 'to-decide',
-			unanswered: true,
 			title: 'whether the nodes are on edge ports',
 			text: `Unless the nodes are on edge ports, RSTP may block them for ${formatDurationMs(slowMs)}, and corosync starts without a network.`,
 			remedy: 'Make the nodes’ switch ports edge ports (PortFast), and write `times.edgePort: 0s`.',

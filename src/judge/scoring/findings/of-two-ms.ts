@@ -16,7 +16,7 @@ import {findUsualReply} from '../../checks/latency/_ranges.ts';
 import {adviceForTwoMs, ifNotBelowTwoMs} from '../../checks/latency/_speed-advice.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {DRAFT_DEFAULTS, type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {otherPairsClause, pairRange} from '../slowest-pair.ts';
 import {askWithWayOut} from '../../checks/_request.ts';
 import {ringBudgets, designedRttMsMax} from '../../checks/latency/_round-trips.ts';
@@ -95,10 +95,9 @@ export const bestCaseDrafts = (latency: Latency | undefined): readonly FindingDr
 ];
 
 const SITE_GAP: FindingDraft = {
-	...DRAFT_DEFAULTS,
+	...QUESTION_DEFAULTS,
 	id: 'gap:site',
 	state: 'note',
-	unanswered: true,
 	title: 'whether the rented servers share a data centre',
 	text: 'The design does not say where its rented servers are. Round trips are longer if they do not share a data centre.',
 	remedy: 'Give each rented server a `site`: the same one if they share a data centre.',
@@ -143,10 +142,9 @@ function missDraft(network: Network, latency: Latency): FindingDraft {
 }
 
 const openDraft = ({deciding, settling}: Latency): FindingDraft => ({
-	...DRAFT_DEFAULTS,
+	...QUESTION_DEFAULTS,
 	id: 'gap:latency',
 	state: 'note',
-	unanswered: true,
 	title: `whether round trips stay below ${TARGET}`,
 	text: `Round trips may exceed ${TARGET}. ${deciding}`,
 	remedy: settling,

@@ -6,9 +6,10 @@ import type {Network, Requirement} from '../../../model/network/network.types.ts
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/combinations.ts';
+import {findById} from '../../../core/named-items.ts';
 
 /** Why a limit was not used, and what to do instead of removing it. */
 type Obstacle = {readonly why: string; readonly instead: string};
@@ -56,10 +57,9 @@ export function unjudgedLimitDrafts(
 		const [{limit, why, instead}] = group;
 		const names = group.map(entry => `\`${asWritten(entry.limit)}\``);
 		return {
-			...DRAFT_DEFAULTS,
+			...QUESTION_DEFAULTS,
 			id: `unjudged:${isRttGate(limit) ? 'max-rtt' : limit.metric}`,
 			state: 'blocks',
-			unanswered: true,
 			title: 'A limit of yours was not judged',
 			text: `No check could use ${joined(names)}: ${why}.`,
 			remedy: `${instead}, or remove ${oneOrMany(names.length, 'the limit', 'the limits')}.`,
@@ -77,7 +77,7 @@ function findObstacle(
 	}
 	const judge =
 		isRttGate(limit) && network.cluster === null ? GATE_WITHOUT_COROSYNC : JUDGES[limit.metric];
-	const check = results.find(({id}) => id === judge.check);
+	const check = findById(results, judge.check);
 	return check?.status === 'not-applicable' && readOutcomeFlags(check).isUntested !== true
 		? judge
 		: null;

@@ -9,6 +9,7 @@ import {joined} from '../../../core/text.ts';
 
 export type {Finding} from './schema.ts';
 import {shownRemedy} from './untried.ts';
+import {findById} from '../../../core/named-items.ts';
 
 export type WithFindings = Pick<Result, 'findings' | 'checks' | 'consequences'> &
 	Partial<Pick<Result, 'verdict'>>;
@@ -38,7 +39,7 @@ export function findingsByFailure(result: WithFindings): ReadonlyMap<string, Fin
 }
 
 export const rowsOfFinding = ({failures}: Finding, {consequences}: WithFindings) =>
-	failures.flatMap(failure => consequences.find(row => row.id === failure) ?? []);
+	failures.flatMap(failure => findById(consequences, failure) ?? []);
 
 /** Whether the verdict is open only because the design has not been run. */
 export function foundNoFlaw(result: WithFindings): boolean {
@@ -70,7 +71,7 @@ export const isOfCheck = ({id, checks}: Pick<Finding, 'id' | 'checks'>): boolean
 /** What a finding says without its symptoms and its similar cases: the reason of its check, or the cost of its worst failure. */
 export function mainText(finding: Finding, {checks, consequences}: WithFindings): string {
 	if (isOfCheck(finding)) {
-		return checks.find(({id}) => id === finding.id)?.reason ?? finding.text;
+		return findById(checks, finding.id)?.reason ?? finding.text;
 	}
 	const worst = consequences.filter(({id}) => id === finding.failures[0]);
 	return groupRowsIntoFindings(worst, consequences)[0]?.text ?? finding.text;
@@ -78,7 +79,7 @@ export function mainText(finding: Finding, {checks, consequences}: WithFindings)
 
 /** What a finding says on the first screen. Unlike a check's title, it names its subject. */
 export const gistOf = (finding: Finding, judged: WithFindings): string =>
-	judged.checks.find(({id}) => id === finding.id)?.gist ?? mainText(finding, judged);
+	findById(judged.checks, finding.id)?.gist ?? mainText(finding, judged);
 
 /** A check's title as a part of a sentence. Names and abbreviations keep their capital. */
 export const titleAsClause = ({title}: Pick<Finding, 'title'>): string =>
@@ -104,3 +105,19 @@ export const formatRemedyWithDrawback = (
 	finding: Pick<Finding, 'remedy' | 'drawback'>,
 ): string | null =>
 	finding.remedy === null ? null : withDrawback(shownRemedy(finding.remedy), finding);
+
+export const isBlocker = ({state}: Pick<Finding, 'state'>): boolean => state === 'blocks';
+
+export const listBlockers = (result: Pick<Result, 'findings'>): readonly Finding[] =>
+	listOpenFindings(result).filter(isBlocker);
+
+export const listRisksToDecide = (result: Pick<Result, 'findings'>): readonly Finding[] =>
+	listOpenFindings(result).filter(({state}) => state === 'to-decide');
+
+/** Returns the result of a check, provided that it has this status. */
+export const findCheckWith = (
+	{checks}: Pick<Result, 'checks'>,
+	wanted: string,
+	wantedStatus: CheckResult['status'],
+): CheckResult | undefined =>
+	checks.find(({id, status}) => id === wanted && status === wantedStatus);

@@ -7,7 +7,7 @@ import {ifTooSlow} from '../../checks/latency/_speed-advice.ts';
 import type {Latency} from '../latency.schema.ts';
 import {latencyOf} from '../latency.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, compareFindingSeverity, DRAFT_DEFAULTS} from './draft.ts';
+import {compareFindingSeverity, type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {delayDrafts} from './of-delays.ts';
 import {withTwoMs} from './of-two-ms.ts';
 import {findingOfCheck} from './of-one-check.ts';
@@ -56,10 +56,9 @@ export function withShortPingsUnproven(
 }
 
 const questionAbout = ({state, text}: FindingDraft): FindingDraft => ({
-	...DRAFT_DEFAULTS,
+	...QUESTION_DEFAULTS,
 	id: 'short-ping',
 	state,
-	unanswered: true,
 	title: 'A ping is too short',
 	text: `A ping has too few replies to overrule the estimate. ${text}`,
 });

@@ -8,6 +8,7 @@ import {entryOfCheck, isAcceptableCheck} from './accepted-checks.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
 import {acceptableIds} from '../../../report/failures/remedies.ts';
+import {findById} from '../../../core/named-items.ts';
 
 type Judged = Pick<Result, 'checks' | 'consequences' | 'latency'>;
 
@@ -28,7 +29,7 @@ function findEntries(
 	network: Network,
 	{checks, consequences, latency}: Judged,
 ): NonNullable<Finding['toAccept']> {
-	const check = checks.find(({id}) => id === draft.id);
+	const check = findById(checks, draft.id);
 	if (isAcceptableCheck(draft, check)) {
 		return {accept: [entryOfCheck(draft.id)]};
 	}

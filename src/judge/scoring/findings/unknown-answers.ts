@@ -1,9 +1,10 @@
 /** What is not known is never good news: each missing answer is a risk to decide, so that the design is not plainly ready. */
 import type {Result} from '../result.types.ts';
-import {compareFindingSeverity, DRAFT_DEFAULTS, type FindingDraft} from './draft.ts';
+import {compareFindingSeverity, type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {isOpenFinding, UNTESTED} from './read.ts';
 import {OPEN_POINTS_MIN} from './open-questions.ts';
 import {isGap} from './of-gaps.ts';
+import {toIds} from '../../../core/named-items.ts';
 
 type Answered = Pick<Result, 'answers' | 'storageLatency' | 'latency'>;
 
@@ -34,16 +35,15 @@ function draftUnexplained(
 		['users', 'whether the guests stay available', answers.guests, null],
 	] as const;
 	const open = new Set<string>(
-		drafts.filter(draft => isOpenFinding(draft) || draft.id === UNTESTED).map(({id}) => id),
+		toIds(drafts.filter(draft => isOpenFinding(draft) || draft.id === UNTESTED)),
 	);
 	return questions.flatMap(([question, title, answer, remedy]) =>
 		answer?.mark !== 'unknown' || answer.findings.some(id => open.has(id))
 			? []
 			: {
-					...DRAFT_DEFAULTS,
+					...QUESTION_DEFAULTS,
 					id: `gap:${question}`,
 					state: 'to-decide',
-					unanswered: true,
 					title,
 					text: answer.text,
 					remedy,

@@ -26,7 +26,6 @@ import {withGuesses} from '../assumed.ts';
 import {latencyOf} from '../latency.ts';
 import {rampText} from '../ramp-text.ts';
 import type {CheckResult} from '../result.types.ts';
-import {discountBusyHost} from '../trust.ts';
 import {REQUIREMENTS_KEY, ROUND_TRIP_KEY} from './schema.ts';
 import {observationsOf} from '../../../outcome/history/single-fault.ts';
 import {listHarmOutsideTable} from '../../impact/summary.ts';
@@ -41,6 +40,7 @@ import {describeRunStory} from '../../../report/failures/story.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {TestHarm} from './harm.types.ts';
 import {failUnlessBusy} from './busy-host.ts';
+import {resultOfCheck} from '../check-result.ts';
 
 type RowAnswer = Pick<ClaimRow, 'found'> & {readonly status: 'pass' | 'fail' | 'unknown'};
 
@@ -138,12 +138,8 @@ const loadAnswers = ({network, run}: Input): readonly RowAnswer[] =>
 		.filter(({affects}) => affects('quorate'))
 		.map(({found}) => ({status: 'unknown', found}));
 
-function resultOf(check: Check, input: CheckInput): CheckResult {
-	const {id, titles, category, gate, source} = check;
-	const ask = (asked: CheckInput) => evaluateCheck(check, asked);
-	const outcome = discountBusyHost(category, ask(input), {input, ask});
-	return {id, title: titles.pass, category, gate, source, ...outcome};
-}
+const resultOf = (check: Check, input: CheckInput): CheckResult =>
+	resultOfCheck(check, input, asked => evaluateCheck(check, asked));
 
 const answerIfBlocking = ({gate, status, reason}: CheckResult): RowAnswer | null =>
 	gate && (status === 'fail' || status === 'unknown') ? {status, found: reason} : null;

@@ -39,6 +39,7 @@ import {isLimited, isMentioned, type WatchedRun} from './mentions.ts';
 import type {HarmKind} from './schema.ts';
 import {listed} from '../../../core/text.ts';
 import type {TestHarm} from './harm.types.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 type FindHarm = (watchedRun: WatchedRun, all: readonly Outage[]) => readonly TestHarm[];
 
@@ -98,7 +99,7 @@ function dataAtRisk({network, watched, claims}: WatchedRun, all: readonly Outage
 				status === 'fail' && mark !== null && span.fromMs <= mark.atMs && mark.atMs <= span.toMs,
 		);
 	const heldTwice = inState(all, 'held-twice');
-	const reported = heldTwice.filter(hasFailedIn).map(({name}) => name);
+	const reported = toNames(heldTwice.filter(hasFailedIn));
 	const twice = heldTwice.filter(({name}) => !reported.includes(name));
 	const failed = inState(all, 'failed');
 	return [

@@ -1,5 +1,5 @@
 /** Judges each scenario that is a test. Its runs for all targets and seeds become one result, in which every claim shows the run where it fared worst. */
-import {difference, uniq} from 'es-toolkit/array';
+import {difference, maxBy, uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import {capital, counted} from '../../../core/text.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
@@ -225,7 +225,7 @@ function pickDecidingEngine(
 	const rankOf = (engineRows: readonly RowOfRun[]): number =>
 		Math.max(...engineRows.map(({row}) => RANKS[row.status]));
 	const byEngine = [...groupBy(rows, ({run}) => isFillIn(run)).values()];
-	return byEngine.toReversed().sort((a, b) => rankOf(b) - rankOf(a))[0] ?? rows;
+	return maxBy(byEngine.toReversed(), rankOf) ?? rows;
 }
 
 /** Returns each kind of harm as it appears in the run where it was largest, the most severe kind first. */

@@ -1,6 +1,7 @@
 /** What a result says of the scenarios that were run as tests. */
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
+import {placeSchema} from '../../../engines/interface/parts.schema.ts';
 
 const OUTCOMES = ['passed', 'failed', 'could-not-tell'] as const;
 
@@ -31,7 +32,7 @@ const claimSchema = z.object({
 		.nullable()
 		.describe('Milliseconds, or a count for `membershipsMax`. null: no figure, or never true.'),
 	limit: z.number().nullable().describe('In the same unit.'),
-	place: z.object({file: z.string(), line: z.int(), column: z.int()}).nullable(),
+	place: placeSchema.nullable(),
 });
 
 const harmSchema = z.object({

@@ -77,7 +77,7 @@ test('a difference that no finding depends on gets no step', t => {
 
 test('a blade on the switches of its own chassis is no misconfiguration', t => {
 	const design = {spec: specOf(shippedText('campus-san')), network: shippedNetwork('campus-san')};
-	t.deepEqual(correctMisconfiguration.propose(design, NO_PROBLEM), []);
+	t.deepEqual(correctMisconfiguration(design, NO_PROBLEM), []);
 });
 
 const firstChange = (text: string) =>
@@ -145,7 +145,7 @@ test('a direct cable gets the MTU of its ends, unless it is a line between sites
 		Object.keys(draft.sites).forEach(site => Object.assign(draft.servers[site] ?? {}, {site}));
 	});
 	t.deepEqual(
-		correctMisconfiguration.propose({spec: specOf(apart), network: networkOf(apart)}, NO_PROBLEM),
+		correctMisconfiguration({spec: specOf(apart), network: networkOf(apart)}, NO_PROBLEM),
 		[],
 	);
 });

@@ -90,7 +90,7 @@ test('before Proxmox VE 9, replication follows the migration network, whatever t
 test('`knet_mtu` is not advised for a release that lacks it', t => {
 	const narrow = ONE_SWITCH.replace('rate: 1Gbit', 'mtu: 1400');
 	const counts = ['ve-6', 've-7'].map(
-		release => fittingMtu.propose(asWritten(narrow.replace('ve-9', release)), NO_PROBLEM).length,
+		release => fittingMtu(asWritten(narrow.replace('ve-9', release)), NO_PROBLEM).length,
 	);
 	t.deepEqual(counts, [0, 1]);
 });
@@ -98,7 +98,7 @@ test('`knet_mtu` is not advised for a release that lacks it', t => {
 test('a company’s array gets a second controller, and a home’s does not', t => {
 	const counts = (['company-ha', 'home-ha', 'home'] as const).map(purpose => {
 		const {text} = init({storage: 'san', protocol: 'nfs', controllers: 'one', purpose});
-		return secondController.propose(asWritten(text), NO_PROBLEM).length;
+		return secondController(asWritten(text), NO_PROBLEM).length;
 	});
 	t.deepEqual(counts, [1, 0, 0]);
 });

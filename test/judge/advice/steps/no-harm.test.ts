@@ -109,7 +109,7 @@ stack: {${PROXMOX}, corosync: {links: [{over: eth1}, {over: eth2}]}}`);
 test('rented servers are fenced without a switch, a cable or a PDU', t => {
 	const repairsOf = (text: string) => {
 		const design = {spec: specOf(text), network: openDesign(text).network};
-		return fencing.propose(design, {...NO_PROBLEM, cause: 'services-run-once'}).map(({id}) => id);
+		return fencing(design, {...NO_PROBLEM, cause: 'services-run-once'}).map(({id}) => id);
 	};
 	t.deepEqual(repairsOf(rentedPair(UNFENCED)), ['fencing:hoster']);
 	t.deepEqual(repairsOf(pair('0.1ms', UNFENCED)), ['fencing:own-switch']);

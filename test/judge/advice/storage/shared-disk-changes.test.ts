@@ -26,7 +26,7 @@ test('locks are proposed for a disk without protection, unless it is the fencing
 			workload: {...network.workload, sharedDisks},
 		} as Network;
 		const flaw = {cause: 'shared-disks-protected'} as ProblemToRepair;
-		return sharedDisk.propose({spec, network: changed}, flaw).map(({id}) => id);
+		return sharedDisk({spec, network: changed}, flaw).map(({id}) => id);
 	};
 	t.deepEqual(proposed('none'), ['shared-disk:locks']);
 	t.deepEqual(proposed('cluster-lvm'), []);

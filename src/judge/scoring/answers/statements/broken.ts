@@ -1,7 +1,7 @@
 /** Finds what is broken before anything fails. It leaves no sense in the answers and rows about failures. */
 import {hasCheck} from '../../../../model/network/check-ids.ts';
 import {findCheckFigures} from '../../../checks/_figures.ts';
-import {gistOf} from '../../findings/read.ts';
+import {findCheckWith, gistOf} from '../../findings/read.ts';
 import type {CheckResult} from '../../result.types.ts';
 import type {AnswerInput} from '../answers.types.ts';
 import {findUnreachedCheck} from '../guest-availability.ts';
@@ -9,9 +9,6 @@ import type {Statement} from './statement.ts';
 import {FORMS} from '../../../../report/failures/forms.ts';
 
 type Broken = Required<Pick<Statement, 'isBroken' | 'remarks'>> & Pick<Statement, 'finding'>;
-
-const findFailed = ({checks}: AnswerInput, id: CheckResult['id']): CheckResult | undefined =>
-	checks.find(check => check.id === id && check.status === 'fail');
 
 /** A finding that has merged the check as its symptom names the real cause. */
 function explain(judged: AnswerInput, check: CheckResult | undefined): Broken | undefined {
@@ -23,7 +20,7 @@ function explain(judged: AnswerInput, check: CheckResult | undefined): Broken | 
 }
 
 export const findUnformedCluster = (judged: AnswerInput): Broken | undefined =>
-	explain(judged, findFailed(judged, 'cluster-forms'));
+	explain(judged, findCheckWith(judged, 'cluster-forms', 'fail'));
 
 /** A loop takes the network before anything fails. One that only a run has shown may need a failure to start. */
 export const findFlood = ({checks}: Pick<AnswerInput, 'checks'>): CheckResult | undefined =>
@@ -34,7 +31,7 @@ export const findFlood = ({checks}: Pick<AnswerInput, 'checks'>): CheckResult | 
 
 /** Finds why guests cannot start, or cannot be reached. */
 export function findGuestsDown(judged: AnswerInput): Broken | undefined {
-	const storage = findFailed(judged, 'storage-reachable');
+	const storage = findCheckWith(judged, 'storage-reachable', 'fail');
 	const {guestsWithoutDisk = 0} = findCheckFigures(judged.checks, 'storage-reachable');
 	return explain(
 		judged,

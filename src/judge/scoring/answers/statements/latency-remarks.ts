@@ -7,13 +7,14 @@ import {isOwnersLimit} from '../../../../model/network/rtt-gate.ts';
 import {allRttLimitsIn, rttLimitsIn} from '../../../../model/network/stored-requirements.ts';
 import {missesTarget, TARGET_RTT_MS} from '../../../../model/network/two-ms.ts';
 import {findCheckFigures} from '../../../checks/_figures.ts';
-import {highEndMs, largest} from '../../../checks/latency/_ranges.ts';
+import {highEndMs} from '../../../checks/latency/_ranges.ts';
 import type {AnswerInput, Unworded} from '../answers.types.ts';
 import {type LatencySubject, strictest} from '../latency.ts';
 import type {LatencyAnswer, Range} from '../schema.ts';
 import {CLOSE_SHARE, findLeadingLoad, listSlowerFigures} from './slower-figures.ts';
 import {listBehind} from './statement.ts';
 import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {maxBy} from 'es-toolkit/array';
 
 export type LatencyCase = LatencySubject & {
 	readonly judged: AnswerInput;
@@ -28,7 +29,7 @@ export const hasShortPing = ({judged: {latency}}: LatencyCase): boolean =>
 export function listIdleRemarks(latencyCase: LatencyCase): readonly FormText[] {
 	const {judged, answer} = latencyCase;
 	const {own, highMs = null, parts = []} = judged.latency ?? {};
-	const slowest = largest(parts, ({typicalMs}) => typicalMs);
+	const slowest = maxBy(parts, ({typicalMs}) => typicalMs);
 	// Naming a stated delay or a ping would tell the owner nothing new.
 	const isEstimate = slowest?.basis === 'published' && slowest.kind !== 'short-ping';
 	const upTo = (ms: number | null): string => formatRoundTrips(ms ?? Infinity);

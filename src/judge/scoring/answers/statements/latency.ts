@@ -2,7 +2,7 @@
 import {FAR_OFF_FACTOR} from '../../../../model/network/delays/budget.ts';
 import {mayMissTarget, missesTarget, TARGET_RTT_MS} from '../../../../model/network/two-ms.ts';
 import {findCheckFigures} from '../../../checks/_figures.ts';
-import {highEndMs, largest} from '../../../checks/latency/_ranges.ts';
+import {highEndMs} from '../../../checks/latency/_ranges.ts';
 import type {Finding} from '../../findings/read.ts';
 import {pairRange} from '../../slowest-pair.ts';
 import type {AnswerInput, Unworded} from '../answers.types.ts';
@@ -21,6 +21,7 @@ import {type StatementOn} from './statement.ts';
 import {findDecidingTraffic, quoteFlaw, readFlagsOf} from './reasons.ts';
 import type {Reason} from '../../../../report/failures/form-values.ts';
 import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {maxBy} from 'es-toolkit/array';
 
 type Said = Pick<StatementOn<'latency'>, 'word' | 'cause' | 'remarks'>;
 
@@ -198,7 +199,7 @@ function findSlower(latencyCase: LatencyCase): Slower | undefined {
 		return {range: afterFailure, form: facts => FORMS.afterFailure({...facts, part}), isIdle: true};
 	}
 	if (situation === 'none') {
-		const range = largest([idle, loaded ?? idle, afterFailure ?? idle], highEndMs) ?? idle;
+		const range = maxBy([idle, loaded ?? idle, afterFailure ?? idle], highEndMs);
 		const isSlower = highEndMs(range) > highEndMs(idle);
 		const form: Slower['form'] = facts =>
 			FORMS.idleAndWorst({...facts, isOfMainLink: hasSlowerSpare(answer, range)});

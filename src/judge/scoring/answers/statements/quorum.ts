@@ -12,6 +12,7 @@ import {losesQuorum, splitsQuorum, waitsForFence} from '../../../../outcome/quor
 import type {Row} from '../../../../outcome/row.schema.ts';
 import {countParts} from '../../../../outcome/rows.ts';
 import {silentlyTakesQuorum} from '../../../../outcome/weights.ts';
+import {findById} from '../../../../core/named-items.ts';
 
 type Quorum = NonNullable<UnwordedAnswers['quorum']>;
 
@@ -36,8 +37,7 @@ export function stateQuorum(
 	});
 }
 
-const categoryOf = ({checks}: AnswerInput, {id}: Finding) =>
-	checks.find(check => check.id === id)?.category;
+const categoryOf = ({checks}: AnswerInput, {id}: Finding) => findById(checks, id)?.category;
 
 const isOnlyOfSplitBrain = (judged: AnswerInput, finding: Finding): boolean =>
 	finding.id === UNTESTED ||

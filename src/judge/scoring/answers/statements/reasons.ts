@@ -7,6 +7,7 @@ import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
 import type {Statement} from './statement.ts';
 import type {Traffic} from '../../../../report/failures/form-values.ts';
 import {FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {findById} from '../../../../core/named-items.ts';
 
 type Latency = UnwordedAnswers['latency'];
 
@@ -32,7 +33,7 @@ export function explainUnknown(
 }
 
 export function readFlagsOf({checks}: AnswerInput, finding: Finding | undefined) {
-	return readOutcomeFlags(checks.find(({id}) => id === finding?.id) ?? {values: {}});
+	return readOutcomeFlags(findById(checks, finding?.id) ?? {values: {}});
 }
 
 /** A finding as the cause of an answer. Load that can reset nodes is named by its traffic. */

@@ -1,9 +1,10 @@
 /** Finds the stored round trips that are slower than the one that the latency answer begins with, so that no mark hides them. */
 import {mayMissTarget, TARGET_RTT_MS} from '../../../../model/network/two-ms.ts';
-import {highEndMs, largest} from '../../../checks/latency/_ranges.ts';
+import {highEndMs} from '../../../checks/latency/_ranges.ts';
 import type {Unworded} from '../answers.types.ts';
 import type {DecidingLoad, LatencyAnswer, Range} from '../schema.ts';
 import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {maxBy} from 'es-toolkit/array';
 
 type Answer = Unworded<LatencyAnswer> & {readonly idle: Range};
 
@@ -80,7 +81,7 @@ export const describeLoad = ({traffic = 'bulk', isAfterFailure = false, peaksAft
 
 /** The range of the fallback link with the largest high end. */
 export const findSlowestSpare = ({links}: Answer, when: 'idle' | 'loaded'): Range | undefined =>
-	largest(
+	maxBy(
 		links.flatMap(link => (link.isFallback ? (link[when] ?? []) : [])),
 		highEndMs,
 	);

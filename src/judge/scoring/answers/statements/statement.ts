@@ -3,6 +3,8 @@ import {type Finding, type WithFindings} from '../../findings/read.ts';
 import type {StoredAnswer} from '../schema.ts';
 import {ANSWER_WORDS} from '../../../../report/failures/form-values.ts';
 import {FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {joinSentences} from '../../../checks/_sentences.ts';
+import {findById} from '../../../../core/named-items.ts';
 
 export type Question = keyof typeof ANSWER_WORDS;
 
@@ -46,9 +48,7 @@ export function toCause({cause, remarks = [], repeatsQuorum}: Statement): string
 
 export function toSentence(statement: Statement): string {
 	const {cause, tolerance, remarks = []} = statement;
-	const first = [toOpening(statement), cause, tolerance && `(${tolerance})`]
-		.filter(Boolean)
-		.join(' ');
+	const first = joinSentences(toOpening(statement), cause, tolerance && `(${tolerance})`);
 	return [first.replace(/[.:]?$/, '.'), ...remarks].join(' ');
 }
 
@@ -66,4 +66,4 @@ export function markOf({state, unanswered}: Finding): Mark {
 export const listBehind = (
 	{findings}: WithFindings,
 	{findings: ids}: Pick<StoredAnswer, 'findings'>,
-): readonly Finding[] => ids.flatMap(id => findings.find(finding => finding.id === id) ?? []);
+): readonly Finding[] => ids.flatMap(id => findById(findings, id) ?? []);
