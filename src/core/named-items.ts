@@ -1,4 +1,4 @@
-/** Reads lists of things that have an id, a name or a device. */
+/** Reads lists of things by the fields that most of them have, such as an id or a name. */
 type With<Key extends string, Value> = Readonly<Record<Key, Value>>;
 
 export const toIds = <Id>(items: readonly With<'id', Id>[]): Id[] => items.map(({id}) => id);
@@ -9,6 +9,15 @@ export const toNames = <Name>(items: readonly With<'name', Name>[]): Name[] =>
 export const toDevices = <Device>(items: readonly With<'device', Device>[]): Device[] =>
 	items.map(({device}) => device);
 
+export const toServers = <Server>(items: readonly With<'server', Server>[]): Server[] =>
+	items.map(({server}) => server);
+
+export const toTitles = <Title>(items: readonly With<'title', Title>[]): Title[] =>
+	items.map(({title}) => title);
+
+export const toTexts = <Text>(items: readonly With<'text', Text>[]): Text[] =>
+	items.map(({text}) => text);
+
 export const findById = <Item extends With<'id', string>>(
 	items: readonly Item[],
 	wanted: string | null | undefined,
@@ -16,3 +25,8 @@ export const findById = <Item extends With<'id', string>>(
 
 export const hasId = (items: readonly With<'id', string>[], wanted: string | undefined): boolean =>
 	findById(items, wanted) !== undefined;
+
+export const withStatus = <Item extends With<'status', string>>(
+	items: readonly Item[],
+	wanted: Item['status'],
+): Item[] => items.filter(({status}) => status === wanted);

@@ -17,7 +17,7 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {listWorsenedAnswers} from './answer-changes.ts';
 import {isHarmfulRepair} from './harm.ts';
-import {hasId, toIds} from '../../core/named-items.ts';
+import {hasId, toIds, withStatus} from '../../core/named-items.ts';
 
 type Changes = {readonly proposals: readonly Proposal[]};
 type RepairSet = Changes & {readonly judgement: Judgement};
@@ -49,7 +49,7 @@ export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => numbe
 }
 
 const failedChecks = ({judgement}: RepairSet): readonly string[] =>
-	toIds(judgement.checks.filter(({status}) => status === 'fail'));
+	toIds(withStatus(judgement.checks, 'fail'));
 
 const purchaseOf = ({proposals}: RepairSet): Purchase =>
 	sumPurchases(proposals.map(({purchase}) => purchase));

@@ -8,6 +8,7 @@ import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {stopsService} from '../../outcome/rows.ts';
 import {toNames} from '../../core/named-items.ts';
+import {hasHaFencing} from '../../judge/checks/_network.ts';
 
 /**
  * Returns the advice to take the HA guests out of HA, if they are at most half of the guests and a failure of the network resets other guests with them.
@@ -17,7 +18,7 @@ export function needlessHaAdvice(network: Network, rows: readonly Row[]): string
 	const managed = movedGuests(network);
 	const others = difference(network.workload.services, managed);
 	const sharesNode = others.some(guest => managed.some(({server}) => server === guest.server));
-	const hasWatchdog = network.cluster?.haFencing === true && haManagerOf(network) !== 'pacemaker';
+	const hasWatchdog = hasHaFencing(network) && haManagerOf(network) !== 'pacemaker';
 	const resetsOnly = (row: Row): boolean =>
 		row.cause === 'partition' && losesQuorum(row) && !stopsService(row, 'storage');
 	if (!hasWatchdog || !sharesNode || managed.length > others.length || !rows.some(resetsOnly)) {

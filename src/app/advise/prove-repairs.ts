@@ -34,7 +34,7 @@ import {isAllowedAtHome, smallStepTierFor} from './worth-buying.ts';
 import {trimRepair} from './trim.ts';
 import {askBeforeBuying} from './untried-steps.ts';
 import type {RepairPlan} from './plan-repairs.ts';
-import {toIds} from '../../core/named-items.ts';
+import {toIds, toTexts} from '../../core/named-items.ts';
 
 type Request = {
 	readonly design: Design;
@@ -304,4 +304,4 @@ const isAllowed = ({alone}: Request, {proposals}: Variant): boolean =>
 
 const keyOf = ({proposals}: Variant): string => String(toIds(proposals).sort());
 
-const flawsKey = (set: Variant): string => String(blockersOf(set).map(({text}) => text));
+const flawsKey = (set: Variant): string => String(toTexts(blockersOf(set)));

@@ -51,7 +51,8 @@ import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {findChangesByFailure, withOwnChanges} from './own-changes.ts';
-import {findById, hasId, toIds} from '../../core/named-items.ts';
+import {findById, hasId, toIds, toTitles} from '../../core/named-items.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
 
 /** With more nodes than this, each changed design takes many seconds to forecast. Only `advise` looks for repairs then. */
 const MEMBERS_MAX = 32;
@@ -112,7 +113,7 @@ function searchRepairs(
 	{text, network}: Pick<Design, 'text' | 'network'>,
 	judgement: Judgement,
 ): SearchOutcome | null {
-	const isSmall = (network.cluster?.members.length ?? 0) <= MEMBERS_MAX;
+	const isSmall = memberIds(network).length <= MEMBERS_MAX;
 	const hasWork = listFindingsToRepair(judgement).length > 0;
 	const isWanted = isSmall && (hasWork || wantsSilentRemedy(judgement));
 	// The design of a saved run may no longer be valid.
@@ -166,9 +167,7 @@ export function withSearched(
 	});
 	const findings = withRemediesForSplit(advised, network, plan);
 	const originalRemedies = new Map(judgement.findings.map(({id, remedy}) => [id, remedy]));
-	const advisedIds = findings
-		.filter(({id, remedy}) => remedy !== originalRemedies.get(id))
-		.map(({id}) => id);
+	const advisedIds = toIds(findings.filter(({id, remedy}) => remedy !== originalRemedies.get(id)));
 	const changesByFinding = new Map(
 		[...(fixes ?? [])]
 			.filter(([finding]) =>
@@ -336,7 +335,7 @@ function withRepair(
 	const needs = lines === 0 ? [] : [`This needs ${counted(lines, 'new line')} between the sites.`];
 	return {
 		...finding,
-		remedy: [...proposals.map(({title}) => title), ...needs, ...caveats].join(' '),
+		remedy: [...toTitles(proposals), ...needs, ...caveats].join(' '),
 		repair: toIds(proposals),
 		toBuy: shoppingList(total),
 		steps: proposals.map(({title, purchase}) => withPurchase(title, shoppingList(purchase))),

@@ -21,7 +21,7 @@ import {applyChanges, type RepairSearch, type Variant, withChanges} from './sear
 import {failuresOf} from '../../outcome/catalogue/failures.ts';
 import {listSilentCables} from '../../outcome/catalogue/silent.ts';
 import {isNoWorseIn} from './harm.ts';
-import {toIds, toNames} from '../../core/named-items.ts';
+import {toIds, toNames, toTitles} from '../../core/named-items.ts';
 import {findInterface} from '../../judge/advice/_sections.ts';
 
 /** Whether nothing blocks, and a bond or LAG is slow to notice a silent failure, or never does. */
@@ -50,7 +50,7 @@ export function trySilentRemedy(
 	}
 	// The switches are paired first, although only the changed bonds show which to pair.
 	const isPair = ({id}: Proposal): number => Number(id.startsWith('mlag-pair'));
-	const titles = after.proposals.toSorted((a, b) => isPair(b) - isPair(a)).map(({title}) => title);
+	const titles = toTitles(after.proposals.toSorted((a, b) => isPair(b) - isPair(a)));
 	const drawback = describeRepairDrawback({before: base, after}, false);
 	return {
 		silentRemedy: {text: titles.join(' '), ...listPurchases(after.proposals), failures, drawback},

@@ -62,11 +62,11 @@ export function toNextSteps(
 		...listPurchases([proposal]),
 		isFree: isFree({proposals: [proposal]}),
 		...describeStepDrawbacks(proposal, repairStep, plan),
-		findings: resolved
-			.filter(
+		findings: toIds(
+			resolved.filter(
 				other => other === shown || isNeededBy(proposal.id, other) || isRemovedBy(index, other),
-			)
-			.map(({id}) => id),
+			),
+		),
 		removes: toIds(resolved.filter(other => isRemovedBy(index, other))),
 		kind: 'repair',
 		change: proposal.id,
@@ -100,9 +100,11 @@ export function withProvenRemovals(
 	judgement: Judgement,
 	proof: Judgement | undefined,
 ): readonly NextStep[] {
-	const removedIds = (proof === undefined ? [] : listLiftedBlockers(judgement, proof))
-		.filter(({id}) => needed.every(({findings}) => !findings.includes(id)))
-		.map(({id}) => id);
+	const removedIds = toIds(
+		(proof === undefined ? [] : listLiftedBlockers(judgement, proof)).filter(({id}) =>
+			needed.every(({findings}) => !findings.includes(id)),
+		),
+	);
 	return needed.map(step =>
 		step === needed.at(-1) ? {...step, findings: [...step.findings, ...removedIds]} : step,
 	);

@@ -131,5 +131,5 @@ export function listFindingsAbout(
 		ids.has(blockerIdOf(finding)) ||
 		ofAnswers.includes(finding.id) ||
 		ids.has(isOfCheck(finding) ? finding.id : `failure:${finding.failures[0] ?? ''}`);
-	return findings.filter(finding => finding.id !== UNTESTED && isAbout(finding)).map(({id}) => id);
+	return toIds(findings.filter(finding => finding.id !== UNTESTED && isAbout(finding)));
 }

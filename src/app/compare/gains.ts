@@ -3,14 +3,12 @@ import {listed} from '../../core/text.ts';
 import {describeMerit} from '../../report/comparison/change-text.ts';
 import {withoutRepeatedKind} from '../../report/failures/failure-names.ts';
 import {type JudgedDesign, listChanges} from '../../judge/compare/changes.ts';
-import {toIds} from '../../core/named-items.ts';
+import {toIds, withStatus} from '../../core/named-items.ts';
 
 export function listGains(before: JudgedDesign, after: JudgedDesign): readonly string[] {
 	const kinds = ['failure', 'silent', 'check', 'link', 'protection'] as const;
 	// A question that merely got its answer is no gain. Neither is a part that was removed, and so cannot fail any more.
-	const changes = listChanges(before, after, {kinds, direction: 'better'}).filter(
-		({status}) => status === 'fail',
-	);
+	const changes = withStatus(listChanges(before, after, {kinds, direction: 'better'}), 'fail');
 	const parts = new Set(toIds(after.result.consequences));
 	const describeFailures = (kind: 'failure' | 'silent', how: string): readonly string[] => {
 		const names = changes.flatMap(change =>

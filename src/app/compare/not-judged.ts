@@ -22,7 +22,7 @@ import {declaredAt} from '../../model/design/schema/key-effects.ts';
 import {withoutRepeatedKind} from '../../report/failures/failure-names.ts';
 import type {Regression} from './regressions.ts';
 import {isSameJson} from '../../core/merge-patch.ts';
-import {findById, toIds} from '../../core/named-items.ts';
+import {findById, toIds, toTexts} from '../../core/named-items.ts';
 
 type Side = JudgedDesign & {readonly result: Result; readonly designText?: string | undefined};
 
@@ -160,7 +160,7 @@ const evidenceOf = ({checks, consequences, findings, scenarios}: Result): string
 	JSON.stringify([
 		checks.map(({status, reason, values}) => [status, reason, values]),
 		consequences,
-		findings.map(({text}) => text),
+		toTexts(findings),
 		scenarios,
 	]);
 

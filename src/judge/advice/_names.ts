@@ -11,6 +11,7 @@ import {type Lead, trunksAt} from './cabling/_cabling.ts';
 import type {DesignAsWritten} from './_change.ts';
 import {formatNamesBriefly} from './_repair.ts';
 import {hasKey, listKeys} from './_sections.ts';
+import {toServers} from '../../core/named-items.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};
 
@@ -28,7 +29,7 @@ export function serversText(network: Network, servers: readonly string[]): strin
 export function portsText(network: Network, ports: readonly ServerPort[]): string {
 	const byNic = [...groupBy(ports, ({nic}) => nic)].map(([nic, nicPorts]) => {
 		const role = findDistinguishingRole(network, nicPorts[0]);
-		const servers = nicPorts.map(({server}) => server);
+		const servers = toServers(nicPorts);
 		return {
 			what: role === null ? asName(nic) : `the ${role} port (${nic})`,
 			whose: serversText(network, servers),
@@ -72,7 +73,7 @@ export function movesText(network: Network, moves: readonly Move[]): string {
 		const end = cable.ends.find(cableEnd => cableEnd !== far) ?? '';
 		return {server: deviceOfEnd(end), nic: nicOf(end), target};
 	});
-	const servers = uniq(ports.map(({server}) => server));
+	const servers = uniq(toServers(ports));
 	const parts = [...groupBy(ports, ({target}) => target)].map(([target, targetPorts]) => {
 		const nics = uniq(targetPorts.map(({nic}) => nic));
 		const isOnAll = targetPorts.length === nics.length * servers.length;

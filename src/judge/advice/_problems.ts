@@ -12,7 +12,7 @@ import type {Row} from '../../outcome/row.schema.ts';
 import {isNoticed} from '../../outcome/severity.ts';
 import {isCheckId} from '../checks/index.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
-import {findById, hasId, toNames} from '../../core/named-items.ts';
+import {findById, hasId, toNames, withStatus} from '../../core/named-items.ts';
 
 export type ProblemToRepair = {
 	/** One of `CAUSES` for a row of the impact table; otherwise the id of the check. */
@@ -45,7 +45,7 @@ export function listBlockingProblems(
 	{checks, consequences}: Judged,
 ): readonly ProblemToRepair[] {
 	const failed = checks.filter(({status, gate}) => gate && status === 'fail');
-	const violated = consequences.filter(({status}) => status === 'violated');
+	const violated = withStatus(consequences, 'violated');
 	return [
 		...failed.filter(({id}) => id !== REQUIRED_FAILURES_CHECK).flatMap(problemsOfCheck),
 		...(hasId(failed, REQUIRED_FAILURES_CHECK) ? problemsOfRows(network, violated, true) : []),

@@ -45,3 +45,6 @@ export const followedBy = (
 /** Such as `node1`, or `each of node1 to node3`. */
 export const eachOf = (names: readonly string[]): string =>
 	oneOrMany(names, '', 'each of ') + formatNamesBriefly(names);
+
+/** What many repairs cost. */
+export const ONE_COROSYNC_LINE = 'One line in corosync.conf.';

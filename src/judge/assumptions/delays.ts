@@ -36,6 +36,7 @@ import {
 	storageDetourBudgets,
 } from '../checks/latency/_round-trips.ts';
 import {maxBy} from 'es-toolkit/array';
+import {nameEnds} from '../checks/_sentences.ts';
 
 export type DelayAssumptionId = 'cable-delay' | 'line-delay' | 'tunnel-delay';
 
@@ -76,7 +77,7 @@ export function findDelayThreshold(
 		// Between the sites of a provider there may be a continent, so no verdict can rest on such a guess.
 		isDemanded: isDemanded || part.kind === 'route',
 		changesAt: thresholdValue(id, part, found),
-		text: `${capital(subject)} between ${budget.from.device} and ${budget.to.device} may exceed ${formatDurationMs(limitMs)}. ${describeWidestPart(budget)}`,
+		text: `${capital(subject)} between ${nameEnds(budget)} may exceed ${formatDurationMs(limitMs)}. ${describeWidestPart(budget)}`,
 		...askAbout(network, found),
 	};
 }

@@ -20,6 +20,7 @@ import {tableFailuresOf} from '../../outcome/catalogue/failures.ts';
 import {forecastFailures} from '../../outcome/forecast/forecast.ts';
 import {judgeForecast} from '../impact/row.ts';
 import {buildImpactTable} from '../impact/table.ts';
+import {toServers, withStatus} from '../../core/named-items.ts';
 
 const {typical} = ASSUMPTIONS['host-memory'];
 
@@ -144,7 +145,7 @@ function lastFitting(
  * because the numbers of its guests decide where they go.
  */
 export function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
-	const homes = new Set(network.workload.services.map(({server}) => server));
+	const homes = new Set(toServers(network.workload.services));
 	const isSiteAccepted = network.requirements.survival.survive.site === 'accept';
 	const losses = network.failureDomains
 		.filter(
@@ -168,7 +169,7 @@ function countShortages(network: Network, losses: readonly (readonly DeviceId[])
 /** Whether `worse` violates more of the design's requirements than `network` does. */
 function isWorse(worse: Network, network: Network): boolean {
 	const countViolations = (candidate: Network): number =>
-		(buildImpactTable(candidate, []) ?? []).filter(({status}) => status === 'violated').length +
+		withStatus(buildImpactTable(candidate, []) ?? [], 'violated').length +
 		Number(guestsFitInMemory.judge({network: candidate, runs: []}).status === 'fail');
 	return missesServerFailure(worse, network) || countViolations(worse) > countViolations(network);
 }

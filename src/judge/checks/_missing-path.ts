@@ -50,14 +50,14 @@ export function missingPathOutcome(network: Network, check: CheckId): CheckOutco
 		return null;
 	}
 	const followsFrom = findEarlierCheck(network, paths, check);
-	const words = {
-		reason: `Even before anything fails, ${first.text}.${describeConsequence(first)}`,
-		remedy: uniq(paths.map(({remedy}) => remedy)).join(' '),
-	};
-	return {
-		...failed(words, outcomeFlags(followsFrom === undefined ? {standsAlone: true} : {followsFrom})),
-		gate: isNeeded(first),
-	};
+	return failed(
+		{
+			reason: `Even before anything fails, ${first.text}.${describeConsequence(first)}`,
+			remedy: uniq(paths.map(({remedy}) => remedy)).join(' '),
+			gate: isNeeded(first),
+		},
+		outcomeFlags(followsFrom === undefined ? {standsAlone: true} : {followsFrom}),
+	);
 }
 
 const isNeeded = ({guests, isNeededWithoutGuests = false}: MissingPath): boolean =>

@@ -23,6 +23,13 @@ export const endsOfLinks = (links: readonly Ring[]) => links.flatMap(({addresses
 export const isPassiveKnet = ({cluster}: Network): boolean =>
 	cluster?.transport === 'knet' && cluster.linkMode === 'passive';
 
+export const usesMulticast = ({cluster}: Network): boolean => cluster?.transport === 'udp';
+
+export const hasHaFencing = ({cluster}: Network): boolean => cluster?.haFencing === true;
+
+export const backupServerOf = ({traffic}: Network): DeviceId | undefined =>
+	traffic.backup?.ends[0]?.device;
+
 export const isForHome = ({requirements}: Network): boolean =>
 	requirements.survival.purpose.startsWith('home');
 

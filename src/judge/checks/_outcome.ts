@@ -3,9 +3,10 @@ import {formatCommand} from '../../core/design-commands.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {CheckOutcome} from './check.types.ts';
+import type {CheckInput, CheckOutcome} from './check.types.ts';
 import {withFlags} from './_flags.ts';
 import {remedyText} from '../../report/failures/remedies.ts';
+import type {Cluster} from '../../model/network/cluster.types.ts';
 
 type Values = CheckOutcome['values'];
 
@@ -95,7 +96,13 @@ export function untested<Outcome extends Pick<CheckOutcome, 'status' | 'reason' 
 	};
 }
 
-export const NO_CLUSTER = notApplicable('The design has no corosync cluster.');
+const NO_CLUSTER = notApplicable('The design has no corosync cluster.');
+
+/** Makes a check apply only to designs with a corosync cluster. */
+export const forCluster =
+	(judge: (input: CheckInput, cluster: Cluster) => CheckOutcome) =>
+	(input: CheckInput): CheckOutcome =>
+		input.network.cluster === null ? NO_CLUSTER : judge(input, input.network.cluster);
 
 export const CANNOT_START = unknown(
 	'corosync refuses to start with this quorum configuration.',
@@ -114,6 +121,9 @@ export function evidenceOf(runs: readonly ScenarioRun[]): Evidence {
 	}
 	return kinds.includes('simulated') ? 'simulated' : 'measured';
 }
+
+export const evidenceOfReadings = (readings: readonly {readonly run: ScenarioRun}[]): Evidence =>
+	evidenceOf(readings.map(({run}) => run));
 
 export const RUN_STEADY_STATE = 'Run the scenario steady-state.';
 

@@ -15,6 +15,7 @@ import {
 	detourBudgets,
 } from './latency/_round-trips.ts';
 import {corosyncLinks} from './_network.ts';
+import {nameEnds} from './_sentences.ts';
 
 export const clusterHasFormed: Premise = ({network, failed}) => {
 	const formation = failed('cluster-forms');
@@ -48,7 +49,7 @@ function withinLimits(
 	const open = budgets.find(budget => limits.some(limit => leavesOpen(budget, limit)));
 	return open === undefined
 		? null
-		: `idle round trips between ${open.from.device} and ${open.to.device} may exceed the limit`;
+		: `idle round trips between ${nameEnds(open)} may exceed the limit`;
 }
 
 export const idleIsKnown: Premise = ({network}) =>

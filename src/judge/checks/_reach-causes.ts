@@ -14,6 +14,8 @@ import {findLostFrames, type LostFrames} from './_lost-frames.ts';
 import {findNatCause} from './_nat-cause.ts';
 import {OPEN_LOOP} from './_words.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
+import {usesMulticast} from './_network.ts';
+import {nameLink} from './_sentences.ts';
 
 export type ReachCause = {
 	readonly kind: 'no-client-to-client' | 'no-path' | 'loop' | 'multicast-blocked';
@@ -43,8 +45,7 @@ export function findReachCause(network: Network, ring: Ring, [a, b]: Pair): Reac
 	}
 	// Only the transport `udp` needs multicast too.
 	const hears = (sender: DeviceId, receiver: DeviceId): boolean =>
-		network.cluster?.transport !== 'udp' ||
-		multicastHearers(network, {ring, from: sender}).has(receiver);
+		!usesMulticast(network) || multicastHearers(network, {ring, from: sender}).has(receiver);
 	return hears(a, b) && hears(b, a) ? null : describeBlockedMulticast(network, path, [a, b]);
 }
 
@@ -143,7 +144,7 @@ function subnetAt(network: Network, end: RingEnd): string {
 function describeNoPath(ring: Ring, [a, b]: Pair): ReachCause {
 	return {
 		kind: 'no-path',
-		sentence: `${a} cannot reach ${b} on link ${ring.linkNumber} (${ring.over})`,
+		sentence: `${a} cannot reach ${b} on ${nameLink(ring)}`,
 		remedy: `Connect ${a} and ${b} to the same network for link ${ring.linkNumber}.`,
 		isPlain: true,
 	};

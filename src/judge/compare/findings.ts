@@ -17,7 +17,7 @@ import {blockerIdOf} from '../scoring/pipeline.ts';
 import {partName} from '../../report/failures/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import type {IdentifiedChange} from './change.types.ts';
-import {toIds} from '../../core/named-items.ts';
+import {toIds, withStatus} from '../../core/named-items.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 
@@ -123,8 +123,6 @@ const indexStates = memoize(
 	({findings, consequences}: WithFindings) =>
 		new Map<string, FindingState>([
 			...findings.flatMap(finding => finding.failures.map(id => [id, finding] as const)),
-			...consequences
-				.filter(({status}) => status === 'violated')
-				.map(({id}) => [id, {state: 'blocks'}] as const),
+			...withStatus(consequences, 'violated').map(({id}) => [id, {state: 'blocks'}] as const),
 		]),
 );

@@ -4,7 +4,7 @@ import type {Network, Port} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {WithNetwork} from './change.types.ts';
 import {pairTables, pairUp} from './pairing.ts';
-import {findById, toIds, toNames} from '../../core/named-items.ts';
+import {findById, toIds, toNames, toTitles} from '../../core/named-items.ts';
 
 /** A new part of one of these kinds takes the place of one that is gone. */
 const KINDS: readonly ((network: Network) => readonly string[])[] = [
@@ -13,7 +13,7 @@ const KINDS: readonly ((network: Network) => readonly string[])[] = [
 	({workload}) => toNames(workload.gluster),
 	({workload}) => toNames(workload.addresses),
 	({overlays}) => toIds(overlays),
-	({sites}) => sites.map(({title}) => title),
+	({sites}) => toTitles(sites),
 ];
 
 /** What a cluster gains as it grows: devices with their ports, guests, failures and runs. */

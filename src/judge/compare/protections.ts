@@ -19,6 +19,7 @@ import type {Cost} from '../checks/check.types.ts';
 import {listBackupHostsWithDisks} from '../scoring/scope.ts';
 import type {IdentifiedChange, WithNetwork} from './change.types.ts';
 import {pairTables} from './pairing.ts';
+import {backupServerOf} from '../checks/_network.ts';
 
 type Edit = {
 	readonly before: Network;
@@ -125,7 +126,7 @@ function backup({before, after, guests}: Edit): Loss | null {
 /** The servers that hold a guest's backups, and that hold its disks or may run it too. */
 const listSharedHosts = (network: Network, guest: Guest): readonly string[] => [
 	...listBackupHostsWithDisks(network, guest),
-	...nodesOf(guest).filter(node => node === network.traffic.backup?.ends[0]?.device),
+	...nodesOf(guest).filter(node => node === backupServerOf(network)),
 ];
 
 /** `conditional` and `failover` both stop guests for minutes in a reboot, so neither is the weaker. */

@@ -3,6 +3,7 @@ import type {Assumed, AssumptionThreshold} from '../assumptions/assumed.schema.t
 import type {CheckOutcome} from '../checks/check.types.ts';
 import {outcomeFlags} from '../checks/_flags.ts';
 import {withRemedy} from '../checks/_outcome.ts';
+import {toTexts} from '../../core/named-items.ts';
 
 type JudgedCheck = Pick<CheckOutcome, 'status' | 'reason' | 'remedy' | 'values'> & {
 	readonly id: string;
@@ -23,7 +24,7 @@ export function withGuesses<Result extends JudgedCheck>(
 	if (first === undefined || (status === 'fail' && gate)) {
 		return result;
 	}
-	const texts = thresholds.map(({text}) => text).join(' ');
+	const texts = toTexts(thresholds).join(' ');
 	const isDemanded = thresholds.some(threshold => threshold.isDemanded);
 	if (status === 'pass' || status === 'not-applicable') {
 		const open = thresholds.find(({isNote}) => isNote !== true);

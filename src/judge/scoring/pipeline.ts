@@ -41,11 +41,11 @@ export const findingIdsOf = (
 	blockers: readonly Blocker[],
 	findings: Result['findings'],
 ): string[] =>
-	findings
-		.filter(finding =>
+	toIds(
+		findings.filter(finding =>
 			blockers.some(({id}) => finding.checks.includes(id) || id === blockerIdOf(finding)),
-		)
-		.map(({id}) => id);
+		),
+	);
 
 /** A run's id is its scenario's name, followed by its target and its seed. */
 export const scenarioOfRun = (id: string): string => id.split(/[:~]/)[0] ?? id;

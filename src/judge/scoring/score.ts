@@ -20,6 +20,7 @@ import type {Finding} from './findings/schema.ts';
 import type {CategoryScore, CheckResult, Result, Verdict} from './result.types.ts';
 import {CATEGORY_WEIGHTS} from './weights.ts';
 import {isSilentOutage} from '../../outcome/weights.ts';
+import {toTexts} from '../../core/named-items.ts';
 
 type Score = Pick<Result, 'verdict' | 'score' | 'categories' | 'reasons'> & {
 	readonly findings: readonly Finding[];
@@ -200,7 +201,7 @@ function reasonsOf(
 ): readonly string[] {
 	const open = drafts.filter(({state}) => state === 'blocks' || state === 'to-decide');
 	return open.length > 0
-		? open.map(({text}) => text)
+		? toTexts(open)
 		: applicable(checks).flatMap(({gate, reason}) => (gate ? reason : []));
 }
 

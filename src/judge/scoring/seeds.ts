@@ -9,6 +9,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {failsGate, evaluateCheck} from './evaluate-check.ts';
 import {explainFailedGate, isRare} from './timing-risks.ts';
 import {ratioOfLimitUsed} from '../impact/margin.ts';
+import {withStatus} from '../../core/named-items.ts';
 
 /** How many more times a run is tried, each time with another seed. */
 const FURTHER_SEEDS = 4;
@@ -38,7 +39,7 @@ export async function withOtherSeeds(
 	for (const first of worthRepeating(input)) {
 		const tries = [{seed, run: first}];
 		for (let other = seed + 1; other <= seed + FURTHER_SEEDS; other += 1) {
-			const again = (await rerun(first.id, other)).filter(({status}) => status === 'completed');
+			const again = withStatus(await rerun(first.id, other), 'completed');
 			tries.push(...again.map(run => ({seed: other, run})));
 		}
 		const worst = pickWorstRun(input, tries) ?? first;

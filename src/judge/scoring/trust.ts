@@ -11,6 +11,7 @@ import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
 import {figures} from '../checks/_figures.ts';
 import {readOutcomeFlags} from '../checks/_flags.ts';
 import {withRemedy} from '../checks/_outcome.ts';
+import {toTexts} from '../../core/named-items.ts';
 
 const REMEDY = 'Re-run on an idle host, or use `prove --retry-busy`.';
 
@@ -19,7 +20,7 @@ export function explainDistrust(network: Network, run: ScenarioRun): string | nu
 	const signs = busySigns(network, run).filter(
 		sign => sign.spoils === 'behaviour' || usesTails(run),
 	);
-	return signs.length === 0 ? null : `Host overloaded: ${signs.map(({text}) => text).join('; ')}.`;
+	return signs.length === 0 ? null : `Host overloaded: ${toTexts(signs).join('; ')}.`;
 }
 
 /**
@@ -98,7 +99,7 @@ function overloadBehind(
 	if (stillFails(others) || (certain.length > 0 && stillFails([...others, ...certain]))) {
 		return null;
 	}
-	const why = first.signs.map(({text}) => text).join('; ');
+	const why = toTexts(first.signs).join('; ');
 	return `the host was overloaded during ${first.run.id}: ${why}`;
 }
 

@@ -10,6 +10,7 @@ import type {CheckResult, Result} from './result.types.ts';
 import {findCheck} from '../checks/index.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import type {FindingDraft} from './findings/draft.ts';
+import {withStatus} from '../../core/named-items.ts';
 
 export function withOpenQuestions(
 	results: readonly CheckResult[],
@@ -17,9 +18,9 @@ export function withOpenQuestions(
 	rows: readonly Row[],
 ): readonly CheckResult[] {
 	const open = unconfirmed.filter(({confirmed}) => !confirmed);
-	const causes = rows
-		.filter(({status}) => status === 'violated')
-		.map(row => open.find(entry => mayExplain(entry, row)));
+	const causes = withStatus(rows, 'violated').map(row =>
+		open.find(entry => mayExplain(entry, row)),
+	);
 	// The checks that fail with the table are excused only if an open entry may explain every violated row.
 	const entryForTable = causes.includes(undefined) ? undefined : causes[0];
 	return results.map(result => {
@@ -103,7 +104,7 @@ export function awaitedEntries<Given extends Entry>(
 	const waiting = result.checks.filter(
 		({id, gate, awaits}) => gate && awaits === 'confirmation' && id !== 'import-confirmed',
 	);
-	const violated = result.consequences.filter(({status}) => status === 'violated');
+	const violated = withStatus(result.consequences, 'violated');
 	const explainsFailure = ({checks = [], failures = []}: Entry): boolean =>
 		waiting.some(
 			({id}) =>

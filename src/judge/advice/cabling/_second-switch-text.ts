@@ -13,6 +13,7 @@ import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {switchRateBps} from '../_new-parts.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
+import {toServers} from '../../../core/named-items.ts';
 
 /** A switch that is bought to stand beside a present one. */
 export type NewPartnerSwitch = {
@@ -75,7 +76,7 @@ export function secondSwitchText(
 		moves.length > 0 && movesText(network, moves),
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
 		...[...portals].map(([target, portalLegs]) => {
-			const servers = portalLegs.map(({server}) => server);
+			const servers = toServers(portalLegs);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each of the two switches' : `a second port, on ${target}`}.`;
 		}),
 		(hasUserCable || userSwitches.length > 0) && describeUsersUplink(userSwitches),

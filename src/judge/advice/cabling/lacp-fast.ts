@@ -15,6 +15,7 @@ import {serversText} from '../_names.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {corosyncLinks, endsOfLinks} from '../../checks/_network.ts';
 import {listSettings} from '../_sections.ts';
+import {toServers} from '../../../core/named-items.ts';
 
 /** Sets the fast LACP rate, which detects a dead cable in 3 s. The slow rate takes 90 s, which is longer than a watchdog waits. */
 export const lacpFast: RepairKind = design =>
@@ -50,7 +51,7 @@ export function proposeFastRate(
 			? [
 					`${formatNamesBriefly(bonds.map(({port}) => port))} on ${serversText(
 						network,
-						bonds.map(({server}) => server),
+						toServers(bonds),
 					)}`,
 				]
 			: []),

@@ -3,10 +3,11 @@ import {isVersionGuessed} from '../../../model/network/queries/guessed-version.t
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {changeKey} from '../_repair.ts';
 import {hasKnet} from './_knet.ts';
+import {usesMulticast} from '../../checks/_network.ts';
 
 /** corosync 2 has no knet, and its `udpu` sends each message to every node instead of to a multicast group. */
 export const proposeUnicast = ({spec, network}: DesignAsWritten): readonly Repair[] =>
-	network.cluster?.transport !== 'udp' || hasKnet(spec) || isVersionGuessed(network)
+	!usesMulticast(network) || hasKnet(spec) || isVersionGuessed(network)
 		? []
 		: [
 				{

@@ -1,7 +1,7 @@
 import {hasKnetMtu} from '../../../model/network/queries/release.ts';
 import {ringMtus} from '../../../model/network/queries/ring-mtu.ts';
 import type {RepairKind} from '../_change.ts';
-import {changeKey} from '../_repair.ts';
+import {changeKey, ONE_COROSYNC_LINE} from '../_repair.ts';
 
 /** Lowers `knet_mtu` to what the path carries. If a path drops large packets without telling the sender, kronosnet takes up to minutes to adapt. */
 export const fittingMtu: RepairKind = ({network}) => {
@@ -14,7 +14,7 @@ export const fittingMtu: RepairKind = ({network}) => {
 		{
 			id: 'fitting-mtu',
 			title: `Let corosync send no packet above ${fittingBytes} bytes (knet_mtu).`,
-			costs: 'One line in corosync.conf.',
+			costs: ONE_COROSYNC_LINE,
 			weakens: 'It has to be raised by hand when the path is widened.',
 			change: changeKey(['stack', 'corosync', 'totem', 'knet_mtu'], fittingBytes),
 		},

@@ -8,6 +8,7 @@ import {carriesStorage} from '../traffic/_loaded-link.ts';
 import {linkBudgets} from '../../checks/latency/_round-trips.ts';
 import {isPassiveKnet} from '../../checks/_network.ts';
 import {minBy} from 'es-toolkit/array';
+import {nameLink} from '../../checks/_sentences.ts';
 
 /** Gives the fastest link without storage the highest priority. Passive kronosnet stays on a saturated link even if another is free. */
 export const linkPriority: RepairKind = ({network}, {cause}) => {
@@ -34,7 +35,7 @@ export const linkPriority: RepairKind = ({network}, {cause}) => {
 		: [
 				{
 					id: 'link-priority',
-					title: `Let corosync prefer link ${best.linkNumber} (${best.over}), which ${isFaster ? faster : 'carries no storage'}.`,
+					title: `Let corosync prefer ${nameLink(best)}, which ${isFaster ? faster : 'carries no storage'}.`,
 					change: draft => preferLink(draft, network, best.linkNumber),
 				},
 			];

@@ -3,7 +3,7 @@ import type {RepairKind, Repair} from '../_change.ts';
 import {proposeUnicast} from './_unicast.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {applyEditToDesign} from '../_edited.ts';
-import {changeKey, followedBy} from '../_repair.ts';
+import {changeKey, followedBy, ONE_COROSYNC_LINE} from '../_repair.ts';
 
 /** This timeout outlasts pauses of servers and short outages of lines, and still expires well before a watchdog of 60 s. */
 const LONGER_TOKEN_MS = 10_000;
@@ -28,7 +28,7 @@ export const longerToken: RepairKind = design => {
 	const token: Repair = {
 		id: 'longer-token',
 		title: 'Raise the token to 10 s.',
-		costs: 'One line in corosync.conf.',
+		costs: ONE_COROSYNC_LINE,
 		weakens: `The loss of a node then stalls the cluster for ${stallText(longer)} instead of ${stallText(cluster)}.`,
 		change,
 	};

@@ -1,5 +1,5 @@
 import type {RepairKind} from '../_change.ts';
-import {changeKey} from '../_repair.ts';
+import {changeKey, ONE_COROSYNC_LINE} from '../_repair.ts';
 
 /** What Proxmox VE writes for new clusters since 2026-02-12 (pve-cluster a7b1c76). */
 const SMALLER_COEFFICIENT_MS = 125;
@@ -16,7 +16,7 @@ export const smallerCoefficient: RepairKind = ({network: {cluster}}) =>
 				{
 					id: 'smaller-coefficient',
 					title: 'Lower the token coefficient to 125 ms.',
-					costs: 'One line in corosync.conf.',
+					costs: ONE_COROSYNC_LINE,
 					weakens: 'A ring that is slow by its length tolerates less jitter.',
 					change: changeKey(
 						['stack', 'corosync', 'totem', 'token_coefficient'],

@@ -26,6 +26,7 @@ import {
 	pack,
 } from './_packing.ts';
 import {withMemory} from './_loads.ts';
+import {withStatus} from '../../../core/named-items.ts';
 
 export type Arrangement = Layout & {
 	readonly isStatic: boolean;
@@ -42,7 +43,7 @@ export function listArrangements(
 ): readonly Arrangement[] {
 	// Memory that is overcommitted before anything fails is planned together with the failures.
 	const rows = buildImpactTable(network, []) ?? [];
-	const violated = rows.filter(({status}) => status === 'violated');
+	const violated = withStatus(rows, 'violated');
 	const wanted =
 		causedLosses.length > 0
 			? causedLosses

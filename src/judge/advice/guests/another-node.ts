@@ -11,6 +11,7 @@ import {findNodeToCopy} from '../votes/_new-node.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listKeys} from '../_sections.ts';
 import {ruleFor, withPartners} from './_replica-groups.ts';
+import {toServers} from '../../../core/named-items.ts';
 
 /** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
 export const anotherNode: RepairKind = ({spec, network}, {losses}) => {
@@ -58,7 +59,7 @@ function templatesFor(spec: DesignSpec, losses: readonly CausedLoss[]): readonly
 		return nodes.filter(node => templates.includes(node));
 	}
 	const homes = losses
-		.flatMap(({guests}) => guests.map(({server}) => server))
+		.flatMap(({guests}) => toServers(guests))
 		.filter(home => nodes.includes(home));
 	const template = findNodeToCopy(spec, homes) ?? findNodeToCopy(spec);
 	return template === undefined ? [] : [template];

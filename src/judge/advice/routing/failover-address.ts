@@ -15,7 +15,7 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {eachOf, formatNamesBriefly} from '../_repair.ts';
 import {findGuestsWithTiedAddress} from './_stranded.ts';
-import {toNames} from '../../../core/named-items.ts';
+import {toNames, toServers} from '../../../core/named-items.ts';
 import {listEntries, listSettings} from '../_sections.ts';
 
 /** Gives guests addresses that work on any of the rented servers. A public subnet comes first, since no address has to be moved after a restart. */
@@ -105,7 +105,7 @@ function sharedIps(
 	guests: readonly Guest[],
 	guestsByAddress: readonly (readonly Guest[])[],
 ): Repair {
-	const nodes = uniq(guests.map(({server}) => server));
+	const nodes = uniq(toServers(guests));
 	const together = guestsByAddress
 		.filter(({length}) => length > 1)
 		.flat()

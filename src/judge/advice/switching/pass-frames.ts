@@ -7,14 +7,13 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {portsText} from '../_names.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listEntries, setKeys} from '../_sections.ts';
+import {usesMulticast} from '../../checks/_network.ts';
 
 /** Corrects settings that drop frames which the cluster needs: a VLAN that is missing from a port, or a filter or limit on multicast. */
 export const passFrames: RepairKind = (design, {cause}) => [
 	...missingVlans(design),
 	...(cause === 'address-held-once' || cause === 'address-vs-tunnel' ? unicastVrrp(design) : []),
-	...(cause === 'address-held-once' || design.network.cluster?.transport === 'udp'
-		? multicast(design)
-		: []),
+	...(cause === 'address-held-once' || usesMulticast(design.network) ? multicast(design) : []),
 ];
 
 function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {

@@ -11,7 +11,7 @@ import {cablesOn, lineNamed} from '../cabling/_lines.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {portsText} from '../_names.ts';
 import {changeKey, formatNamesBriefly} from '../_repair.ts';
-import {toIds} from '../../../core/named-items.ts';
+import {toIds, toTitles} from '../../../core/named-items.ts';
 import {findInterface, setKeys} from '../_sections.ts';
 
 /** Repairs storage paths that drop large packets, by raising the path's MTU or lowering the senders'. */
@@ -75,7 +75,7 @@ function raise({spec, network}: DesignAsWritten, narrowPaths: NarrowPaths): read
 
 function lower({network}: DesignAsWritten, narrowPaths: NarrowPaths): Repair {
 	const mtu = narrowPaths.reduce((least, {passesBytes}) => Math.min(least, passesBytes), Infinity);
-	const titles = new Set(narrowPaths.map(({title}) => title));
+	const titles = new Set(toTitles(narrowPaths));
 	const all = storagePaths(network).filter(({title}) => titles.has(title));
 	const ends: readonly PortRef[] = uniq(all.flatMap(({from, to}) => [from, to]));
 	const ports = ends.map(({device, port}) => ({server: device, nic: port}));

@@ -11,7 +11,7 @@ import {formatNamesBriefly} from '../_repair.ts';
 import {tableFailuresOf} from '../../../outcome/catalogue/failures.ts';
 import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
 import {demandOn} from '../../../outcome/catalogue/demand.ts';
-import {toDevices} from '../../../core/named-items.ts';
+import {toDevices, toServers} from '../../../core/named-items.ts';
 
 /**
  * Returns the hosts for the monitors of stretch mode, without the tie-breaker. Returns `null` unless Ceph has to survive the loss of one of
@@ -67,7 +67,7 @@ function listLostServerSets(
 			const behind = plugs.filter(
 				({switches}) => switches.length > 0 && switches.every(name => lost.has(name)),
 			);
-			return new Set([...dead, ...behind.map(({server}) => server)]);
+			return new Set([...dead, ...toServers(behind)]);
 		});
 }
 

@@ -22,6 +22,7 @@ import {COST_TIERS} from '../_purchase.ts';
 import {linkBudgets, ringBudgets} from '../../checks/latency/_round-trips.ts';
 import {corosyncLinks} from '../../checks/_network.ts';
 import {listSettings} from '../_sections.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 /**
  * Takes a distant minority of nodes out of the cluster, because no line can shorten the distance. One of them can become the
@@ -181,9 +182,7 @@ function replaceNode(guest: ServiceSpec, node: string, candidates: readonly stri
 }
 
 function guestSentences(network: Network, {far, near}: Groups): readonly string[] {
-	const moved = guestsAt(network, far)
-		.filter(needsCluster)
-		.map(({name}) => name);
+	const moved = toNames(guestsAt(network, far).filter(needsCluster));
 	const hasReplicas = network.workload.services.some(({replication}) =>
 		intersects(replication?.devices ?? [], far),
 	);

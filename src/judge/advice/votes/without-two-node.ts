@@ -1,6 +1,6 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {type RepairKind, corosyncOf} from '../_change.ts';
-import {changeKey} from '../_repair.ts';
+import {changeKey, ONE_COROSYNC_LINE} from '../_repair.ts';
 
 /** Removes `two_node`. It gives a lone node quorum, so one cut cable can cause a split brain. */
 export const withoutTwoNode: RepairKind = design =>
@@ -11,7 +11,7 @@ export const withoutTwoNode: RepairKind = design =>
 					id: 'without-two-node',
 					title: 'Remove `two_node` from the quorum section of corosync.conf.',
 					namedOptions: ['two_node'],
-					costs: 'One line in corosync.conf.',
+					costs: ONE_COROSYNC_LINE,
 					weakens: drawbackOf(design.network),
 					change: changeKey(['stack', 'corosync', 'quorum', 'two_node'], undefined),
 				},

@@ -6,10 +6,6 @@ import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 import {toIds} from '../../../core/named-items.ts';
 
-const TEXT = {
-	heard: (overlays: readonly string[]) => `RSTP reacts to BFD on ${listed(overlays)}.`,
-};
-
 export const bfdIsHeard: Check = {
 	id: 'bfd-is-heard',
 	titles: {
@@ -30,7 +26,7 @@ export const bfdIsHeard: Check = {
 		const ignored = listIgnoredOverlays(network);
 
 		return ignored.length === 0
-			? passed(TEXT.heard(toIds(watched)))
+			? passed(`RSTP reacts to BFD on ${listed(toIds(watched))}.`)
 			: failed({
 					reason: `BFD on ${listed(ignored)} has no effect: bridges without RSTP keep using a tunnel whose session is down.`,
 					remedy: 'Set `spanningTree: rstp` on the bridges at both ends, or remove BFD.',
@@ -43,6 +39,4 @@ function reactsToBfd(network: Network, {members}: Overlay): boolean {
 }
 
 const listIgnoredOverlays = (network: Network): readonly string[] =>
-	network.overlays
-		.filter(overlay => overlay.bfd !== null && !reactsToBfd(network, overlay))
-		.map(({id}) => id);
+	toIds(network.overlays.filter(overlay => overlay.bfd !== null && !reactsToBfd(network, overlay)));

@@ -85,13 +85,16 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 	}
 	const [splittable] = splittablePairs(network);
 	if (worst === undefined && splittable !== undefined) {
-		const texts = {
-			reason:
-				`${joined(splittable.members)} have no keepalive, so if ${listed(splittable.peerCables)} fails, both stay active. ` +
-				'What bonds do then depends on the vendor; a pair that splits into two LACP ids is not modelled.',
-			remedy: 'Give the switches a keepalive path (`keepalive: true`), or a second peer cable.',
-		};
-		return {...failed(texts, values), title: 'One cable can split a pair of switches'};
+		return failed(
+			{
+				reason:
+					`${joined(splittable.members)} have no keepalive, so if ${listed(splittable.peerCables)} fails, both stay active. ` +
+					'What bonds do then depends on the vendor; a pair that splits into two LACP ids is not modelled.',
+				remedy: 'Give the switches a keepalive path (`keepalive: true`), or a second peer cable.',
+				title: 'One cable can split a pair of switches',
+			},
+			values,
+		);
 	}
 	if (worst === undefined) {
 		return passed(

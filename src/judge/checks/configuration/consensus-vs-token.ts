@@ -1,6 +1,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {failed, forCluster, notApplicable, passed} from '../_outcome.ts';
 import {unstableMembership} from '../_symptoms.ts';
 
 export const consensusVsToken: Check = {
@@ -16,10 +16,7 @@ export const consensusVsToken: Check = {
 	denies: ['quorum', 'users'],
 	symptoms: {rank: 4, include: unstableMembership},
 	costs: 'whole',
-	judge({network: {cluster}}) {
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster((_, cluster) => {
 		const {consensusMs, effectiveTokenMs, joinMs} = cluster.totem;
 		const isRefused = consensusMs < joinMs;
 		const figures = `The consensus timeout is ${formatDurationMs(consensusMs)}, the token timeout ${formatDurationMs(effectiveTokenMs)}.`;
@@ -42,5 +39,5 @@ export const consensusVsToken: Check = {
 					},
 					values,
 				);
-	},
+	}),
 };

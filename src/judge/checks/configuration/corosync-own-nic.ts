@@ -13,6 +13,7 @@ import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {corosyncLinks} from '../_network.ts';
+import {nameLink} from '../_sentences.ts';
 
 const USES: Readonly<Record<TrafficKind, string>> = {
 	guests: 'guests',
@@ -48,7 +49,7 @@ export const corosyncOwnNic: Check = {
 				ends.flatMap(end => nicsOf(network, end)).flatMap(nic => [...(onNics.get(nic) ?? [])]),
 			);
 		const kinds = kindsOn(link.addresses);
-		const name = `link ${link.linkNumber} (${link.over})`;
+		const name = nameLink(link);
 		if (kinds.size === 0) {
 			return passed(`No guest, storage or migration uses the NICs of ${name}.`);
 		}

@@ -11,7 +11,7 @@ import {overlayKindOf, findTunnelFlaw} from '../../../model/overlays/index.ts';
 import {failed, notApplicable} from '../_outcome.ts';
 import type {Check, Cost} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
-import {toNames} from '../../../core/named-items.ts';
+import {toIds, toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
 	bonds: (bonds: readonly string[]) => ({
@@ -70,13 +70,14 @@ export const featuresSupported: Check = {
 		}
 		const reason = problems.map(problem => problem.reason).join(' ');
 		const remedy = problems.map(problem => problem.remedy).join(' ');
-		return {
-			...failed({reason, remedy}),
+		return failed({
+			reason,
+			remedy,
 			gate: blocking.length > 0,
 			...(stale.length === problems.length && {
 				title: 'A migration can cut a guest off from the other nodes',
 			}),
-		};
+		});
 	},
 };
 
@@ -129,20 +130,18 @@ function bridgesGuests(network: Network, member: OverlayMember): boolean {
 }
 
 const listUnheldAddresses = ({workload}: Network): readonly string[] =>
-	workload.addresses
-		.filter(({kind, address}) => kind === 'ucarp' && isIpv6(address))
-		.map(({name}) => name);
+	toNames(workload.addresses.filter(({kind, address}) => kind === 'ucarp' && isIpv6(address)));
 
 function listCosts(network: Network): readonly Cost[] {
 	const {cluster, overlays} = network;
 	return failsFor([
 		...listUnheldAddresses(network),
 		...[false, true].flatMap(isOvs => listRefusedBonds(network, isOvs)),
-		...overlays
-			.filter(
+		...toIds(
+			overlays.filter(
 				overlay => findTunnelFlaw(overlays, overlay) ?? findStaleMacFlaws(network, [overlay])[0],
-			)
-			.map(({id}) => id),
+			),
+		),
 		...listUnsupportedVolumes(network),
 		...(cluster !== null && mixesFamilies(cluster) ? ['corosync'] : []),
 	]);

@@ -7,6 +7,7 @@ import {guestFates} from '../../../model/workload/placement.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {costOf, about} from '../_costs.ts';
+import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
 	count: ({node, lost, macs, provider, macsMax}: PortLoad) =>
@@ -44,9 +45,10 @@ export const macAddressesFit: Check = {
 			device => device.kind === 'switch' && device.macsPerPortMax !== undefined,
 		);
 		const cases = hasLimit ? [null, ...memberIds(network)] : [];
-		const [fullest] = cases
-			.flatMap(lost => loadsWithout(network, lost))
-			.toSorted((a, b) => b.macs - b.macsMax - (a.macs - a.macsMax));
+		const fullest = maxBy(
+			cases.flatMap(lost => loadsWithout(network, lost)),
+			load => load.macs - load.macsMax,
+		);
 		if (fullest === undefined) {
 			return notApplicable('No guest is bridged to a network that limits MAC addresses.');
 		}

@@ -11,6 +11,8 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {failsFor, pairName, pathName, about} from '../_costs.ts';
 import {withEquivalentFailures} from '../_caveats.ts';
 import {packetSizes} from '../../../outcome/forecast/mtu.ts';
+import {sum} from 'es-toolkit/math';
+import {minBy} from 'es-toolkit/array';
 
 const TEXT = {
 	fits: (ways: number, split: number) =>
@@ -63,9 +65,7 @@ export const pathMtuCheck: Check = {
 		const lost = [...ways.map(way => ({...way, equivalentCount: 1})), ...afterFailures].filter(
 			losesPackets,
 		);
-		const [worst] = lost.sort(
-			(a, b) => a.passesBytes - a.sentBytes - (b.passesBytes - b.sentBytes),
-		);
+		const worst = minBy(lost, way => way.passesBytes - way.sentBytes);
 		if (worst === undefined) {
 			const split = ways.filter(
 				({sentBytes, passesBytes, splits}) => splits && passesBytes < sentBytes,
@@ -77,22 +77,22 @@ export const pathMtuCheck: Check = {
 			});
 		}
 		const {title, sentBytes, passesBytes} = worst;
-		const found = failed(
+		return failed(
 			{
 				reason: TEXT.lost(worst),
 				remedy:
 					worst.remedy ??
 					`Set the MTU at both ends to ${passesBytes}, or raise it on every cable and switch between them.`,
+				// Only a storage path blocks: storage hangs, whereas guests behind a tunnel can be given a smaller MTU.
+				gate: lost.some(({carriesStorage}) => carriesStorage),
 			},
 			{
 				way: title,
 				sentBytes,
 				passesBytes,
-				lost: lost.reduce((sum, {equivalentCount}) => sum + equivalentCount, 0),
+				lost: sum(lost.map(({equivalentCount}) => equivalentCount)),
 			},
 		);
-		// Only a storage path blocks: storage hangs, whereas guests behind a tunnel can be given a smaller MTU.
-		return {...found, gate: lost.some(({carriesStorage}) => carriesStorage)};
 	},
 };
 

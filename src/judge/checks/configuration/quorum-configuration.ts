@@ -5,7 +5,7 @@ import type {QuorumConfigWarningCode} from '../../../model/cluster/votequorum/co
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Check} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
-import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {failed, forCluster, passed} from '../_outcome.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 import {listWeightedNodes} from '../_network.ts';
@@ -41,10 +41,7 @@ export const quorumConfiguration: Check = {
 		include: ({id}, {network}) => id === 'split-brain-never' && mayFenceInLoop(network.cluster),
 	},
 	costs: ({cluster}) => failsFor(cluster ? listFlawedOptions(cluster) : []),
-	judge({network: {cluster}}) {
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster((_, cluster) => {
 		const result = quorumConfigOf(cluster);
 		if (!result.ok) {
 			const {message, remedy} = result.error;
@@ -55,17 +52,17 @@ export const quorumConfiguration: Check = {
 			return {...failed(refusal), gate: true};
 		}
 		if (mayFenceInLoop(cluster)) {
-			const texts = {
-				reason:
-					'With `two_node` and `wait_for_all: 0`, a fenced node that boots while it is still cut off has quorum alone, and fences the survivor. ' +
-					'That fence loop needs fencing by reboot and a cluster that starts at boot.',
-				gist: 'With `wait_for_all: 0`, a fenced node that boots while cut off can fence the survivor.',
-				remedy: WAIT_FOR_PEER,
-			};
-			return {
-				...failed(texts, {warnings: 1, ...outcomeFlags({risksQuorum: true})}),
-				title: 'Two nodes can fence each other in a loop',
-			};
+			return failed(
+				{
+					reason:
+						'With `two_node` and `wait_for_all: 0`, a fenced node that boots while it is still cut off has quorum alone, and fences the survivor. ' +
+						'That fence loop needs fencing by reboot and a cluster that starts at boot.',
+					gist: 'With `wait_for_all: 0`, a fenced node that boots while cut off can fence the survivor.',
+					remedy: WAIT_FOR_PEER,
+					title: 'Two nodes can fence each other in a loop',
+				},
+				{warnings: 1, ...outcomeFlags({risksQuorum: true})},
+			);
 		}
 		const warnings = result.warnings.filter(({code}) => WARNED_OPTIONS[code] !== null);
 		const [first] = warnings;
@@ -89,7 +86,7 @@ export const quorumConfiguration: Check = {
 					},
 					{warnings: warnings.length},
 				);
-	},
+	}),
 };
 
 /** The option that each warning is about. Whoever sets two_node also chooses wait_for_all. */

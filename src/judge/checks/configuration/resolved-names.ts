@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {NameAnswer} from '../../../engines/interface/probe.types.ts';
 import type {Network, ResolvedName} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {evidenceOfReadings, failed, forCluster, notApplicable, passed} from '../_outcome.ts';
 import {listFaultFreeProbes} from '../_probes.ts';
 import {lookupOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
@@ -37,19 +37,16 @@ export const resolvedNames: Check = {
 	gate: false,
 	costs: network =>
 		failsFor(wrongNames(network, network.names).map(({name, at}) => about`${name} at ${at}`)),
-	judge({network, runs}) {
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network, runs}, cluster) => {
 		if (network.names.length === 0) {
 			return notApplicable('The design does not say how node names resolve (`hosts`).');
 		}
 		const measured = listFaultFreeProbes(runs, 'names');
 		const [last] = measured.slice(-1);
 		const answers = last?.result.answers ?? network.names;
-		const evidence = last === undefined ? 'static' : evidenceOf(measured.map(({run}) => run));
+		const evidence = last === undefined ? 'static' : evidenceOfReadings(measured);
 		const [wrong, ...others] = wrongNames(network, answers);
-		const values = {members: network.cluster.members.length, wrong: others.length + 1};
+		const values = {members: cluster.members.length, wrong: others.length + 1};
 		if (wrong === undefined) {
 			return passed(
 				`${allOf(values.members, 'node names')} resolve to a reachable address of their node.`,
@@ -73,7 +70,7 @@ export const resolvedNames: Check = {
 			...failed(words, {...values, name, at, address: address ?? 'nothing'}, evidence),
 			...(fatal && {gate: true}),
 		};
-	},
+	}),
 };
 
 /**

@@ -10,10 +10,10 @@ import {preferredLinkOf} from '../../../model/network/queries/preferred-link.ts'
 import {carriedBytesMax} from '../../../model/overlays/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {
-	evidenceOf,
+	evidenceOfReadings,
 	failed,
+	forCluster,
 	FORM_FIRST,
-	NO_CLUSTER,
 	passed,
 	unknown,
 	withOutcomeTitle,
@@ -25,12 +25,10 @@ import {allNodesMeet} from '../_premises.ts';
 import {isOutageOf} from '../_symptoms.ts';
 import {failsFor, pathName, about} from '../_costs.ts';
 import {corosyncLinks} from '../_network.ts';
+import {nameEnds} from '../_sentences.ts';
+import {minBy} from 'es-toolkit/array';
 
 const TEXT = {
-	narrowSpare: ({linkNumber, pair, pathBytes}: ReachablePair) =>
-		` On link ${linkNumber}, at most ${pathBytes} bytes pass between ${pair}.`,
-	lost: ({pair, pathBytes}: ReachablePair, sender: string) =>
-		`At most ${pathBytes} bytes pass between ${pair}, but ${sender}`,
 	tooLarge: 'Full-size packets do not fit corosync’s tunnel',
 	tooLargeGist: ({pathBytes}: ReachablePair, {id}: Overlay) =>
 		`Packets above ${pathBytes} bytes do not fit the tunnel ${id}.`,
@@ -39,10 +37,6 @@ const TEXT = {
 	keyRace: ({kind}: Overlay, designBytes: number) =>
 		` By the design, ${designBytes} bytes pass. ` +
 		`The likely cause is a race in ${kind}’s key exchange, which strikes by chance at a start and leaves it with too small a size.`,
-	restart: ({kind}: Overlay, {pair}: ReachablePair) =>
-		'Do not lower the MTU for this. After a start, ping between the nodes with full-size packets (ping -M do). ' +
-		`Where they fail, as between ${pair} here, restart ${kind} on the node that sends them. ` +
-		'That interrupts its tunnels, so do it on one node at a time.',
 	remedy: (bytes: number, hasSetting: boolean) =>
 		`Set the MTU of the corosync interfaces to ${bytes} bytes or less${hasSetting ? ', or knet_mtu in corosync.conf' : ''}, or raise the MTU along the path.`,
 };
@@ -80,11 +74,8 @@ export const ringMtu: Check = {
 				.filter(({sentBytes: bytes, pathBytes}) => pathBytes < bytes)
 				.map(mtu => about`link ${mtu.ring.linkNumber} between ${pathName(mtu)}`),
 		),
-	judge(input) {
+	judge: forCluster(input => {
 		const {network, runs} = input;
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
 		const answers = listLinkProbes(runs, 'mtu');
 		const measured = answers.flatMap(({result}) =>
 			result.pairs.map(({from, to, mtuBytes}) => ({
@@ -96,8 +87,8 @@ export const ringMtu: Check = {
 		);
 		return measured.length === 0
 			? judgeMtus(input, forecastMtus(network), 'static')
-			: judgeMtus(input, measured, evidenceOf(answers.map(({run}) => run)));
-	},
+			: judgeMtus(input, measured, evidenceOfReadings(answers));
+	}),
 };
 
 function judgeMtus(
@@ -106,14 +97,13 @@ function judgeMtus(
 	evidence: CheckOutcome['evidence'],
 ): CheckOutcome {
 	// A pair between which no packet arrived has no MTU. The check cluster-forms reports that.
-	const reachable = pairs.flatMap(pair =>
-		pair.pathBytes === null ? [] : [{...pair, pathBytes: pair.pathBytes}],
-	);
+	const reachable = pairs.filter((pair): pair is ReachablePair => pair.pathBytes !== null);
 	// A small MTU on a fallback link matters only after the preferred link has failed.
 	const preferred = preferredLinkOf(corosyncLinks(network))?.linkNumber;
 	const onPreferred = reachable.filter(({linkNumber}) => linkNumber === preferred);
-	const [narrowest] = (onPreferred.length > 0 ? onPreferred : reachable).toSorted(
-		(a, b) => a.pathBytes - a.sentBytes - (b.pathBytes - b.sentBytes),
+	const narrowest = minBy(
+		onPreferred.length > 0 ? onPreferred : reachable,
+		pair => pair.pathBytes - pair.sentBytes,
 	);
 	if (narrowest === undefined) {
 		return unknown('No packet passed between any two nodes.', FORM_FIRST, evidence);
@@ -125,7 +115,7 @@ function judgeMtus(
 		pathBytes,
 		portBytes: senderBytes,
 		...overheadOf(network),
-		...(searchMs === null ? {} : figures({discoveryMs: searchMs})),
+		...(searchMs !== null && figures({discoveryMs: searchMs})),
 	};
 	if (pathBytes >= senderBytes) {
 		const reason = `Packets of ${senderBytes} bytes pass between the nodes on link ${narrowest.linkNumber}${describeFragmentation(network)}.`;
@@ -134,12 +124,15 @@ function judgeMtus(
 			? passed(reason, values, evidence)
 			: withOutcomeTitle(
 					'Full-size packets pass on the link that corosync prefers',
-					passed(reason + TEXT.narrowSpare(spare), values, evidence),
+					passed(
+						reason +
+							` On link ${spare.linkNumber}, at most ${spare.pathBytes} bytes pass between ${spare.pair}.`,
+						values,
+						evidence,
+					),
 				);
 	}
-	const {title, ...words} = describeSmallMtu(network, narrowest, {searchMs, evidence});
-	const outcome = failed(words, values, evidence);
-	return title === undefined ? outcome : withOutcomeTitle(title, outcome);
+	return failed(describeSmallMtu(network, narrowest, {searchMs, evidence}), values, evidence);
 }
 
 function describeSmallMtu(
@@ -151,7 +144,7 @@ function describeSmallMtu(
 	}: {readonly searchMs: number | null; readonly evidence: CheckOutcome['evidence']},
 ) {
 	const tunnel = refusingTunnel(network, narrowest);
-	const limit = TEXT.lost(narrowest, describeSender(network, narrowest.sentBytes));
+	const limit = `At most ${narrowest.pathBytes} bytes pass between ${narrowest.pair}, but ${describeSender(network, narrowest.sentBytes)}`;
 	const discovery = searchMs === null ? '' : TEXT.discovery(searchMs);
 	const race = evidence === 'measured' ? findKeyRace(network, narrowest) : null;
 	const remedy = TEXT.remedy(race?.designBytes ?? narrowest.pathBytes, hasKnetMtu(network));
@@ -162,12 +155,15 @@ function describeSmallMtu(
 			title: fits ? `${overlay.kind} passes smaller packets than its path allows` : TEXT.tooLarge,
 			reason: `${limit}.${TEXT.keyRace(overlay, designBytes)}${discovery}`,
 			gist: TEXT.tooLargeGist(narrowest, overlay),
-			remedy: fits ? TEXT.restart(overlay, narrowest) : remedy,
+			remedy: fits
+				? 'Do not lower the MTU for this. After a start, ping between the nodes with full-size packets (ping -M do). ' +
+					`Where they fail, as between ${narrowest.pair} here, restart ${overlay.kind} on the node that sends them. ` +
+					'That interrupts its tunnels, so do it on one node at a time.'
+				: remedy,
 		};
 	}
 	return tunnel === undefined
 		? {
-				title: undefined,
 				reason: `${limit}.${discovery}`,
 				gist: `Packets above ${narrowest.pathBytes} bytes are lost between ${narrowest.pair}.`,
 				remedy,
@@ -199,11 +195,10 @@ function tunnelOfLink(network: Network, linkNumber: number): Overlay | undefined
 }
 
 function forecastMtus(network: Network): readonly PairMtu[] {
-	return ringMtus(network).map(({from, to, ring, sentBytes, pathBytes}) => ({
-		pair: `${from.device} and ${to.device}`,
-		linkNumber: ring.linkNumber,
-		sentBytes,
-		pathBytes,
+	return ringMtus(network).map(mtu => ({
+		...mtu,
+		pair: nameEnds(mtu),
+		linkNumber: mtu.ring.linkNumber,
 	}));
 }
 

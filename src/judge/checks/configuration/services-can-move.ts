@@ -19,6 +19,8 @@ import {adviseAddingVote} from '../_words.ts';
 import type {Check, CheckOutcome, Cost} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
 import {toNames} from '../../../core/named-items.ts';
+import {compact} from 'es-toolkit/array';
+import {hasHaFencing} from '../_network.ts';
 
 export const servicesCanMove: Check = {
 	id: 'services-can-move',
@@ -52,10 +54,10 @@ function judgeFailover(network: Network): CheckOutcome {
 			highlyAvailable && !(network.cluster === null && leased.includes(name)),
 	);
 	const isFenced = fenceAgentOf(network.cluster) !== null;
-	if (haGuests.length === 0 && network.cluster?.haFencing !== true) {
+	if (haGuests.length === 0 && !hasHaFencing(network)) {
 		return notApplicable('The design has no HA guests.');
 	}
-	const problems = PROBLEM_FINDERS.flatMap(problem => problem(network, haGuests) ?? []);
+	const problems = listProblems(network, haGuests);
 	const values = {services: haGuests.length, problems: problems.length};
 	const [first] = problems;
 	return first === undefined
@@ -83,97 +85,83 @@ type Problem = {
 	/** Whether nothing at all restarts the guest on another node, although the design calls it highly available. */
 	readonly neverRestarts?: true;
 };
-type ProblemFinder = (network: Network, haGuests: readonly Guest[]) => Problem | null;
 
 /** The fewest votes that HA needs. With fewer, losing one vote loses quorum, and no guest can move. */
 const VOTES_MIN = 3;
 
-const PROBLEM_FINDERS: readonly ProblemFinder[] = [
-	(network, haGuests) =>
-		network.cluster === null
-			? {
-					neverRestarts: true,
-					reason: `No cluster manages ${namesOf(network, haGuests)}: the stack has no corosync.`,
-					remedy: 'Run a cluster with corosync, or do without HA for these guests.',
-				}
-			: null,
-	(network, haGuests) =>
-		network.cluster?.haFencing === false && fenceAgentOf(network.cluster) === null
-			? {
-					reason: `Nothing fences the nodes, so an isolated node may keep running ${namesOf(network, haGuests)}.`,
-					remedy:
-						network.cluster.fencing === null
-							? 'Give every node a watchdog and set `haFencing: true`.'
-							: 'Give `fencing` an `agent`, and leave `stonith-enabled` on.',
-				}
-			: null,
-	({cluster}, haGuests) =>
-		cluster !== null && haGuests.length === 0
-			? {
-					reason: '`haFencing` is set, but there are no HA guests, so no watchdog is armed.',
-					remedy: 'Set `highlyAvailable: true` on the guests that need it.',
-				}
-			: null,
-	(network, haGuests) => {
-		const pinned = movedGuests(network).filter(guest => isPinned(guest) && !hasStrayReplica(guest));
-		return haGuests.length > 0 && pinned.length > 0
-			? {
-					reason: `Because of a local disk or a \`group\` of one, ${namesOf(network, pinned)} can run on one node only.`,
-				}
-			: null;
-	},
-	network => {
-		const stray = movedGuests(network).filter(hasStrayReplica);
-		const [first] = stray;
-		return first === undefined
-			? null
-			: {
-					reason:
-						`The replica of ${first.name} is on ${listed(listReplicaNodes(first))}, but its \`group\` is ${listed(first.group)}.` +
-						describeOtherGuests(network, stray),
-				};
-	},
-	network => {
-		const lost = movedGuests(network).filter(guest => mayMissDisk(network, guest));
-		const [first] = lost;
-		return first === undefined
-			? null
-			: {
-					neverRestarts: true,
-					reason:
-						`The HA manager may start ${first.name} on ${listed(hostsWithoutDisk(network, first))}, ` +
-						`where ${first.storage} is not available, and stops trying after ${counted(relocationsOf(first) + 1, 'node')}.` +
-						describeOtherGuests(network, lost),
-					remedy:
-						'Give every node in the `group` access to the disk, or remove the ones without it.',
-				};
-	},
-	network => {
-		const lost = movedGuests(network).filter(mayMissReplica);
-		const [first] = lost;
-		return first === undefined
-			? null
-			: {
-					neverRestarts: true,
-					reason:
-						`The HA manager may start ${first.name} on ${listed(hostsWithoutReplica(first))}, ` +
-						`where there is no replica of the disk, and cannot move it on from there.${describeOtherGuests(network, lost)}`,
-					remedy:
-						'Replicate to every node in the `group`, or limit the `group` to those with a replica.',
-				};
-	},
-	({cluster}, haGuests) => {
-		const votes = (cluster?.members.length ?? 0) + (cluster?.qdevice?.votes ?? 0);
-		return cluster !== null && haGuests.length > 0 && votes < VOTES_MIN && !isPacemakerPair(cluster)
-			? {
-					reason: cluster.quorum.twoNode
-						? 'With `two_node`, a node cannot tell a dead peer from a cut cable, so both nodes may start the same guests.'
-						: `With ${votes} votes, losing one node stops the cluster: guests do not move, and the watchdog resets the remaining node.`,
-					remedy: adviseAddingVote(votes),
-				}
-			: null;
-	},
-];
+function listProblems(network: Network, haGuests: readonly Guest[]): readonly Problem[] {
+	const {cluster} = network;
+	if (cluster === null) {
+		return [
+			{
+				neverRestarts: true,
+				reason: `No cluster manages ${namesOf(network, haGuests)}: the stack has no corosync.`,
+				remedy: 'Run a cluster with corosync, or do without HA for these guests.',
+			},
+		];
+	}
+	if (haGuests.length === 0) {
+		return [
+			{
+				reason: '`haFencing` is set, but there are no HA guests, so no watchdog is armed.',
+				remedy: 'Set `highlyAvailable: true` on the guests that need it.',
+			},
+		];
+	}
+	const unfenced = !cluster.haFencing &&
+		fenceAgentOf(cluster) === null && {
+			reason: `Nothing fences the nodes, so an isolated node may keep running ${namesOf(network, haGuests)}.`,
+			remedy:
+				cluster.fencing === null
+					? 'Give every node a watchdog and set `haFencing: true`.'
+					: 'Give `fencing` an `agent`, and leave `stonith-enabled` on.',
+		};
+	const votes = cluster.members.length + (cluster.qdevice?.votes ?? 0);
+	const tooFewVotes = votes < VOTES_MIN &&
+		!isPacemakerPair(cluster) && {
+			reason: cluster.quorum.twoNode
+				? 'With `two_node`, a node cannot tell a dead peer from a cut cable, so both nodes may start the same guests.'
+				: `With ${votes} votes, losing one node stops the cluster: guests do not move, and the watchdog resets the remaining node.`,
+			remedy: adviseAddingVote(votes),
+		};
+	return compact([unfenced, ...listDiskProblems(network, haGuests), tooFewVotes]);
+}
+
+function listDiskProblems(
+	network: Network,
+	haGuests: readonly Guest[],
+): readonly (Problem | undefined)[] {
+	const pinned = haGuests.filter(guest => isPinned(guest) && !hasStrayReplica(guest));
+	const stray = haGuests.filter(hasStrayReplica);
+	const noDisk = haGuests.filter(guest => mayMissDisk(network, guest));
+	const noReplica = haGuests.filter(mayMissReplica);
+	return [
+		pinned[0] && {
+			reason: `Because of a local disk or a \`group\` of one, ${namesOf(network, pinned)} can run on one node only.`,
+		},
+		stray[0] && {
+			reason:
+				`The replica of ${stray[0].name} is on ${listed(listReplicaNodes(stray[0]))}, but its \`group\` is ${listed(stray[0].group)}.` +
+				describeOtherGuests(network, stray),
+		},
+		noDisk[0] && {
+			neverRestarts: true,
+			reason:
+				`The HA manager may start ${noDisk[0].name} on ${listed(hostsWithoutDisk(network, noDisk[0]))}, ` +
+				`where ${noDisk[0].storage} is not available, and stops trying after ${counted(relocationsOf(noDisk[0]) + 1, 'node')}.` +
+				describeOtherGuests(network, noDisk),
+			remedy: 'Give every node in the `group` access to the disk, or remove the ones without it.',
+		},
+		noReplica[0] && {
+			neverRestarts: true,
+			reason:
+				`The HA manager may start ${noReplica[0].name} on ${listed(hostsWithoutReplica(noReplica[0]))}, ` +
+				`where there is no replica of the disk, and cannot move it on from there.${describeOtherGuests(network, noReplica)}`,
+			remedy:
+				'Replicate to every node in the `group`, or limit the `group` to those with a replica.',
+		},
+	];
+}
 
 /** Whether this is a Pacemaker cluster with `two_node`, in which one node keeps quorum and fences the other. */
 const isPacemakerPair = ({fencing, quorum}: Cluster): boolean => fencing !== null && quorum.twoNode;

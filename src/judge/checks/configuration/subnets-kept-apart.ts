@@ -4,6 +4,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
+import {toServers} from '../../../core/named-items.ts';
 
 export const subnetsKeptApart: Check = {
 	id: 'subnets-kept-apart',
@@ -32,7 +33,7 @@ export const subnetsKeptApart: Check = {
 		const samePorts = shared.filter(
 			({segment, ports}) => segment === first.segment && ports.join() === first.ports.join(),
 		);
-		const servers = samePorts.map(({server}) => server);
+		const servers = toServers(samePorts);
 		return failed(
 			{
 				reason:
@@ -41,7 +42,7 @@ export const subnetsKeptApart: Check = {
 				remedy:
 					'Give each subnet its own VLAN or switch, for example with `vlans: {untagged: 11}` on its cables.',
 			},
-			{servers: new Set(shared.map(({server}) => server)).size},
+			{servers: new Set(toServers(shared)).size},
 		);
 	},
 };

@@ -1,7 +1,7 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {costOf} from '../_costs.ts';
-import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {failed, forCluster, passed} from '../_outcome.ts';
 import {unstableMembership} from '../_symptoms.ts';
 
 /** The smallest token that any corosync release came with: 1000 ms in 2.4 and 3.0 (exec/totemconfig.c). */
@@ -24,10 +24,7 @@ export const tokenVsStalls: Check = {
 			? [costOf('the token’s shortfall', 'time', TOKEN_MS_MIN - cluster.totem.effectiveTokenMs)]
 			: [],
 	finds: ['unstable'],
-	judge({network: {cluster}}) {
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster((_, cluster) => {
 		const {effectiveTokenMs} = cluster.totem;
 		const values = {tokenMs: effectiveTokenMs};
 
@@ -42,5 +39,5 @@ export const tokenVsStalls: Check = {
 					},
 					values,
 				);
-	},
+	}),
 };

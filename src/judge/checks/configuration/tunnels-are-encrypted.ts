@@ -9,11 +9,6 @@ import {listed, joined} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 import {toIds} from '../../../core/named-items.ts';
 
-const TEXT = {
-	privateOnly: (tunnels: readonly string[]) =>
-		`Unencrypted tunnels cross private networks only: ${listed(tunnels)}.`,
-};
-
 export const tunnelsAreEncrypted: Check = {
 	id: 'tunnels-are-encrypted',
 	titles: {
@@ -28,9 +23,11 @@ export const tunnelsAreEncrypted: Check = {
 	figures: {exposed: 'count'},
 	costs: network =>
 		failsFor(
-			network.overlays
-				.filter(overlay => !overlay.encrypts && publicNetworksUnder(network, overlay).length > 0)
-				.map(({id}) => id),
+			toIds(
+				network.overlays.filter(
+					overlay => !overlay.encrypts && publicNetworksUnder(network, overlay).length > 0,
+				),
+			),
 		),
 	followsFrom: ['ring-on-public-network'],
 	judge({network}) {
@@ -56,7 +53,7 @@ export const tunnelsAreEncrypted: Check = {
 		return passed(
 			unencrypted.length === 0
 				? 'Every tunnel is encrypted.'
-				: TEXT.privateOnly(toIds(unencrypted)),
+				: `Unencrypted tunnels cross private networks only: ${listed(toIds(unencrypted))}.`,
 			values,
 		);
 	},

@@ -28,6 +28,7 @@ import {findSustainedTrip, type LoadFigures} from './_load-figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 import {ringBudgets, designedRttMsMax} from './_round-trips.ts';
 import {minBy} from 'es-toolkit/array';
+import {nameLink} from '../_sentences.ts';
 
 /** Formats the p99 that is forecast for typical switch buffers, or that of a run if it is higher. The result's answer on latency gives the range. */
 const formatTypicalRtt = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
@@ -219,7 +220,7 @@ function judgeFallback(
 	}
 	const slow = failed({
 		reason:
-			`If corosync falls back to link ${ring.linkNumber} (${ring.over}), ` +
+			`If corosync falls back to ${nameLink(ring)}, ` +
 			`its round trips typically reach ${formatTypicalRtt(trip)} when ${describeLoadCause(trip)}; required: ${formatRequirementLimit(missed)}.`,
 		remedy: trafficRemedy(network, trip),
 	});

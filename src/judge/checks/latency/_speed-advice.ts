@@ -16,6 +16,7 @@ import {isAtHoster} from './_rented-apart.ts';
 import {mayStayStretched} from './_tolerance.ts';
 import {type PairBudget, ringBudgets} from './_round-trips.ts';
 import {maxBy} from 'es-toolkit/array';
+import {nameEnds} from '../_sentences.ts';
 
 /** Advice, either as a clause that still needs an opening such as "To meet 2 ms,", or as complete sentences. */
 type SpeedUp = {readonly clause: string} | {readonly sentences: string};
@@ -109,7 +110,7 @@ function shorterPathText(network: Network): string {
 		slowest !== undefined &&
 		maxBy(slowest.parts, ({typicalMs}) => typicalMs)?.basis === 'stated'
 	) {
-		return `find a faster path between ${slowest.from.device} and ${slowest.to.device}, or correct its stated delays if a ping shows less`;
+		return `find a faster path between ${nameEnds(slowest)}, or correct its stated delays if a ping shows less`;
 	}
 	const nearer = isAtHoster(network)
 		? 'rent the nodes in one data centre, on a private network'

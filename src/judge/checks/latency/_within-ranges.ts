@@ -21,10 +21,11 @@ import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {askWithWayOut} from '../_request.ts';
 import {type PairBudget, ringBudgets} from './_round-trips.ts';
 import {maxBy} from 'es-toolkit/array';
+import {nameEnds} from '../_sentences.ts';
 
 const TEXT = {
 	range: (budget: PairBudget, limit: Requirement) =>
-		`Round trips between ${budget.from.device} and ${budget.to.device} take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
+		`Round trips between ${nameEnds(budget)} take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
 };
 
 export type CertainMiss = {

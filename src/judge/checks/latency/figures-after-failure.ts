@@ -41,9 +41,6 @@ const TEXT = {
 	slow: ({failure, title, from, to, rttMs}: BackupPath, limit: string, withJitter = '') =>
 		`After ${failure.title} fails, ${title} typically has a round trip of ${formatRoundTrips(roundedMs(rttMs))} ` +
 		`between ${from.device} and ${to.device}${withJitter}; ${limit}.`,
-	lossy: ({failure, title, from, to, lossRatio}: BackupPath) =>
-		`After ${failure.title} fails, ${title} loses ${percent(lossRatio)} of its packets ` +
-		`between ${from.device} and ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
 };
 
 type BackupPath = DetourBudget & {readonly lossRatio: number};
@@ -212,7 +209,9 @@ function lossProblems(backups: readonly BackupPath[]): readonly Problem[] {
 		: [
 				{
 					backup: worst,
-					reason: TEXT.lossy(worst),
+					reason:
+						`After ${worst.failure.title} fails, ${worst.title} loses ${percent(worst.lossRatio)} of its packets ` +
+						`between ${worst.from.device} and ${worst.to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
 					breaks: worst.lossRatio >= LOSS_BREAKS_RATIO,
 					isLoss: true,
 				},

@@ -3,7 +3,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {idlePairs, calculateTokenTiming, type TokenTiming, tunnelsBetween} from './_latency.ts';
-import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
+import {evidenceOf, failed, forCluster, NO_PATH, passed} from '../_outcome.ts';
 import {
 	describeDelayRamp,
 	findRampLimits,
@@ -32,11 +32,8 @@ export const latencyEffects: Check = {
 	premises: [allNodesMeet, distancesAreKnown],
 	symptoms: {rank: 5, include: unstableMembership},
 	costs: 'whole',
-	judge(input) {
+	judge: forCluster(input => {
 		const {network, runs} = input;
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
 		const trip = findSlowestRoundTrip(input);
 		const timing = trip === null ? null : calculateTokenTiming(network, trip.rttMs);
 		if (trip === null || timing === null) {
@@ -71,7 +68,7 @@ export const latencyEffects: Check = {
 			);
 		}
 		return passed(`${summary}; ${limit}.`, values, evidence);
-	},
+	}),
 };
 
 /** Returns the slowest pair's round trip, from a run with reliable figures or else from the design. */

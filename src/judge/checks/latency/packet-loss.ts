@@ -1,7 +1,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput, CheckOutcome, Cost} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
-import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
+import {evidenceOfReadings, failed, forCluster, NO_PATH, passed} from '../_outcome.ts';
 import {listLinkProbes} from '../_probes.ts';
 import {describeLossRamp, rampSteps} from './_ramps.ts';
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
@@ -48,14 +48,11 @@ export const packetLoss: Check = {
 	figures: {lossRatio: 'figure'},
 	costs: listCosts,
 	finds: ['unstable'],
-	judge(input) {
-		if (input.network.cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(input => {
 		const isOwn = ({source}: Loss): number => Number(source?.isOwn === true);
 		const [worst] = listLosses(input).toSorted((a, b) => b.ratio - a.ratio || isOwn(b) - isOwn(a));
 		return worst === undefined ? NO_PATH : judgeLoss(input, worst);
-	},
+	}),
 };
 
 function judgeLoss({network, runs}: CheckInput, worst: Loss): CheckOutcome {
@@ -95,7 +92,7 @@ function listLosses(input: CheckInput): readonly Loss[] {
 			? []
 			: forecastPairLosses(network).filter(({hasPingedCables}) => hasPingedCables);
 	const answers = listLinkProbes(runs, 'rtt');
-	const evidence = evidenceOf(answers.map(({run}) => run));
+	const evidence = evidenceOfReadings(answers);
 	const probed = answers.flatMap(({result}) =>
 		result.pairs
 			.filter(({sent, received}) => sent > 0 && received > 0)

@@ -14,9 +14,9 @@ import type {RouteChannel} from '../../../model/workload/traffic/channels.ts';
 import {cablesFilledByStorage} from '../../../model/workload/traffic/filled-by-storage.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckInput, CheckOutcome, Cost} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
+import {evidenceOf, failed, forCluster, passed, withOutcomeTitle} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
-import {listed, joined, oneOrMany} from '../../../core/text.ts';
+import {capital, joined, listed, oneOrMany} from '../../../core/text.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {bottleneckBeneathTunnels, cephBottleneck} from './_starved-by-ceph.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
@@ -29,6 +29,8 @@ import {cablesOfRings, isPassiveKnet} from '../_network.ts';
 import {NO_STORAGE_TRAFFIC} from '../_nothing-to-check.ts';
 import {preferredLinkOf} from '../../../model/network/queries/preferred-link.ts';
 import {adviseToPrefer} from './_load-advice.ts';
+import {nameLink} from '../_sentences.ts';
+import {toTitles} from '../../../core/named-items.ts';
 
 const TEXT = {
 	shared: (cables: readonly string[], storage: string) =>
@@ -38,11 +40,8 @@ const TEXT = {
 		`Ceph shares ${oneOrMany(links, 'corosync’s only link', 'every corosync link')}, ` +
 		`and a storage rebuild fills ${channelTitle(bottleneck)} (${formatRateBps(bottleneck.rateBps ?? 0)})${observed}. ` +
 		'Corosync’s packets can then be delayed or dropped, and watchdogs reset the nodes that lose quorum.',
-	preferred: (used: Ring, free: Ring, storage: string) =>
-		`Corosync prefers link ${used.linkNumber} (${used.over}), which shares cables with ${storage}. ` +
-		`Storage cannot fill link ${free.linkNumber} (${free.over}), but that takes over only when the first is down, not when it is saturated.`,
-	oneSegment: ({linkNumber, over}: Ring, storage: string) =>
-		`Link ${linkNumber} (${over}) is in one broadcast domain with ${storage}. Linux answers ARP on any NIC, so storage traffic may arrive on corosync’s.`,
+	oneSegment: (link: Ring, storage: string) =>
+		`${capital(nameLink(link))} is in one broadcast domain with ${storage}. Linux answers ARP on any NIC, so storage traffic may arrive on corosync’s.`,
 
 	remedy:
 		'Give corosync its own cables, and keep the storage network as a low-priority second link.',
@@ -66,17 +65,15 @@ export const ringAndStorage: Check = {
 	costs: listCosts,
 	followsFrom: ['ring-under-load'],
 	explains: ['ring-under-load'],
-	judge(input) {
+	judge: forCluster(input => {
 		const outcome = judgeSharing(input);
 		return outcome.status === 'fail' && !loadMatters(input.network) ? asNote(outcome) : outcome;
-	},
+	}),
 };
 
 function judgeSharing(input: CheckInput): CheckOutcome {
 	const {network} = input;
-	if (network.cluster === null) {
-		return NO_CLUSTER;
-	}
+
 	const storage = storagePaths(network);
 	if (storage.length === 0) {
 		return NO_STORAGE_TRAFFIC;
@@ -88,12 +85,12 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 		),
 	}));
 	const free = shares.filter(({shared}) => shared.length === 0);
-	const titles = joined(uniq(storage.map(({title}) => title)));
+	const titles = joined(uniq(toTitles(storage)));
 	const saturated = findSaturatedRtt(input.runs);
 	const shared = uniq(shares.flatMap(share => share.shared));
 	const values = {
 		links: shares.length,
-		freeLinks: free.length,
+
 		shared: shared.join(', '),
 		...(saturated !== null && {fullP50Ms: roundedMs(saturated.p50Ms)}),
 	};
@@ -109,7 +106,9 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 		);
 	}
 	if (preferred !== undefined && !free.some(({ring}) => ring === preferred)) {
-		const reason = TEXT.preferred(preferred, firstFree.ring, titles);
+		const reason =
+			`Corosync prefers ${nameLink(preferred)}, which shares cables with ${titles}. ` +
+			`Storage cannot fill ${nameLink(firstFree.ring)}, but that takes over only when the first is down, not when it is saturated.`;
 		return failed(
 			{
 				reason,
@@ -151,11 +150,11 @@ function describePass(
 	const usesShared = shared.length > 0 && preferred === undefined;
 	return isCrossed
 		? [
-				`Link ${link.linkNumber} (${link.over}) shares cables with ${storage}, but slower cables keep that traffic from filling them`,
+				`${capital(nameLink(link))} shares cables with ${storage}, but slower cables keep that traffic from filling them`,
 				'Storage traffic is too slow to fill corosync’s link',
 			]
 		: [
-				`Link ${link.linkNumber} (${link.over}) shares no cable with ${storage}`,
+				`${capital(nameLink(link))} shares no cable with ${storage}`,
 				usesShared ? 'One of the links that corosync uses is free of storage traffic' : null,
 			];
 }

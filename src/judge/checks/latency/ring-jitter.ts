@@ -6,7 +6,14 @@ import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {topMs, describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NOT_TIMED, notApplicable, passed, unknown} from '../_outcome.ts';
+import {
+	evidenceOfReadings,
+	failed,
+	NOT_TIMED,
+	notApplicable,
+	passed,
+	unknown,
+} from '../_outcome.ts';
 import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {fallbackLinks} from './_fallback.ts';
@@ -61,7 +68,7 @@ function judgeRuns(answers: readonly IdlePair[], required: readonly Requirement[
 		return NOT_TIMED;
 	}
 	const {line, pair, ms} = worst;
-	const evidence = evidenceOf(answers.map(({run}) => run));
+	const evidence = evidenceOfReadings(answers);
 	const reason =
 		`Between ${pair.from} and ${pair.to}, the ${line.statistic} round trip is ` +
 		`${formatDurationMs(ms)} above the median; required: ${formatRequirementLimit(line)}.`;

@@ -18,7 +18,14 @@ import {
 } from './_latency.ts';
 import {judgeMissedLimit} from './_missed-limit.ts';
 import {findCertainMiss, unlessUncertain} from './_within-ranges.ts';
-import {evidenceOf, NO_PATH, NOT_TIMED, notApplicable, passed, unknown} from '../_outcome.ts';
+import {
+	evidenceOfReadings,
+	NO_PATH,
+	NOT_TIMED,
+	notApplicable,
+	passed,
+	unknown,
+} from '../_outcome.ts';
 import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, counted} from '../../../core/text.ts';
@@ -195,7 +202,7 @@ function judgeProbes(
 	requirements: readonly Requirement[],
 	pairs: readonly IdlePair[],
 ): CheckOutcome {
-	const evidence = evidenceOf(pairs.map(({run}) => run));
+	const evidence = evidenceOfReadings(pairs);
 	const undersampled = pairs.find(({pair}) => pair.received < SAMPLES_MIN)?.pair;
 	if (undersampled !== undefined) {
 		return unknown(

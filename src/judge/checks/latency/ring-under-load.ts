@@ -11,7 +11,7 @@ import {
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {RESET_CELLS} from '../_caveats.ts';
-import {NO_CLUSTER, notApplicable} from '../_outcome.ts';
+import {forCluster, notApplicable} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
 import {readOutcomeFlags, withFlags} from '../_flags.ts';
 import type {Caveat, Check, CheckOutcome, Cost} from '../check.types.ts';
@@ -45,11 +45,8 @@ export const ringUnderLoad: Check = {
 	figures: {rttMsMax: 'time', fallbackRttMsMax: 'time'},
 	costs: listCosts,
 	caveats: listLoadCaveats,
-	judge(input) {
+	judge: forCluster(input => {
 		const {network} = input;
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
 		if (listTrafficLoads(network).length === 0) {
 			return notApplicable('The design has no guests or storage whose traffic crosses a cable.');
 		}
@@ -67,7 +64,7 @@ export const ringUnderLoad: Check = {
 				...toLoadValues({...found, observed: unlessHostWasBusy(network, found.observed)}),
 			},
 		};
-	},
+	}),
 };
 
 /**

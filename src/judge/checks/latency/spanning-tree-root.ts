@@ -7,6 +7,7 @@ import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, requirementsFor} from '../_requirements.ts';
 import {differingTrees, type Tree, type TreeFigure} from './_tree-figures.ts';
 import {outcomeFlags} from '../_flags.ts';
+import {joinSentences} from '../_sentences.ts';
 
 const TEXT = {
 	differs: ([best, worst]: readonly [Tree, Tree], good: TreeFigure, bad: TreeFigure) =>
@@ -46,12 +47,10 @@ export const spanningTreeRoot: Check = {
 			);
 		}
 		const [bad, good] = findDifference(worst, best) ?? [];
-		const reason = [
+		const reason = joinSentences(
 			`The first bridge in the file, ${nameOf(assumed.root)}, is assumed to be the root.`,
-			bad && good ? TEXT.differs([best, worst], good, bad) : [],
-		]
-			.flat()
-			.join(' ');
+			bad && good && TEXT.differs([best, worst], good, bad),
+		);
 		const values = {
 			root: assumed.root.device,
 			bestRoot: best.root.device,

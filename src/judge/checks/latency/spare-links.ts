@@ -4,7 +4,7 @@ import type {Network, Requirement} from '../../../model/network/network.types.ts
 import {unjoinedByAll, unjoinedPairs} from '../../../model/network/queries/unjoined-pairs.ts';
 import {hasRttGate, isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import type {Check, CheckInput, CheckOutcome, Cost} from '../check.types.ts';
-import {failed, NO_CLUSTER, notApplicable, passed, unknown} from '../_outcome.ts';
+import {failed, forCluster, notApplicable, passed, unknown} from '../_outcome.ts';
 import {findReachCause} from '../_reach-causes.ts';
 import {isMet, formatRequirementLimit, requirementsFor, lowestLimit} from '../_requirements.ts';
 import {fallbackLinks, linkUse} from './_fallback.ts';
@@ -25,17 +25,16 @@ import {failsFor, pairName, listSlowPaths, about} from '../_costs.ts';
 import {corosyncLinks} from '../_network.ts';
 import {maxBy} from 'es-toolkit/array';
 import {toDevices} from '../../../core/named-items.ts';
-
-const nameOf = ({linkNumber, over}: Ring): string => `link ${linkNumber} (${over})`;
+import {nameEnds, nameLink} from '../_sentences.ts';
 
 const TEXT = {
 	holds: (links: readonly Ring[], limit: Requirement | undefined) =>
 		'Every node reaches every other on the spare ' +
-		`${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${formatRequirementLimit(limit)}`}.`,
+		`${listed(links.map(nameLink))}${limit === undefined ? '' : `, with idle round trips ${formatRequirementLimit(limit)}`}.`,
 	dead: (ring: Ring, nodes: readonly string[], connectsNone: boolean) =>
-		`Corosync’s ${nameOf(ring)} ${connectsNone ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
+		`Corosync’s ${nameLink(ring)} ${connectsNone ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
 	range: (ring: Ring, budget: PairBudget, limit: Requirement) =>
-		`On the spare ${nameOf(ring)}, round trips between ${budget.from.device} and ${budget.to.device} ` +
+		`On the spare ${nameLink(ring)}, round trips between ${nameEnds(budget)} ` +
 		`take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
 };
 
@@ -51,12 +50,9 @@ export const spareLinks: Check = {
 	gate: false,
 	harm: 'hidden-dependency',
 	costs: listCosts,
-	judge(input) {
+	judge: forCluster((input, cluster) => {
 		const {network} = input;
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
-		const {rings} = network.cluster;
+		const {rings} = cluster;
 		const unused = rings.filter(ring => linkUse(network, ring) !== 'active');
 		if (unused.length === 0 || rings.length === 1) {
 			return notApplicable('Corosync has no spare link.');
@@ -70,7 +66,7 @@ export const spareLinks: Check = {
 			ring => judgeDeadLink(network, ring) ?? judgeSlowLink(input, ring) ?? [],
 		);
 		return mergeFlaws(flaws) ?? passed(TEXT.holds(unused, lowestLimit(network, 'rtt')));
-	},
+	}),
 };
 
 /** Returns the most severe flaw, with the reasons of all of them. One that blocks ranks first, then one that is no note, then one that is certain. */
@@ -152,7 +148,7 @@ function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): Ch
 	if (budget === undefined) {
 		return null;
 	}
-	const remedy = `Move ${nameOf(ring)} to a wired network at one site.`;
+	const remedy = `Move ${nameLink(ring)} to a wired network at one site.`;
 	if (!isMet(limit, leastMs(budget))) {
 		const {title = ''} = maxBy(budget.parts, ({lowMs}) => lowMs) ?? {};
 		const reason = `${TEXT.range(ring, budget, limit)} Most of that comes from ${title}.`;

@@ -17,11 +17,11 @@ import {
 } from '../../../outcome/catalogue/single-failures.ts';
 import {isQuorateAlone} from '../../../outcome/forecast/votes.ts';
 import {NO_QDEVICE} from '../_nothing-to-check.ts';
-import {toIds} from '../../../core/named-items.ts';
+import {toIds, toTitles} from '../../../core/named-items.ts';
 
 const TEXT = {
 	shared: (device: string, domains: readonly FailureDomain[]) =>
-		`The QDevice ${device} shares ${listed(domains.map(({title}) => title))} with nodes, so one failure takes its vote with theirs.`,
+		`The QDevice ${device} shares ${listed(toTitles(domains))} with nodes, so one failure takes its vote with theirs.`,
 };
 
 export const arbiterIndependence: Check = {

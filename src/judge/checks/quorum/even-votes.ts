@@ -1,7 +1,7 @@
 import {memberVotes, whyQdeviceWeakens} from '../../../model/network/queries/votes.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
+import {failed, forCluster, passed, withOutcomeTitle} from '../_outcome.ts';
 import {adviseAddingVote} from '../_words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {asNote} from '../_vendor-rules.ts';
@@ -26,21 +26,20 @@ export const evenVotes: Check = {
 	premises: [allVotesCount],
 	costs: 'whole',
 	finds: ['split-brain', 'votes'],
-	judge({network}) {
-		const {cluster} = network;
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network}, cluster) => {
 		const votes = memberVotes(cluster.members);
 		const deviceVotes = cluster.qdevice?.votes ?? 0;
 		const values = {nodeVotes: votes, deviceVotes};
 		const reason = whyQdeviceWeakens(cluster);
 		if (reason !== null) {
-			const texts = {reason, remedy: 'Remove the QDevice (`pvecm qdevice remove`), or add a node.'};
-			return {
-				...failed(texts, values),
-				title: 'A QDevice weakens a cluster with an odd number of votes',
-			};
+			return failed(
+				{
+					reason,
+					remedy: 'Remove the QDevice (`pvecm qdevice remove`), or add a node.',
+					title: 'A QDevice weakens a cluster with an odd number of votes',
+				},
+				values,
+			);
 		}
 		if (cluster.quorum.twoNode && isFencedFirst(cluster)) {
 			return withOutcomeTitle(
@@ -63,7 +62,7 @@ export const evenVotes: Check = {
 			values,
 		);
 		return isSplitByAFailure(network, total) ? even : asNote(even);
-	},
+	}),
 };
 
 /** Says what votequorum makes of an even split, with the options that take effect. */

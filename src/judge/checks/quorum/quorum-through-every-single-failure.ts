@@ -1,6 +1,6 @@
 import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
+import {CANNOT_START, failed, forCluster, passed, withOutcomeTitle} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
 import {describeRowEvidence} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
@@ -8,6 +8,7 @@ import {withoutRepeatedKind} from '../../../report/failures/failure-names.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {losesQuorum} from '../../../outcome/quorum.ts';
 import {isCombination} from '../../../outcome/rows.ts';
+import {toTexts} from '../../../core/named-items.ts';
 
 const TEXT = {
 	stopped: (lost: readonly string[], failures: number) =>
@@ -31,10 +32,7 @@ export const quorumThroughEverySingleFailure: Check = {
 	premises: [clusterHasFormed],
 	costs: 'failures',
 	readsTable: true,
-	judge({network, runs}) {
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network, runs}) => {
 		const rows = buildImpactTable(network, runs);
 		if (rows === null) {
 			return CANNOT_START;
@@ -57,9 +55,7 @@ export const quorumThroughEverySingleFailure: Check = {
 		}
 		const pair = rows.filter(isCombination).find(losesQuorum);
 		if (pair !== undefined) {
-			const required = requirementsFor(network, 'failures-survived')
-				.map(({text}) => text)
-				.join(', ');
+			const required = toTexts(requirementsFor(network, 'failures-survived')).join(', ');
 			return failed(
 				{
 					reason: `The failure of ${pair.title} stops the cluster; required: ${required}.`,
@@ -77,5 +73,5 @@ export const quorumThroughEverySingleFailure: Check = {
 		return allowed.length === 0
 			? outcome
 			: withOutcomeTitle('Quorum is lost only where it is not required', outcome);
-	},
+	}),
 };

@@ -17,7 +17,6 @@ import {maxBy} from 'es-toolkit/array';
 const TEXT = {
 	loop: (devices: readonly string[]) =>
 		`No spanning tree blocks the loop through ${listed(devices)}: the first broadcast floods that network.`,
-	remedy: OPEN_LOOP,
 };
 
 /**
@@ -53,7 +52,7 @@ export const broadcastLoopsKeptOpen: Check = {
 			return notApplicable('The design has no bridges or switches.');
 		}
 		const loops = broadcastLoops(network);
-		const {remedy} = TEXT;
+		const remedy = OPEN_LOOP;
 		if (loops.length > 0) {
 			const bonds = ovsBondsInLoops(network);
 			return failed(

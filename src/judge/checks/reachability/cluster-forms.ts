@@ -8,7 +8,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {figures} from '../_figures.ts';
 import {ADD_A_TUNNEL, lacksTunnel} from '../_missing-tunnel.ts';
-import {CANNOT_START, evidenceOf, failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {CANNOT_START, evidenceOfReadings, failed, forCluster, passed} from '../_outcome.ts';
 import {findReachCause, type ReachCause} from '../_reach-causes.ts';
 import {unusedTunnelAdvice} from '../_unused-tunnel.ts';
 import {roundedMs} from '../_words.ts';
@@ -43,19 +43,15 @@ export const clusterForms: Check = {
 	questions: ['quorum', 'users'],
 	costs: network =>
 		failsFor(unjoinedByAll(network, corosyncLinks(network)).map(pair => pairName(...pair))),
-	judge({network, runs}) {
-		const {cluster} = network;
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network, runs}) => {
 		const starts = runs.flatMap(run => readStart(network, run) ?? []);
 		return starts.length === 0 ? judgeDesign(network) : judgeStarts(network, starts);
-	},
+	}),
 };
 
 function judgeDesign(network: Network): CheckOutcome {
 	const forecast = forecastSurvivingStates(network, []);
-	const count = network.cluster?.members.length ?? 0;
+	const count = memberIds(network).length;
 	if (forecast === null) {
 		return CANNOT_START;
 	}
@@ -72,8 +68,8 @@ function judgeDesign(network: Network): CheckOutcome {
 }
 
 function judgeStarts(network: Network, starts: readonly ClusterStart[]): CheckOutcome {
-	const evidence = evidenceOf(starts.map(({run}) => run));
-	const count = network.cluster?.members.length ?? 0;
+	const evidence = evidenceOfReadings(starts);
+	const count = memberIds(network).length;
 	const successful = starts.flatMap(({tookMs}) => tookMs ?? []);
 	const slowestMs = maxOf(successful, 0);
 	const values = {

@@ -1,7 +1,14 @@
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {multicastHearers, ringPath} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckInput, CheckOutcome, Subject} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, RUN_STEADY_STATE, unknown} from '../_outcome.ts';
+import {
+	evidenceOfReadings,
+	failed,
+	notApplicable,
+	passed,
+	RUN_STEADY_STATE,
+	unknown,
+} from '../_outcome.ts';
 import {listLinkProbes} from '../_probes.ts';
 import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {percent} from '../_words.ts';
@@ -10,7 +17,7 @@ import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 import {allNodesMeet, multicastLasts} from '../_premises.ts';
 import {unstableMembership} from '../_symptoms.ts';
 import {costOf, about} from '../_costs.ts';
-import {corosyncLinks} from '../_network.ts';
+import {corosyncLinks, usesMulticast} from '../_network.ts';
 import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {
@@ -50,7 +57,7 @@ export const multicastLoss: Check = {
 		const {network} = input;
 		// A profile's limit applies only to a transport that uses multicast.
 		const limits = requirementsFor(network, 'multicast-loss').filter(
-			line => isOwnersLimit(line) || network.cluster?.transport === 'udp',
+			line => isOwnersLimit(line) || usesMulticast(network),
 		);
 		const [line] = limits;
 		if (network.cluster === null || line === undefined) {
@@ -108,7 +115,7 @@ function readProbedLosses({runs}: CheckInput): LossReport | null {
 			pair: `from ${from} to ${to}`,
 			sent: heard ? sent : null,
 		}));
-	return {losses, evidence: evidenceOf(answers.map(({run}) => run))};
+	return {losses, evidence: evidenceOfReadings(answers)};
 }
 
 /** Returns the losses according to the design. They count one direction only, because multicast packets get no reply. */

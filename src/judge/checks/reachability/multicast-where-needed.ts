@@ -6,7 +6,7 @@ import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {forgetfulBridges} from '../../../model/network/queries/multicast-groups.ts';
 import {multicastHearers} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckOutcome, Cost} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {evidenceOfReadings, failed, forCluster, notApplicable, passed} from '../_outcome.ts';
 import {listLinkProbes, type ProbeReading} from '../_probes.ts';
 import {findReachCause} from '../_reach-causes.ts';
 import {unstableMembership} from '../_symptoms.ts';
@@ -37,18 +37,15 @@ export const multicastWhereNeeded: Check = {
 	symptoms: {rank: 4, include: unstableMembership},
 	costs: listCosts,
 	followsFrom: ['cluster-forms'],
-	judge({network, runs}) {
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
-		if (network.cluster.transport !== 'udp') {
-			return notApplicable(`The transport ${network.cluster.transport} needs no multicast.`);
+	judge: forCluster(({network, runs}, cluster) => {
+		if (cluster.transport !== 'udp') {
+			return notApplicable(`The transport ${cluster.transport} needs no multicast.`);
 		}
 		const answers = listLinkProbes(runs, 'multicast');
 		const pairCount = answers.flatMap(({result}) => result.pairs).length;
 		const found = pairCount === 0 ? judgeDesign(network) : judgeProbes(network, answers, pairCount);
 		return found.status === 'pass' ? failIfMulticastStops(network, found) : found;
-	},
+	}),
 };
 
 function judgeDesign(network: Network): CheckOutcome {
@@ -102,7 +99,7 @@ function judgeProbes(
 	answers: readonly ProbeReading<'multicast'>[],
 	pairCount: number,
 ): CheckOutcome {
-	const evidence = evidenceOf(answers.map(({run}) => run));
+	const evidence = evidenceOfReadings(answers);
 	const unheard = answers.flatMap(({result}) =>
 		result.pairs
 			.filter(({heard}) => !heard)

@@ -37,9 +37,12 @@ export function judgeFenceTimeout(
 	const result = gate
 		? `Every fence times out${versions}, so no guest is recovered.`
 		: 'With pcmk_delay_base on top, a fence can time out.';
-	const words = {
-		reason: `${describeFenceTimes(network, fencing)} ${result}`,
-		remedy: `Set \`stonith-timeout: ${timeoutMs / 1000}s\` in \`stack.fencing\`.`,
-	};
-	return {...failed(words, values), gate};
+	return failed(
+		{
+			reason: `${describeFenceTimes(network, fencing)} ${result}`,
+			remedy: `Set \`stonith-timeout: ${timeoutMs / 1000}s\` in \`stack.fencing\`.`,
+			gate,
+		},
+		values,
+	);
 }

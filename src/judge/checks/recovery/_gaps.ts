@@ -19,6 +19,7 @@ import type {FailoverMechanism} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers} from './_uncovered.ts';
 import {costOf} from '../_costs.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
+import {usesMulticast} from '../_network.ts';
 
 type Gap = {
 	readonly failures: readonly string[];
@@ -52,7 +53,7 @@ export function tunnelGaps(network: Network, msOf: (overlay: Overlay) => number)
 
 /** Corosync's multicast between two nodes may run through a third member of a mesh. */
 function multicastGaps(network: Network, msOf: (overlay: Overlay) => number): readonly Gap[] {
-	const rings = network.cluster?.transport === 'udp' ? workingLinks(network) : [];
+	const rings = usesMulticast(network) ? workingLinks(network) : [];
 	return rings
 		.flatMap(({addresses}) => broadcastRelays(network, addresses))
 		.map(({overlay, relays}) => ({

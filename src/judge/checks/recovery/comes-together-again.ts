@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {reconnectMsMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
+import {evidenceOfReadings, failed, forCluster, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {tunnelWithGroup} from './_lost-group.ts';
 import {outcomeFlags} from '../_flags.ts';
@@ -31,15 +31,12 @@ export const comesTogetherAgain: Check = {
 	premises: [clusterHasFormed],
 	costs: 'failures',
 	followsFrom: ['cluster-forms'],
-	judge({network, runs}) {
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network, runs}) => {
 		const observations = observationsOf(network, runs).filter(({fault}) => fault.healed);
 		if (observations.length === 0) {
 			return unknown('No scenario broke and repaired anything in a fully formed cluster.');
 		}
-		const evidence = evidenceOf(observations.map(({run}) => run));
+		const evidence = evidenceOfReadings(observations);
 		const open = observations.filter(({restoredMs}) => restoredMs === null);
 		const apart = open.filter(({run}) => !isRecoveryCutShort(network, run));
 		const restored = observations.flatMap(({restoredMs}) => restoredMs ?? []);
@@ -85,7 +82,7 @@ export const comesTogetherAgain: Check = {
 			values,
 			evidence,
 		);
-	},
+	}),
 };
 
 function becauseOfTunnels(network: Network): string {

@@ -5,7 +5,7 @@ import {inTimeOrder, aroundPhase, runTimeline} from '../../../engines/interface/
 import {followWorkload} from '../../../engines/interface/workload-state.ts';
 import type {LeasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, passed, unknown} from '../_outcome.ts';
+import {evidenceOfReadings, failed, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
 import {heldSpans} from '../../../engines/interface/guest-spans.ts';
 import {outageWithin} from '../../../engines/readings/harm/downtime.ts';
@@ -42,7 +42,7 @@ export const leasesMove: Check = {
 		if (outages.length === 0) {
 			return unknown('No scenario broke anything while guests ran under leases.');
 		}
-		const evidence = evidenceOf(outages.map(({run}) => run));
+		const evidence = evidenceOfReadings(outages);
 		const stranded = outages.filter(({isStranded}) => isStranded);
 		const longest = maxBy(outages, ({outageMs}) => outageMs) ?? bug('There are outages.');
 		const values = {left: stranded.length, longestMs: roundedMs(longest.outageMs)};

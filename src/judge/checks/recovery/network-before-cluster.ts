@@ -1,6 +1,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {failed, forCluster, passed} from '../_outcome.ts';
 import {aloneReadyAfterMs, readyAfterMs} from './_failover-mechanisms.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {timeOfCluster} from '../_costs.ts';
@@ -23,11 +23,7 @@ export const networkBeforeCluster: Check = {
 		'a corosync that hears nobody for so long forms a ring of its own (totemsrp.c, memb_consensus_timeout).',
 	gate: false,
 	costs: timeOfCluster('readyMs'),
-	judge({network}) {
-		const {cluster} = network;
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network}, cluster) => {
 		// It is enough that one link is ready in time.
 		const readyMs = Math.min(...workingLinks(network).map(ring => readyAfterMs(network, ring)));
 		const aloneMs = Math.min(
@@ -57,5 +53,5 @@ export const networkBeforeCluster: Check = {
 					},
 					values,
 				);
-	},
+	}),
 };

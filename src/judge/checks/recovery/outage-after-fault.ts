@@ -3,7 +3,14 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {SAFE_WITHOUT_QUORUM_MS} from '../../../model/cluster/ha/times.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckOutcome, Cost} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
+import {
+	evidenceOfReadings,
+	failed,
+	notApplicable,
+	passed,
+	unknown,
+	withOutcomeTitle,
+} from '../_outcome.ts';
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';
 import {roundedMs, nameTests} from '../_words.ts';
@@ -14,6 +21,7 @@ import {costOf} from '../_costs.ts';
 import {observationsOf, type ObservedFault} from '../../../outcome/history/single-fault.ts';
 import {recoveryMsOf, reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
 import {maxBy} from 'es-toolkit/array';
+import {hasHaFencing} from '../_network.ts';
 
 const TEXT = {
 	longest: ({run, regained, keepsQuorum, outageMs}: ObservedFault, required: string) =>
@@ -62,7 +70,7 @@ function judgeOutages(
 	}: {readonly longest: ObservedFault; readonly observations: readonly ObservedFault[]},
 ): CheckOutcome {
 	const {outageMs: longestMs} = longest;
-	const evidence = evidenceOf(observations.map(({run}) => run));
+	const evidence = evidenceOfReadings(observations);
 	const values = {
 		...figures({longestMs: roundedMs(longestMs), limitMs: requirement.value}),
 		...Object.fromEntries(
@@ -74,7 +82,7 @@ function judgeOutages(
 	if (!isMet(requirement, longestMs)) {
 		return failed({reason, remedy}, values, evidence);
 	}
-	if (network.cluster?.haFencing === true && longestMs > SAFE_WITHOUT_QUORUM_MS) {
+	if (hasHaFencing(network) && longestMs > SAFE_WITHOUT_QUORUM_MS) {
 		return failed(
 			{
 				reason: `${reason} From ${formatDurationMs(SAFE_WITHOUT_QUORUM_MS)} on, the watchdog can reset nodes with HA guests.`,
@@ -122,8 +130,7 @@ function listCosts(
 	{values, evidence}: Pick<CheckOutcome, 'values' | 'evidence'>,
 ): readonly Cost[] {
 	const {limitMs = 0} = readCheckFigures({values});
-	const allowedMs =
-		network.cluster?.haFencing === true ? Math.min(limitMs, SAFE_WITHOUT_QUORUM_MS) : limitMs;
+	const allowedMs = hasHaFencing(network) ? Math.min(limitMs, SAFE_WITHOUT_QUORUM_MS) : limitMs;
 	return Object.entries(values).flatMap(([name, amount]) =>
 		name.startsWith(OF_RUN) && Number(amount) >= allowedMs
 			? {...costOf(name.slice(OF_RUN.length), 'time', Number(amount)), evidence, was: allowedMs}

@@ -1,6 +1,13 @@
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
+import {
+	evidenceOf,
+	evidenceOfReadings,
+	failed,
+	notApplicable,
+	passed,
+	withOutcomeTitle,
+} from '../_outcome.ts';
 import {
 	leftToSimulator,
 	labelResets,
@@ -16,7 +23,7 @@ import {describeWorstRun} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {uniq} from 'es-toolkit/array';
-import {toIds} from '../../../core/named-items.ts';
+import {toIds, withStatus} from '../../../core/named-items.ts';
 
 const TEXT = {
 	allowed: (resets: string) =>
@@ -56,9 +63,7 @@ export const resetsLeaveACluster: Check = {
 		}
 		const all = listWatchdogResets(network, runs);
 		const rows = buildImpactTable(network, runs) ?? [];
-		const accepted = new Set(
-			rows.filter(({status}) => status === 'accepted').flatMap(row => row.runs),
-		);
+		const accepted = new Set(withStatus(rows, 'accepted').flatMap(row => row.runs));
 		const useless = all.filter(
 			({othersHadQuorum, run}) => !othersHadQuorum && !accepted.has(run.id),
 		);
@@ -76,7 +81,7 @@ export const resetsLeaveACluster: Check = {
 						remedy: remedyFor(network),
 					},
 					{...values, ...figures({seenIn: toIds(seenIn).join(', ')})},
-					evidenceOf(useless.map(({run}) => run)),
+					evidenceOfReadings(useless),
 				);
 	},
 };

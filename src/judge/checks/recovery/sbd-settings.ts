@@ -63,13 +63,16 @@ function judgeMultipath(fencing: Fencing, {sharedDisks}: Workload): CheckOutcome
 	if (failoverMs <= fencing.watchdogMs) {
 		return null;
 	}
-	const words = {
-		reason:
-			`When a path to sbd’s disk fails, requests wait ${formatDurationMs(failoverMs)} (fast_io_fail_tmo); ` +
-			`sbd declares the disk dead after ${formatDurationMs(fencing.watchdogMs)}. A node that has no peer meanwhile is reset.`,
-		remedy: TEXT.set('SBD_WATCHDOG_TIMEOUT', failoverMs),
-	};
-	return {...failed(words, {failoverMs, watchdogMs: fencing.watchdogMs}), gate: false};
+	return failed(
+		{
+			reason:
+				`When a path to sbd’s disk fails, requests wait ${formatDurationMs(failoverMs)} (fast_io_fail_tmo); ` +
+				`sbd declares the disk dead after ${formatDurationMs(fencing.watchdogMs)}. A node that has no peer meanwhile is reset.`,
+			remedy: TEXT.set('SBD_WATCHDOG_TIMEOUT', failoverMs),
+			gate: false,
+		},
+		{failoverMs, watchdogMs: fencing.watchdogMs},
+	);
 }
 
 function judgeDiskless(network: Network, fencing: Fencing): CheckOutcome {

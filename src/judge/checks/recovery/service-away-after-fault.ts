@@ -4,7 +4,7 @@ import {timeCondition} from '../../../engines/readings/doubts/assumed-times.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {evidenceOfReadings, failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {
 	listGuestDowntimes,
@@ -54,7 +54,7 @@ export const serviceAwayAfterFault: Check = {
 		if (longest === undefined) {
 			return leftToSimulator(network);
 		}
-		const evidence = evidenceOf(downtimes.map(({run}) => run));
+		const evidence = evidenceOfReadings(downtimes);
 		const values = figures({longestMs: roundedMs(longest.longestMs), limitMs: requirement.value});
 
 		const reason =

@@ -3,7 +3,7 @@ import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, passed, untested} from '../_outcome.ts';
+import {evidenceOfReadings, failed, passed, untested} from '../_outcome.ts';
 import {
 	leftToSimulator,
 	listGuestDowntimes,
@@ -74,7 +74,7 @@ export const servicesComeBack: Check = {
 		if (longest === undefined) {
 			return leftToSimulator(network);
 		}
-		const evidence = evidenceOf(downtimes.map(({run}) => run));
+		const evidence = evidenceOfReadings(downtimes);
 		// The impact table has not reported these guests: it allows the failure, or they stayed down after the repair, which the table does not cover.
 		const stranded = downtimes.filter(({isBack}) => !isBack);
 		if (stranded.length > 0) {

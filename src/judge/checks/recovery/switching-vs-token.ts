@@ -1,7 +1,7 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {failed, forCluster, notApplicable, passed} from '../_outcome.ts';
 import {listGapCosts, failoverGaps, gapCaveat} from './_gaps.ts';
 import {listFailoverMechanisms, passAsCovered} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers, whyUncovered} from './_uncovered.ts';
@@ -37,11 +37,7 @@ export const switchingVsToken: Check = {
 	followsFrom: ['switching-vs-watchdog'],
 	caveats: (network, {status}) =>
 		status === 'fail' ? listGaps(network).map(gap => gapCaveat(gap)) : [],
-	judge({network}) {
-		const {cluster} = network;
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network}, cluster) => {
 		const slowest = maxBy(
 			workingLinks(network).flatMap(ring => listFailoverMechanisms(network, ring)),
 			({silentMs}) => silentMs,
@@ -66,7 +62,7 @@ export const switchingVsToken: Check = {
 					},
 					values,
 				);
-	},
+	}),
 };
 
 /**

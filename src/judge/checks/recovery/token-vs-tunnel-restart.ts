@@ -2,7 +2,7 @@ import {maxBy, uniq} from 'es-toolkit/array';
 import {formatDurationMs} from '../../../core/units.ts';
 import {reconnectMsMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {failed, forCluster, notApplicable, passed} from '../_outcome.ts';
 import {tunnelsOfLinks} from '../_reach-causes.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {listGapCosts, gapCaveat, tunnelGaps} from './_gaps.ts';
@@ -15,11 +15,6 @@ const recoveryText = (ms: number): string =>
 	ms === 0
 		? 'has no timeout of its own to wait for after a failure'
 		: `may need ${formatDurationMs(ms)} to recover from a failure`;
-
-const TEXT = {
-	figures: ({kind, id, ms}: {kind: string; id: string; ms: number}, reformMs: number) =>
-		`The ${kind} tunnel ${id} ${recoveryText(ms)}; corosync times out after ${formatDurationMs(reformMs)}`,
-};
 
 export const tokenVsTunnelRestart: Check = {
 	id: 'token-vs-tunnel-restart',
@@ -48,11 +43,7 @@ export const tokenVsTunnelRestart: Check = {
 					: {failures: gap.failures, cells: {quorum: FORMS.recoversIn(gap)}, isHarmless: true},
 			);
 	},
-	judge({network}) {
-		const {cluster} = network;
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network}, cluster) => {
 		const carriers = tunnelsOfLinks(network);
 		const slowest = maxBy(
 			carriers.map(overlay => ({id: overlay.id, kind: overlay.kind, ms: recoveryMsOf(overlay)})),
@@ -70,7 +61,7 @@ export const tokenVsTunnelRestart: Check = {
 			tokenAndConsensusMs: reformMs,
 			overlay: slowest.id,
 		};
-		const summary = TEXT.figures(slowest, reformMs);
+		const summary = `The ${slowest.kind} tunnel ${slowest.id} ${recoveryText(slowest.ms)}; corosync times out after ${formatDurationMs(reformMs)}`;
 		const later = uniq(carriers)
 			.filter(overlay => reconnectMsMax(network, overlay) > slowest.ms)
 			.map(
@@ -88,5 +79,5 @@ export const tokenVsTunnelRestart: Check = {
 					},
 					values,
 				);
-	},
+	}),
 };

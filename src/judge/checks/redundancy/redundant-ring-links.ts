@@ -10,7 +10,7 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {Check} from '../check.types.ts';
 import {asNote} from '../_vendor-rules.ts';
-import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {failed, forCluster, passed} from '../_outcome.ts';
 import {sharedParts} from '../_shared-parts.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
@@ -45,11 +45,7 @@ export const redundantRingLinks: Check = {
 	premises: [clusterHasFormed],
 	costs: network => failsFor(toIds(sharedParts(network))),
 	finds: ['partition', 'qdevice-path'],
-	judge({network}) {
-		const {cluster} = network;
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network}, cluster) => {
 		const links = cluster.rings.length;
 		const shared = sharedParts(network);
 		const sharedIds = toIds(shared).join(', ');
@@ -111,7 +107,7 @@ export const redundantRingLinks: Check = {
 					},
 					{...values, ...figures({harmfulFailures: sharedIds})},
 				);
-	},
+	}),
 };
 
 /** Some hosters give a server one port for two of their networks. Its loss takes one node, as a crash does, so the second link is still worth having. */

@@ -10,7 +10,7 @@ import {hasNothingToJudge} from '../../impact/nothing-to-judge.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {staysDown} from '../../../outcome/severity.ts';
-import {toIds} from '../../../core/named-items.ts';
+import {toIds, withStatus} from '../../../core/named-items.ts';
 
 const TEXT = {
 	survived: (rows: readonly Row[], others: number) =>
@@ -45,9 +45,9 @@ export const requiredFailuresSurvived: Check = {
 		if (rows === null) {
 			return CANNOT_START;
 		}
-		const broken = rows.filter(({status}) => status === 'violated');
-		const unclear = rows.filter(({status}) => status === 'unclear');
-		const accepted = rows.filter(({status}) => status === 'accepted');
+		const broken = withStatus(rows, 'violated');
+		const unclear = withStatus(rows, 'unclear');
+		const accepted = withStatus(rows, 'accepted');
 		const evidence = [...broken, ...unclear, ...rows][0]?.evidence ?? 'static';
 		const values = {
 			failures: rows.length,

@@ -41,9 +41,7 @@ export const servicesOutliveTheirStorage: Check = {
 		const lost = uniq(fragile.flatMap(user => user.lost));
 		const values = {disks: users.length, servicesLost: lost.length, services: services.length};
 		const serving = users.flatMap(({disk}) => arraysServing(network.workload, disk));
-		const unmirrored = uniq(serving)
-			.filter(({mirror}) => mirror === null)
-			.map(({name}) => name);
+		const unmirrored = toNames(uniq(serving).filter(({mirror}) => mirror === null));
 		if (fragile.length === 0) {
 			return users.every(({needed}) => needed.length === 0)
 				? passed(TEXT.several(unmirrored), values)

@@ -1,6 +1,6 @@
 import {counted} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {CANNOT_START, failed, forCluster, passed} from '../_outcome.ts';
 import {causesValue, describeRowFindings} from '../_row-findings.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {groupRowsIntoFindings} from '../../impact/findings.ts';
@@ -27,10 +27,7 @@ export const singlePointsOfFailure: Check = {
 	premises: [clusterHasFormed],
 	costs: 'failures',
 	readsTable: true,
-	judge({network, runs}) {
-		if (network.cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster(({network, runs}) => {
 		const rows = buildImpactTable(network, runs);
 		if (rows === null) {
 			return CANNOT_START;
@@ -57,5 +54,5 @@ export const singlePointsOfFailure: Check = {
 					{...values, causes: causesValue(findings)},
 					evidence,
 				);
-	},
+	}),
 };

@@ -10,7 +10,7 @@ import {findAnsweringServers} from '../../../outcome/forecast/addresses.ts';
 import {observationsOf} from '../../../outcome/history/single-fault.ts';
 import {durationMs, isLasting} from '../../../outcome/disruptions.ts';
 import {readOutcome} from '../../../outcome/history/read.ts';
-import {toIds} from '../../../core/named-items.ts';
+import {toIds, toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
 	twoGateways: (address: string, failure: string, forMs: number) =>
@@ -33,9 +33,11 @@ export const addressHeldOnce: Check = {
 	figures: {heldTwice: 'count'},
 	costs: network =>
 		failsFor(
-			network.workload.addresses
-				.filter(address => findAnsweringServers(network, address).length > 1)
-				.map(({name}) => name),
+			toNames(
+				network.workload.addresses.filter(
+					address => findAnsweringServers(network, address).length > 1,
+				),
+			),
 		),
 	judge({network, runs}) {
 		const {addresses} = network.workload;

@@ -1,7 +1,7 @@
 import {counted} from '../../../core/text.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {fenceAgentOf, isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, passed} from '../_outcome.ts';
@@ -66,10 +66,10 @@ export const servicesRunOnce: Check = {
 const isUnfenced = ({cluster}: Network): boolean =>
 	cluster?.haFencing !== true &&
 	!isFencedFirst(cluster) &&
-	cluster?.fencing?.agent !== 'fence_watchdog';
+	fenceAgentOf(cluster) !== 'fence_watchdog';
 
 const waitsTooBriefly = ({cluster}: Network): boolean =>
-	cluster?.fencing?.agent === 'fence_watchdog' && !isFencedFirst(cluster);
+	fenceAgentOf(cluster) === 'fence_watchdog' && !isFencedFirst(cluster);
 
 /** The remedy for a cluster whose fencing is on. */
 const adviseOnFencing = (network: Network): string =>

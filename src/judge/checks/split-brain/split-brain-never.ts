@@ -10,7 +10,7 @@ import {
 	mayFenceInLoop,
 } from '../../../model/network/queries/fencing.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
+import {evidenceOf, failed, forCluster, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {nameTests, roundedMs, WAIT_FOR_PEER} from '../_words.ts';
 import {describeSplitLength, lastingSplits} from '../../../engines/readings/harm/splits.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
@@ -46,11 +46,7 @@ export const splitBrainNever: Check = {
 	harm: 'data',
 	costs: 'failures',
 	finds: ['split-brain'],
-	judge(input) {
-		const {cluster} = input.network;
-		if (cluster === null) {
-			return NO_CLUSTER;
-		}
+	judge: forCluster((input, cluster) => {
 		// Neither side starts a guest before its fence is confirmed, so the failure table decides whether this blocks.
 		if (mayFenceInLoop(cluster)) {
 			return {
@@ -73,7 +69,7 @@ export const splitBrainNever: Check = {
 			gate,
 			reason: `${found.reason} ${isShared ? TEXT.corrupts : TEXT.losesChanges}`,
 		};
-	},
+	}),
 };
 
 /** Returns `null` if no run had a lasting split brain. */

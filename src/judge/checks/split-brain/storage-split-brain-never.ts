@@ -7,7 +7,7 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import {divergedStores} from '../../../engines/readings/harm/incidents.ts';
 import {describeWorstRun} from '../_words.ts';
 import {failsFor} from '../_costs.ts';
-import {toIds} from '../../../core/named-items.ts';
+import {toIds, toNames} from '../../../core/named-items.ts';
 
 export const storageSplitBrainNever: Check = {
 	id: 'storage-split-brain-never',
@@ -22,12 +22,7 @@ export const storageSplitBrainNever: Check = {
 		'DRBD 9 User’s Guide, Configuring quorum: without it both sides of a partition may be Primary.',
 	gate: true,
 	harm: 'data',
-	costs: network =>
-		failsFor(
-			sharedStores(network)
-				.filter(({mayDiverge}) => mayDiverge)
-				.map(({name}) => name),
-		),
+	costs: network => failsFor(toNames(sharedStores(network).filter(({mayDiverge}) => mayDiverge))),
 	finds: ['diverged'],
 	judge({network, runs}) {
 		const stores = sharedStores(network).flatMap(({name, mayDiverge, splitBrain}) =>

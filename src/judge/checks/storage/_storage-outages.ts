@@ -5,6 +5,7 @@ import {withoutRepeatedKind} from '../../../report/failures/failure-names.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {stopsService} from '../../../outcome/rows.ts';
+import {withStatus} from '../../../core/named-items.ts';
 
 export type StorageOutages = {
 	readonly all: readonly Row[];
@@ -25,7 +26,7 @@ export function storageOutages(
 	if (all === undefined) {
 		return null;
 	}
-	const violated = all.filter(({status}) => status === 'violated');
+	const violated = withStatus(all, 'violated');
 	const others = all.filter(({status}) => status !== 'violated');
 	const note =
 		others.length === 0 ? '' : ` The requirements allow an outage for ${joinRowTitles(others)}.`;

@@ -2,6 +2,7 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {backupServerOf} from '../_network.ts';
 
 export const backupOutsideCluster: Check = {
 	id: 'backup-outside-cluster',
@@ -16,7 +17,7 @@ export const backupOutsideCluster: Check = {
 	harm: 'data',
 	costs: 'whole',
 	judge({network}) {
-		const target = network.traffic.backup?.ends[0]?.device;
+		const target = backupServerOf(network);
 		if (target === undefined) {
 			return notApplicable('The design has no backup.');
 		}

@@ -17,15 +17,13 @@ import {
 import {figures} from '../_figures.ts';
 import {costOf} from '../_costs.ts';
 import {osdDiskBytes} from '../_network.ts';
+import {minBy} from 'es-toolkit/array';
 
 const TEXT = {
 	noDisks: 'The design has no Ceph with disks.',
 	figures: ({neededGiB, thereGiB, isRebuilt, site}: Figures) =>
 		`${isRebuilt ? 'With the largest host down, guest' : 'Guest'} disks need ${formatGiB(neededGiB * GIB)} ` +
 		`including replicas; Ceph${site === null ? '' : ` at ${site}`} is full at ${formatGiB(thereGiB * GIB)}`,
-	lostDisk: ({host, osds}: {host: string; osds: number}, fillRatio: number, ratioMax: number) =>
-		`Guest disks fill Ceph to ${percent(fillRatio)}. When one of the ${osds} OSDs of ${host} fails, ` +
-		`Ceph rebuilds its copies on the same node, which has room for them only up to ${percent(ratioMax)}.`,
 	remedy: 'Add disks, to the smallest nodes first, or a node, or store less data.',
 };
 
@@ -80,7 +78,10 @@ export const capacityWithOneNodeDown: Check = {
 					}
 				: notApplicable('Ceph has no spare node on which to rebuild lost copies.');
 		}
-		const tightest = findTightestCapacity(network, disks);
+		const tightest = minBy(
+			listCapacities(network, disks),
+			({diskBytes, neededBytes}) => diskBytes - neededBytes,
+		);
 		if (tightest === undefined) {
 			return notApplicable(TEXT.noDisks);
 		}
@@ -97,12 +98,10 @@ export const capacityWithOneNodeDown: Check = {
  */
 export function cephReserveBytes(network: Network): number | null {
 	const disks = osdDiskBytes(network);
-	const capacities = disks
-		? rebuildGroups(network).map(group => capacityOf(network, group, disks))
-		: [];
+	const capacities = disks ? listCapacities(network, disks) : [];
 	const freeIn = (capacity: Capacity): number =>
 		capacity.diskBytes * FULL_RATIO - capacity.neededBytes;
-	const [tightest] = capacities.toSorted((a, b) => freeIn(a) / a.copies - freeIn(b) / b.copies);
+	const tightest = minBy(capacities, capacity => freeIn(capacity) / capacity.copies);
 	if (tightest === undefined) {
 		return null;
 	}
@@ -114,14 +113,6 @@ export function cephReserveBytes(network: Network): number | null {
 	return freeBytes < 0 ? freeBytes : (freeBytes * copiesLeft) / tightest.copies;
 }
 
-const findTightestCapacity = (
-	network: Network,
-	disks: ReadonlyMap<DeviceId, number>,
-): Capacity | undefined =>
-	rebuildGroups(network)
-		.map(group => capacityOf(network, group, disks))
-		.toSorted((a, b) => a.diskBytes - a.neededBytes - (b.diskBytes - b.neededBytes))[0];
-
 /** The raw space of one group of hosts within which Ceph rebuilds: a site, or the whole cluster. */
 type Capacity = Pick<Figures, 'site' | 'isRebuilt'> & {
 	readonly copies: number;
@@ -129,6 +120,9 @@ type Capacity = Pick<Figures, 'site' | 'isRebuilt'> & {
 	/** The usable space before `FULL_RATIO` is applied. If `isRebuilt`, that is after the worst loss of one host. */
 	readonly diskBytes: number;
 };
+
+const listCapacities = (network: Network, disks: ReadonlyMap<DeviceId, number>) =>
+	rebuildGroups(network).map(group => capacityOf(network, group, disks));
 
 function capacityOf(
 	{workload}: Network,
@@ -161,7 +155,9 @@ function fillRisks(network: Network, group: RebuildGroup, disks: ReadonlyMap<Dev
 	}
 	return lost !== null && neededBytes > lost.bytes * BACKFILL_FULL_RATIO
 		? {
-				reason: TEXT.lostDisk(lost, fillRatio, (lost.bytes * BACKFILL_FULL_RATIO) / allBytes),
+				reason:
+					`Guest disks fill Ceph to ${percent(fillRatio)}. When one of the ${lost.osds} OSDs of ${lost.host} fails, ` +
+					`Ceph rebuilds its copies on the same node, which has room for them only up to ${percent((lost.bytes * BACKFILL_FULL_RATIO) / allBytes)}.`,
 				gist: `If a disk of ${lost.host} fails, Ceph has no room to rebuild its data.`,
 				remedy:
 					'Add disks to each node, or spread its space over more and smaller OSDs, or add a node.',

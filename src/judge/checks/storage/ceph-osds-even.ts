@@ -8,12 +8,6 @@ import {costOf} from '../_costs.ts';
 import {osdDiskBytes} from '../_network.ts';
 import {NO_SPREAD_CEPH} from '../_nothing-to-check.ts';
 
-const TEXT = {
-	uneven: ({most, least, text}: Spread) =>
-		`Ceph has ${text(most.amount)} on ${most.host}, but ${text(least.amount)} on ${least.host}. ` +
-		'Proxmox VE recommends an even spread, or some disks fill up or slow down before the others.',
-};
-
 /** Disks of one nominal size differ by less than this, such as 3.84 TB and 4 TB. */
 const SIZE_RATIO_MAX = 1.1;
 
@@ -60,7 +54,9 @@ export const cephOsdsEven: Check = {
 			return passed(`Each of Ceph’s nodes has ${counted(counts.most.amount, 'OSD')}.`);
 		}
 		const breach = failed({
-			reason: TEXT.uneven(worst),
+			reason:
+				`Ceph has ${worst.text(worst.most.amount)} on ${worst.most.host}, but ${worst.text(worst.least.amount)} on ${worst.least.host}. ` +
+				'Proxmox VE recommends an even spread, or some disks fill up or slow down before the others.',
 			remedy: 'Give each of Ceph’s nodes the same number and size of disks.',
 		});
 		// Equal space in fewer, larger disks wastes none of it.

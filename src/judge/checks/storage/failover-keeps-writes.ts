@@ -5,6 +5,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {failsFor} from '../_costs.ts';
+import {toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
 	loses: (resources: readonly string[], guests: string) =>
@@ -36,9 +37,7 @@ export const failoverKeepsWrites: Check = {
 		const asyncStores = resources
 			.filter(({isAsynchronous}) => isAsynchronous)
 			.map(({store}) => store);
-		const guests = asyncStores
-			.flatMap(store => guestsOn(network.workload, store))
-			.map(({name}) => name);
+		const guests = toNames(asyncStores.flatMap(store => guestsOn(network.workload, store)));
 		const values = {asynchronous: asyncStores.join(', ')};
 		const reason = TEXT.loses(
 			asyncStores,
@@ -51,14 +50,16 @@ export const failoverKeepsWrites: Check = {
 			)
 			.map(({store}) => store);
 		if (asyncStores.length === 0 && failing.length > 0) {
-			const texts = {
-				reason: `With \`on-no-quorum: io-error\` on ${listed(failing)}, even a short loss of DRBD’s quorum gives guests I/O errors, and they may need a restart.`,
-				remedy: 'Set `on-no-quorum: suspend-io`, so that writes wait until quorum is back.',
-			};
-			return asNote({
-				...failed(texts, values),
-				title: 'DRBD fails the guests’ writes when it loses quorum',
-			});
+			return asNote(
+				failed(
+					{
+						reason: `With \`on-no-quorum: io-error\` on ${listed(failing)}, even a short loss of DRBD’s quorum gives guests I/O errors, and they may need a restart.`,
+						remedy: 'Set `on-no-quorum: suspend-io`, so that writes wait until quorum is back.',
+						title: 'DRBD fails the guests’ writes when it loses quorum',
+					},
+					values,
+				),
+			);
 		}
 		return asyncStores.length === 0
 			? passed('DRBD confirms a write only when the other copies have received it.', values)

@@ -10,6 +10,7 @@ import {asNote} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {listMissingPathCosts, missingPathOutcome} from '../_missing-path.ts';
 import {listJobCosts, jobValues} from './_job-figures.ts';
+import {backupServerOf} from '../_network.ts';
 
 const TEXT = {
 	fullIsLate: ({durationMs}: TrafficJob, everyMs: number) =>
@@ -61,22 +62,22 @@ export const jobsFinishInTime: Check = {
 function judgeJobs(network: Network, jobs: readonly TrafficJob[]): CheckOutcome {
 	const {backup} = network.traffic;
 	const nodes = backup === null ? [] : [...guestsByNode(network).keys()];
-	const senders = nodes.filter(node => node !== backup?.ends[0]?.device);
+	const senders = nodes.filter(node => node !== backupServerOf(network));
 	const repeated = jobs.filter((job): job is RepeatedJob => job.repeat !== null);
 	const late = repeated.filter(({repeat}) => repeat.durationMs > repeat.everyMs);
 	if (late.length > 0) {
 		const [reason, remedy] = [late.map(TEXT.takes).join(' '), late.map(TEXT.remedy).join(' ')];
 		const isReading = late.some(({kind}) => kind === 'backup') && readsUnchangedFiles(network);
 		const lags = late.some(({kind}) => kind === 'replication');
-		const words = {
+		return failed({
 			reason: lags
 				? `${reason} The replicas never catch up, so a failover may lose any amount of data.`
 				: reason,
 			remedy: isReading
 				? `Each backup reads all files of a container; set \`traffic.backup.changeDetection: metadata\` to skip unchanged ones. ${remedy}`
 				: remedy,
-		};
-		return {...failed(words), gate: lags};
+			gate: lags,
+		});
 	}
 	if (senders.length > 0 && !repeated.some(({kind}) => kind === 'backup')) {
 		const full = jobs.find(({kind}) => kind === 'backup');

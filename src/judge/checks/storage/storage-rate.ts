@@ -17,8 +17,6 @@ const TEXT = {
 		`${capital(title)} has ${formatRateBps(rateBps)} ` +
 		`${tunnel === undefined ? '' : `through tunnel ${tunnel.id} `}between ${from} and ${to}: ` +
 		`rebuilding 1 TB over this path alone takes ${formatDurationMs((TERABYTE_BITS / rateBps) * 1000)}.`,
-	cephIsSlow: ({from, to, rateBps}: Slowest) =>
-		`Ceph has only ${formatRateBps(rateBps)} between ${from} and ${to}, and should have 10.`,
 	cephRemedy: 'Give Ceph a 10 Gbit/s network.',
 };
 
@@ -67,15 +65,18 @@ export const storageRate: Check = {
 		if (ceph === null || ceph.rateBps >= CEPH_RATE_BPS_MIN) {
 			return passed(TEXT.rate(slowest), valuesOf(slowest));
 		}
-		const texts = {
-			reason: `${TEXT.rate(ceph)} Proxmox and Ceph ask for at least 10 Gbit/s.`,
-			gist: TEXT.cephIsSlow(ceph),
-			remedy: remedyFor(ceph, TEXT.cephRemedy),
-		};
-		return noteAtHome(network, {
-			...failed(texts, valuesOf(ceph)),
-			title: 'Ceph’s network is slower than 10 Gbit/s',
-		});
+		return noteAtHome(
+			network,
+			failed(
+				{
+					reason: `${TEXT.rate(ceph)} Proxmox and Ceph ask for at least 10 Gbit/s.`,
+					gist: `Ceph has only ${formatRateBps(ceph.rateBps)} between ${ceph.from} and ${ceph.to}, and should have 10.`,
+					remedy: remedyFor(ceph, TEXT.cephRemedy),
+					title: 'Ceph’s network is slower than 10 Gbit/s',
+				},
+				valuesOf(ceph),
+			),
+		);
 	},
 };
 

@@ -22,7 +22,7 @@ import {awaitsRun, isNoted, UNTESTED} from './read.ts';
 import {markAsUntried} from './untried.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
-import {findById, toIds} from '../../../core/named-items.ts';
+import {findById, toIds, withStatus} from '../../../core/named-items.ts';
 
 type Rule = Partial<Pick<Check, 'id' | 'finds' | 'followsFrom' | 'explains' | 'readsTable'>>;
 
@@ -43,7 +43,7 @@ export function withChecks(
 	const {results, rules} = context;
 	let drafts = softenByTableCheck(found, results);
 	const ruleOf = ({id}: CheckResult): Rule => rules.find(rule => rule.id === id) ?? {};
-	const failed = results.filter(({status}) => status === 'fail');
+	const failed = withStatus(results, 'fail');
 	// A check that follows from another is added later, so that the other's finding already exists.
 	for (const check of failed.toSorted((a, b) => depthOf(a.id, rules) - depthOf(b.id, rules))) {
 		drafts = withFailed(drafts, check, ruleOf(check));
@@ -212,7 +212,7 @@ function withUnanswered(
 	drafts: readonly FindingDraft[],
 	{file, results, hasRuns, notUp = null}: CheckContext,
 ): readonly FindingDraft[] {
-	const unknown = results.filter(({status}) => status === 'unknown');
+	const unknown = withStatus(results, 'unknown');
 	const findContainingDraft = ({id}: CheckResult) => drafts.find(({checks}) => checks.includes(id));
 	const found = drafts.map(draft =>
 		unknown

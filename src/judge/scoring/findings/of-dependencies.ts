@@ -6,6 +6,7 @@ import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 import {markAsUntried} from './untried.ts';
 import {ringBudgets} from '../../checks/latency/_round-trips.ts';
+import {usesMulticast} from '../../checks/_network.ts';
 
 const NEEDS_MULTICAST: FindingDraft = {
 	...DRAFT_DEFAULTS,
@@ -29,7 +30,7 @@ export function multicastDrafts(
 			hasCheck(checks, 'multicast-where-needed') ||
 			failures.slice(0, 1).some(id => isOfKind(id, 'multicast')),
 	);
-	const isAtRisk = network.cluster?.transport === 'udp' && !isReported && !isInTunnels(network);
+	const isAtRisk = usesMulticast(network) && !isReported && !isInTunnels(network);
 	return isAtRisk && !isVersionGuessed(network) ? [NEEDS_MULTICAST] : [];
 }
 

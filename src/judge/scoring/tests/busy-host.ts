@@ -13,6 +13,7 @@ import type {JudgedClaim} from '../../../engines/readings/expectations/answer.ty
 import {judgeExpectations} from '../../../engines/readings/expectations/judge-expectations.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {findExplainingStall} from './host-stalls.ts';
+import {toTexts} from '../../../core/named-items.ts';
 
 /** Judges a run's expectations, allowing for a busy host that may have made the cluster miss a limit. */
 export function judgeAllowingForBusyHost(
@@ -30,8 +31,8 @@ export function judgeAllowingForBusyHost(
 		judgeExpectations(network, {...run, events: run.events.map(event => withPairs(event, change))});
 	const atBest = judgedWith(lowerBound);
 	const withQueue = judgedWith(withHalfOfQueue);
-	const [sign = null] = signs.map(({text}) => text);
-	const [signOnHost] = hostSigns(network, run.events).map(({text}) => text);
+	const [sign = null] = toTexts(signs);
+	const [signOnHost] = toTexts(hostSigns(network, run.events));
 	return claims.map((claim, index) => {
 		if (claim.status !== 'fail' || claim.isCertain === true) {
 			return claim;

@@ -40,13 +40,14 @@ import {
 	configTroubles,
 	troubleWords,
 } from '../../../engines/readings/expectations/config-answers.ts';
+import {withStatus} from '../../../core/named-items.ts';
 
 type Explained = Pick<TestResult, 'cause' | 'timeline'>;
 
 const UNEXPLAINED: Explained = {cause: null, timeline: []};
 
 export function explainTestRun(network: Network, {run, rows, harm}: AssessedRun): Explained {
-	const failures = rows.filter(({status}) => status === 'fail');
+	const failures = withStatus(rows, 'fail');
 	const [failed] = failures;
 	if (failed !== undefined && failed.key !== HARM_KEY) {
 		return explainedRows(network, run, failures);

@@ -21,6 +21,7 @@ import type {ClaimResult, TestResult} from './schema.ts';
 import {worseHarmFirst, worstHarm} from './worst-harm.ts';
 import {describeRunStory} from '../../../report/failures/story.ts';
 import {writtenId} from './two-engines.ts';
+import {toTexts} from '../../../core/named-items.ts';
 
 /** Returns nothing if no scenario was a test. There is no overall `outcome` if other scenarios ran as well, because the verdict then decides. */
 export function judgeTests(
@@ -114,7 +115,7 @@ function remedyOf(network: Network, all: readonly AssessedRun[]): Pick<TestResul
 
 function disagreementsIn(run: ScenarioRun): readonly string[] {
 	const {disagreements = [], departures = []} = run.test ?? {};
-	const leftOut = departures.slice(0, 3).map(({text}) => text);
+	const leftOut = toTexts(departures.slice(0, 3));
 	const why =
 		leftOut.length === 0
 			? 'The lab ran all of it, so its answer counts.'

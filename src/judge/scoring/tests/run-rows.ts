@@ -17,6 +17,7 @@ import {failUnlessBusy} from './busy-host.ts';
 import type {ForbiddenHarm} from './forbidden-harm.ts';
 import {markIfSimulated} from './two-engines.ts';
 import type {TestHarm} from './harm.types.ts';
+import {toTexts} from '../../../core/named-items.ts';
 
 export const HARM_KEY = 'failOnHarm';
 
@@ -77,7 +78,7 @@ function judgeHarm(
 	harm: readonly TestHarm[],
 	stall: string | null,
 ): Pick<RunRow, 'status' | 'found'> {
-	const found = harm.map(({text}) => text).join('; ');
+	const found = toTexts(harm).join('; ');
 	// A busy host only makes things late, so it does not excuse a crash, or a service that stays unhealthy.
 	if (harm.some(({kind}) => kind === 'containers')) {
 		return {status: 'fail', found};

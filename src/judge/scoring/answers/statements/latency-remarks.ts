@@ -15,6 +15,7 @@ import {CLOSE_SHARE, findLeadingLoad, listSlowerFigures} from './slower-figures.
 import {listBehind} from './statement.ts';
 import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
 import {maxBy} from 'es-toolkit/array';
+import {toTexts, toTitles} from '../../../../core/named-items.ts';
 
 export type LatencyCase = LatencySubject & {
 	readonly judged: AnswerInput;
@@ -59,7 +60,7 @@ function explainOpenRange(latencyCase: LatencyCase): readonly FormText[] {
 	const wide = parts.filter(part => 2 * widthOf(part) >= widestMs).slice(0, 2);
 	return widestMs === 0 || parts.some(({basis}) => basis === 'lab')
 		? []
-		: [FORMS.openParts({parts: wide.map(({title}) => title)})];
+		: [FORMS.openParts({parts: toTitles(wide)})];
 }
 
 /** The remarks for any situation. `range` is the one that the answer begins with, and `basis` is that of its idle figure. */
@@ -80,7 +81,7 @@ export function listRemarks(
 		...explainMark(latencyCase, range, highestMs),
 		isCloseToLimit(answer) && FORMS.remark('close'),
 		answer.beyondPlatform !== undefined && FORMS.warning({text: answer.beyondPlatform}),
-		...slower.map(({text}) => text),
+		...toTexts(slower),
 	].filter(remark => remark !== false);
 }
 

@@ -22,6 +22,7 @@ import {findDecidingTraffic, quoteFlaw, readFlagsOf} from './reasons.ts';
 import type {Reason} from '../../../../report/failures/form-values.ts';
 import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
 import {maxBy} from 'es-toolkit/array';
+import {toTexts} from '../../../../core/named-items.ts';
 
 type Said = Pick<StatementOn<'latency'>, 'word' | 'cause' | 'remarks'>;
 
@@ -121,7 +122,7 @@ function stateUnconfirmed(latencyCase: LatencyCase): Said {
 	const {hostWasBusy, untrusted} = findCheckFigures(latencyCase.judged.checks, 'ring-latency');
 	const reason = hostWasBusy === true || untrusted === true ? 'busy-host' : 'unconfirmed';
 	const idle = {...latencyCase.answer.idle, basis: findIdleBasis(latencyCase)};
-	const slower = listSlowerFigures(latencyCase.answer, idle, idle.basis).map(({text}) => text);
+	const slower = toTexts(listSlowerFigures(latencyCase.answer, idle, idle.basis));
 	return {
 		word: 'unknown',
 		cause: FORMS.idleAlone({...idle, when: 'idle'}),
