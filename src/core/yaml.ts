@@ -2,7 +2,7 @@
  * Reads a YAML file that a person wrote into plain values and remembers where each of them stands. The file may come
  * from anybody, so size, nesting and aliases are limited, and no key can reach an object's prototype.
  */
-import {Composer, Lexer, LineCounter, Parser, type CST, type Document} from 'yaml';
+import {Composer, Lexer, LineCounter, Parser, type CST, type Document, visit} from 'yaml';
 import {bug, invalidFile, invalidInput, type Place, type Problem} from './errors.ts';
 import {refuseRichText} from './input.ts';
 import {cleanPasted} from './pasted.ts';
@@ -184,9 +184,10 @@ function syntaxProblems(
 			},
 		];
 	}
-	const unspaced = findMissingSpace(documents, text, placeAt);
-	if (unspaced !== null) {
-		return [unspaced];
+	const cause =
+		findOpenQuote(documents, text, placeAt) ?? findMissingSpace(documents, text, placeAt);
+	if (cause !== null) {
+		return [cause];
 	}
 	const problems = documents.flatMap(document =>
 		[...document.errors, ...document.warnings].map(error => ({
@@ -207,6 +208,27 @@ function syntaxProblems(
 		});
 	}
 	return problems;
+}
+
+/** Finds a quote that is not closed. The parser complains only where the text then ends: at the next quote, or at the end of the file. */
+function findOpenQuote(
+	[document]: readonly Document.Parsed[],
+	text: string,
+	placeAt: (offset: number) => Place,
+): Problem | null {
+	const [at = -1] = document?.errors[0]?.pos ?? [];
+	let place: Place | undefined;
+	visit(document ?? null, {
+		Scalar(_, {type, range}) {
+			const [from = 0, to = 0] = range ?? [];
+			const isAtError = type?.startsWith('QUOTE') === true && from <= at && at <= to;
+			if (isAtError && !/^(.).*\1$/.test(text.slice(from, to))) place ??= placeAt(from);
+		},
+	});
+	const message = 'The quote that begins here is not closed.';
+	return place
+		? {code: 'yaml-syntax', message, remedy: 'End the text with the same quote.', place}
+		: null;
 }
 
 /** Finds a colon without a space after it. The parser reads `key:value` as a text, and only complains that it is no key. */

@@ -73,7 +73,7 @@ test('a setting that would not do what it says is refused', t => {
 		'cables.lan1.ends=[': /cannot be read/,
 		'cables.lan1.rate': /missing/,
 		'cables.lan1.rate=': /missing/,
-		'a1..999.b1..999.c1..999=1': /more than 50000 values/,
+		'a1..999.b1..999.c1..999=1': /more than 4096 values/,
 		'__proto__.polluted=1': /__proto__/,
 	};
 	for (const [setting, message] of Object.entries(cases)) {

@@ -257,7 +257,7 @@ test('after the needed steps, the screen names the failures that still take most
 	t.true(
 		result.afterNeededSteps?.outagesLeft?.some(({failures}) => failures.includes('server:n1')),
 	);
-	t.regex(shownSteps(result).outcome.join(' '), /Most guests can still be lost if node n1/);
+	t.regex(shownSteps(result).outcome.join(' '), /Most guests can still go offline if node n1/);
 });
 
 test('advice says where its all-clear ends (long)', async t => {

@@ -5,7 +5,7 @@ import {suggest} from '../../core/nearest.ts';
 import {matchesAny} from '../../core/patterns.ts';
 import {RANGE} from '../../core/ranges.ts';
 import {valueAt} from '../../core/shape-problems.ts';
-import {readYaml, YAML_LIMITS} from '../../core/yaml.ts';
+import {readYaml} from '../../core/yaml.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import {designSchema} from '../../model/design/schema/design.ts';
@@ -75,9 +75,12 @@ function splitPath(written: string, setting: string): readonly string[] {
 const keysIn = (written: string): readonly string[] =>
 	RANGE.test(written) ? namesInRangeKey(written) : [written];
 
+/** One setting can reach 32 interfaces of every server that a design may have. */
+const KEYS_MAX = 4096;
+
 function requireFewKeys(path: readonly string[], setting: string): void {
-	if (path.reduce((count, key) => count * keysIn(key).length, 1) > YAML_LIMITS.values) {
-		const why = `its ranges stand for more than ${YAML_LIMITS.values} values`;
+	if (path.reduce((count, key) => count * keysIn(key).length, 1) > KEYS_MAX) {
+		const why = `its ranges stand for more than ${KEYS_MAX} values`;
 		throw refused(setting, why, 'Shorten them.');
 	}
 }

@@ -2,6 +2,7 @@
 import {Document, isMap, visit} from 'yaml';
 import {invalid, RingproofError, usage} from '../../core/errors.ts';
 import {nearest} from '../../core/nearest.ts';
+import {formatDurationMs, parseDurationMs} from '../../core/units.ts';
 import {NAMED_TARGET_KINDS, targetsOfKind} from '../../engines/faults/_named-targets.ts';
 import {
 	isVaryingSelector,
@@ -82,12 +83,28 @@ export function listNamedTargets(network: Network, fault: string): readonly Targ
 	).filter(({kind}) => accepts.includes(kind));
 }
 
+/** A long weekend. Every second is simulated with several seeds, and no timer of a cluster runs nearly as long. */
+const DURATION_MS_MAX = 72 * 3_600_000;
+
+function requireShortFaults(faults: readonly WhatIfFault[]): void {
+	for (const [key, value] of faults.flatMap(fault => Object.entries(fault))) {
+		if (key !== 'target' && (parseDurationMs(String(value)) ?? 0) > DURATION_MS_MAX) {
+			throw invalid(
+				'scenario-too-long',
+				`\`${key}=${String(value)}\` is longer than the ${formatDurationMs(DURATION_MS_MAX)} that a what-if takes.`,
+				'Shorten it. A fault without `for` lasts until the cluster has settled.',
+			);
+		}
+	}
+}
+
 /** @throws RingproofError (65) with every mistake in the faults, or (64) for a target that stands for several runs */
 export function testOfFaults(
 	network: Network,
 	faults: readonly WhatIfFault[],
 	{seed, waits}: {readonly seed: number; readonly waits: readonly object[]},
 ): {readonly text: string; readonly scenario: Scenario} {
+	requireShortFaults(faults);
 	const text = writeTest(
 		faults.map(fault => withSelectors(network, fault, seed)),
 		waits,

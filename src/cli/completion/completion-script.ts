@@ -73,9 +73,13 @@ ${cases(program)}
 complete -o default -F _ringproof ringproof`;
 }
 
-/** Builds the zsh completion, which reuses the bash script. */
-const zsh = (program: Command): string =>
-	`#compdef ringproof\nautoload -U +X bashcompinit && bashcompinit\n${bash(program)}`;
+/** Reuses the bash script. zsh runs a file from `fpath` as the body of `_ringproof`, so the file itself has to answer the first Tab. */
+const zsh = (program: Command): string => `#compdef ringproof
+autoload -U +X bashcompinit && bashcompinit
+${bash(program)}
+if [ "$funcstack[1]" = _ringproof ]; then
+	_bash_complete -o default -F _ringproof
+fi`;
 
 function fish(program: Command): string {
 	const isFirst = "-n '__fish_use_subcommand'";

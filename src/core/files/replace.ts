@@ -14,7 +14,7 @@ import {createIfFree, makeFolder, writeAtomically, writeTogether} from './write.
 const CHECKSUM_LIST = '.ringproof-checksums';
 
 /**
- * Writes a file that holds its own checksum. The output of another command is copied like anybody's file.
+ * Writes a file that holds its own checksum, and makes its folder. The output of another command is copied like anybody's file.
  * Returns the path of the copy of what was there, or `null` when none was needed.
  */
 export async function replaceFile(
@@ -25,6 +25,7 @@ export async function replaceFile(
 	const needsCopy =
 		!force && (await holdsWork(file, there => there === text || isUnedited(there, command)));
 	const copy = needsCopy ? await keepCopy(file, file) : null;
+	await makeFolder(dirname(file));
 	await writeAtomically(file, text);
 	return copy;
 }

@@ -3,8 +3,13 @@ import {visibleText} from '../markup.ts';
 
 export type CsvValue = string | number | boolean | null;
 
-export const csvText = (rows: readonly (readonly CsvValue[])[]): string =>
-	rows.map(row => `${row.map(cell).join(',')}\r\n`).join('');
+/** Without it Excel reads the file in the system's legacy code page, which garbles all but ASCII. */
+const BYTE_ORDER_MARK = '\ufeff';
+
+export function csvText(rows: readonly (readonly CsvValue[])[]): string {
+	const text = rows.map(row => `${row.map(cell).join(',')}\r\n`).join('');
+	return /\P{ASCII}/u.test(text) ? BYTE_ORDER_MARK + text : text;
+}
 
 /** Where a formula could begin. In much of Europe a spreadsheet also begins a new cell after a semicolon. */
 const FORMULA_START = /(?<=^|[;\t\n])(?=[\s"]*[=+\-@])|^(?=\t)/g;

@@ -26,12 +26,9 @@ const COLUMNS = [
 	'EUR a month',
 ];
 
-/** Without it Excel reads the file in the system's legacy code page. */
-const BYTE_ORDER_MARK = '\ufeff';
-
 export function orderCsv(network: Network): string {
 	const items = hardwareOf(network);
-	return BYTE_ORDER_MARK + csvText([COLUMNS, ...items.map(itemRow), ...totalRows(items)]);
+	return csvText([COLUMNS, ...items.map(itemRow), ...totalRows(items)]);
 }
 
 function itemRow(line: HardwareItem): readonly CsvValue[] {

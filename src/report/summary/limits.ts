@@ -27,7 +27,7 @@ export function describeOutagesLeft(
 	outages: readonly {readonly text: string}[] = [],
 ): readonly string[] {
 	const cases = outages.map(({text}) => `if ${text}`);
-	return cases.length === 0 ? [] : [`Most guests can still be lost ${cases.join(', or ')}.`];
+	return cases.length === 0 ? [] : [`Most guests can still go offline ${cases.join(', or ')}.`];
 }
 
 export const describeLimits = (result: Scoped): readonly string[] =>
