@@ -29,7 +29,7 @@
   scenario: brick-dies.yaml
   title: One of two storage nodes dies, and every disk hangs for 45 seconds
   told: Both copies were complete. The guests hung for about 45 s all the same, until the client timed out on the dead node.
-  lesson: Even a redundant system pauses until its timeout runs out. Here that is Gluster’s network.ping-timeout.
+  lesson: Even a redundant system pauses until its timeout runs out. Here that is Gluster’s network.ping-timeout of 42 s. The wait is one to two times that, depending on when the last ping was answered, and the simulator plays the longest, 84 s.
 - case: 19-backup-over-4g
   scenario: scenario.yaml
   title: A backup fills the line, and a node drops out of the cluster

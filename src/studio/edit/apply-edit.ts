@@ -148,9 +148,7 @@ export function applyEdit(design: Design, edit: StudioEdit): Edited {
 		if (problem === undefined) {
 			throw error;
 		}
-		// The user has never seen the edited text, so the line is quoted in place of its number.
-		const line = text.split('\n')[(problem.place?.line ?? 0) - 1]?.trim() ?? '';
-		const quote = edit.kind === 'set' || line === '' ? '' : `It would leave \`${line}\`.`;
-		return refuseEdit([quote, problem.message, problem.remedy].join(' ').trim());
+		const opening = edit.kind === 'set' ? '' : 'That would leave a mistake in the design.';
+		return refuseEdit([opening, problem.message, problem.remedy].join(' ').trim());
 	}
 }

@@ -1,8 +1,10 @@
 /** A new cable from a server to a switch, with the address, speed and VLAN of the network that it is for. */
-import {addLegs, bondOf} from '../../judge/advice/cabling/_bond.ts';
+import {rewriteOvers, withInterfaces} from '../../judge/advice/_over.ts';
+import {bondOf} from '../../judge/advice/cabling/_bond.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {freshSubnet, nextAddress} from '../../model/edit/addresses.ts';
 import {withControllersAsServers} from '../../model/edit/arrays.ts';
+import {makeBond} from '../../model/edit/bonds.ts';
 import {addCableLike, freeInterface, spareNics} from '../../model/edit/cables.ts';
 import {chooseSpareBeside} from '../../model/edit/cards.ts';
 import {copyOf, entryOf, refuseEdit} from '../../model/edit/spec.ts';
@@ -65,14 +67,33 @@ function bond(
 ): string {
 	const serverSpec = entryOf(spec.servers, server);
 	const present = bondOf(spec, server, firstNic);
-	if (present === undefined) {
-		addLegs(spec, [{server, nic: firstNic, to}]);
-		return `Bonded ${firstNic} of ${server} with a second NIC, which is plugged into ${to}.`;
-	}
 	const spare = chooseSpareBeside(spec, {server, nic: firstNic}, spareNics(spec, server));
 	const nic = spare ?? freeNic(spec, server);
 	serverSpec.interfaces[nic] = copyOf({mtu: serverSpec.interfaces[firstNic]?.mtu});
-	present.ports?.push(nic);
+	if (present === undefined) {
+		const name = nameBond(spec, server, firstNic);
+		makeBond(serverSpec, {bond: name, nic: firstNic, second: nic, mode: 'active-backup'});
+		rewriteOvers(spec, (over, users) =>
+			withInterfaces(over, users, (user, port) =>
+				user === server && port === firstNic ? name : port,
+			),
+		);
+	} else {
+		present.ports?.push(nic);
+	}
 	addCableLike(spec, [`${server}.${nic}`, to], lead?.cable);
-	return `Added ${nic} to the bond of ${server}, and plugged it into ${to}.`;
+	return `Bonded ${firstNic} of ${server} with ${nic}, which is plugged into ${to}.`;
+}
+
+/** Takes the name that other servers have for the bond of this NIC, so that one choice under Bonds changes them all. */
+function nameBond(spec: DesignSpec, server: string, nic: string): string {
+	const [shared] =
+		Object.values(spec.servers)
+			.flatMap(({interfaces}) => Object.entries(interfaces))
+			.find(([, {kind, ports}]) => kind === 'bond' && ports?.includes(nic) === true) ?? [];
+	return freeInterface(
+		spec,
+		shared === undefined ? Object.keys(spec.servers) : [server],
+		shared ?? 'bond0',
+	);
 }

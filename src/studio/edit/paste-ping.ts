@@ -4,7 +4,7 @@ import {addPing} from '../../app/ping/ping.ts';
 import type {Placing} from '../../app/ping/place-runs.ts';
 import {pingedBlocks} from '../../app/ping/words.ts';
 import {invalidInput, RingproofError} from '../../core/errors.ts';
-import {blocksMarkup} from '../../report/document/html.ts';
+import {htmlOf} from '../play/html.ts';
 
 const CHOOSE_PAIR = 'Choose the two servers or sites that it stands for.';
 
@@ -14,6 +14,9 @@ const REMEDIES: Readonly<Record<string, string>> = {
 	'unknown-pair': CHOOSE_PAIR,
 	'several-targets': 'Paste only the lines of one target.',
 };
+
+/** A note's flags of the command line. The dialog has fields in their place. */
+const FLAGS = /<code>(?:--between [^<]*)?--over ([^<]+)<\/code>/g;
 
 /**
  * Returns the changed design, and in HTML what the replies show.
@@ -26,7 +29,7 @@ export function pastePing(
 ): {readonly design: Design; readonly html: string} {
 	try {
 		const pinged = addPing(design, output, placing);
-		const {markup: html} = blocksMarkup(pingedBlocks(pinged), {level: 3, isWayBack: false});
+		const html = htmlOf(pingedBlocks(pinged)).replaceAll(FLAGS, '<em>Over</em> $1');
 		return {design: pinged.design, html};
 	} catch (error) {
 		if (!(error instanceof RingproofError)) throw error;

@@ -69,15 +69,16 @@ export function priceEdit(
 function readAmount(text: string, currency: string) {
 	const written = /^[\d\s.,'’]+$/.test(text) ? `${text} ${currency}` : text;
 	const [, thousands, afterDot] = /^\D*(\d{1,3})\.(\d{3})\D*$/.exec(text) ?? [];
-	return (
-		parsePrice(written) ??
-		parsePrice(written.toUpperCase()) ??
-		refuseEdit(
-			thousands === undefined
-				? 'This is not a price. Write it like `9800`, `9800 USD` or `89 a month`.'
-				: `The dot could be a decimal point. For thousands, write \`${thousands}${afterDot}\`.`,
-		)
-	);
+	const price = parsePrice(written) ?? parsePrice(written.toUpperCase());
+	// Any word of three letters has the form of a currency, also `net`.
+	return price !== undefined &&
+		[currency, ...Intl.supportedValuesOf('currency')].includes(price.currency)
+		? price
+		: refuseEdit(
+				thousands === undefined
+					? 'This is not a price. Write it like `9800`, `9800 USD` or `89 a month`.'
+					: `The dot could be a decimal point. For thousands, write \`${thousands}${afterDot}\`.`,
+			);
 }
 
 /** Sets `key` at the first path, and removes it at the others. A part with several places, such as an array, has its whole price at the first. */

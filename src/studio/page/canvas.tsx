@@ -8,7 +8,6 @@ import {EditButton} from './properties/fields.tsx';
 import {Message} from './message.tsx';
 import {setMode} from './simulation.ts';
 import {SituationLine} from './situation.tsx';
-import {LatestEvents} from './story.tsx';
 import {mode, stage} from './store.ts';
 import {lazy} from './lazy.tsx';
 import {askedCable} from './work/cabling.ts';
@@ -53,7 +52,6 @@ export function Canvas() {
 				{isBuilding ? <Palette /> : <SituationLine />}
 			</div>
 			<ClusterPicture />
-			{!isBuilding && <LatestEvents />}
 			{isBuilding ? (
 				<p class="controls hint">
 					Click a part to change it. Drag from a device’s dot to another device to add a cable.

@@ -2,8 +2,8 @@
 import {rankProofs} from '../../app/compare/rank.ts';
 import {proveToCompare} from '../../app/prove/prove.ts';
 import {comparisonDocument} from '../../report/comparison/document.ts';
-import {blocksMarkup} from '../../report/document/html.ts';
 import {formatErrorForPage} from '../play/error-text.ts';
+import {htmlOf} from '../play/html.ts';
 import type {ComparerReply} from '../play/messages.types.ts';
 
 type Designs = readonly [first: string, second: string];
@@ -17,8 +17,7 @@ async function compare([first, second]: Designs): Promise<ComparerReply> {
 			changes: [],
 			isPage: true,
 		});
-		const {markup: html} = blocksMarkup(blocks, {level: 3, isWayBack: false});
-		return {kind: 'compared', conclusion: title, html};
+		return {kind: 'compared', conclusion: title, html: htmlOf(blocks)};
 	} catch (error) {
 		return {kind: 'failed', message: formatErrorForPage(error)};
 	}

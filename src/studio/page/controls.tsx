@@ -62,9 +62,9 @@ function SimulatedTime() {
 				type="range"
 				aria-label="Look back"
 				min={0}
-				max={Math.max(1, Math.round(nowMs.value))}
-				value={Math.round(shownMs.value)}
-				onInput={({currentTarget}) => lookBack(Number(currentTarget.value))}
+				max={Math.ceil(nowMs.value / 1000)}
+				value={Math.ceil(shownMs.value / 1000)}
+				onInput={({currentTarget}) => lookBack(1000 * currentTarget.valueAsNumber)}
 			/>
 			<button type="button" onClick={rewindToStart}>
 				Start over

@@ -1,10 +1,11 @@
 /** The page's entry point. */
 import {render} from 'preact';
 import {bug} from '../../core/errors.ts';
+import {formatErrorForPage} from '../play/error-text.ts';
 import {App} from './app.tsx';
 import {ignoreRepeatedPresses} from './double-clicks.ts';
 import {takeWhatIsDropped} from './openers.ts';
-import {editsWaiting, mode} from './store.ts';
+import {complain, editsWaiting, mode} from './store.ts';
 import {recheckStorage, saveState} from './work/history.ts';
 import {keepMode, refusedWorks} from './work/saved.ts';
 import {openLink, start} from './work/start.ts';
@@ -13,6 +14,7 @@ const root = document.getElementById('app') ?? bug('The page has no place to dra
 keepMode(mode);
 takeWhatIsDropped();
 ignoreRepeatedPresses();
+addEventListener('unhandledrejection', ({reason}) => complain(formatErrorForPage(reason)));
 addEventListener('storage', recheckStorage);
 // A page that Back returns to has heard nothing of the other tabs.
 addEventListener('pageshow', ({persisted}) => persisted && recheckStorage());

@@ -1,7 +1,7 @@
 /** Everything that another cluster can be opened from: the gallery, an incident, files of one's own. */
-import {RingproofError} from '../../core/errors.ts';
 import {readText} from '../../core/input.ts';
 import {isTableName} from '../../operations/import/guest-list/table-name.ts';
+import {formatErrorForPage} from '../play/error-text.ts';
 import type {IncidentFile, Incident} from '../play/incident.ts';
 import {firstDesign, gallery} from './examples.ts';
 import {setMode, setSimulationPaused} from './simulation.ts';
@@ -65,12 +65,9 @@ export async function openFiles(files: Iterable<File>): Promise<void> {
 		complain(`${large.name} is larger than any design or report.`);
 		return;
 	}
-	try {
-		sendFilesToWorker(await Promise.all(all.map(readFile)));
-	} catch (error) {
-		if (!(error instanceof RingproofError)) throw error;
-		complain(error.problems.map(({message, remedy = ''}) => `${message} ${remedy}`).join(' '));
-	}
+	await Promise.all(all.map(readFile)).then(sendFilesToWorker, (error: unknown) =>
+		complain(formatErrorForPage(error)),
+	);
 }
 
 async function readFile(file: File): Promise<{readonly name: string; readonly text: string}> {

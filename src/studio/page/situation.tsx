@@ -20,7 +20,7 @@ export function SituationLine() {
 			nowMs,
 		});
 	return (
-		<div class={`situation ${tone}`}>
+		<div class={`situation ${tone}`} tabindex={0}>
 			<p>{text}</p>
 			{simulated !== null && (
 				<p class="expected">

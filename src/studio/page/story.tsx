@@ -9,11 +9,10 @@ import {expected} from './expected.ts';
 import {Invitation} from './invitation.tsx';
 import {lab} from './live.ts';
 import {Prose} from './prose.tsx';
-import {lines, room} from './store.ts';
+import {lines} from './store.ts';
 
 /** Earlier lines are drawn only when asked for, since the list is redrawn with each new one. */
 const SHOWN_AT_FIRST = 60;
-const LATEST_COUNT = 2;
 /** No tick: that is kept for a failure that is survived. */
 const MARKS = {broken: '✕', repaired: '↺', bad: '▼', good: '▲', plain: '·'} as const;
 
@@ -32,21 +31,6 @@ export function StoryPanel() {
 				</>
 			)}
 		</section>
-	);
-}
-
-/** On a narrow screen the panel is out of sight, so its newest lines stay at the bottom of the picture too. */
-export function LatestEvents() {
-	const isNarrow = room.value.height === Infinity;
-	const latest = isNarrow ? foldLines(lines.value).slice(-LATEST_COUNT).reverse() : [];
-	return latest.length === 0 ? null : (
-		<div class="story latest" aria-hidden="true">
-			<ol>
-				{latest.map(line => (
-					<Sentence key={line.key} line={{...line, source: null}} />
-				))}
-			</ol>
-		</div>
 	);
 }
 

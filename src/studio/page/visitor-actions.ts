@@ -6,6 +6,7 @@ import {
 	defaultFaultOf,
 	type ClickablePart,
 	type FailureMode,
+	hitsSamePart,
 } from '../play/failure-modes.ts';
 import {sendStep, setMode, startAfresh} from './simulation.ts';
 import {allClicks, activeFaultSteps, mode, stage, tab} from './store.ts';
@@ -36,7 +37,7 @@ function toggle(part: ClickablePart): void {
 		return;
 	}
 	const plain = defaultFaultOf(network, part);
-	const partFaults = activeFaultSteps.value.filter(step => step.target === plain.target);
+	const partFaults = activeFaultSteps.value.filter(step => hitsSamePart(step, plain));
 	if (partFaults.length === 0) {
 		injectFault(plain);
 	} else {

@@ -46,6 +46,13 @@ export function defaultFaultOf(network: Network, {kind, id}: ClickablePart): Har
 		: written(failureStep(device));
 }
 
+/** Whether a step breaks the part that a click does. An outage example may name several parts at once, and a cable as an uplink. */
+export const hitsSamePart = (step: HarmfulStep, click: HarmfulStep): boolean =>
+	partsOf(step).some(part => partsOf(click).includes(part));
+
+const partsOf = ({target}: HarmfulStep): readonly string[] =>
+	[target].flat().map(selector => selector.replace(/^uplink:/, 'cable:'));
+
 /** Lists all failure modes of a part, starting with that of a plain click. */
 export function listFailureModes(network: Network, part: ClickablePart): readonly FailureMode[] {
 	const plain = defaultFaultOf(network, part);

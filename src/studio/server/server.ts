@@ -8,6 +8,7 @@ import {randomBytes} from 'node:crypto';
 import {createServer, type IncomingMessage, type ServerResponse} from 'node:http';
 import type {AddressInfo} from 'node:net';
 import {extname} from 'node:path';
+import {unavailable} from '../../core/errors.ts';
 import {type LiveRoom, openLiveRoom, type StartLab} from './live-room.ts';
 
 export type StudioOptions = {
@@ -48,7 +49,10 @@ export async function startStudio(options: StudioOptions): Promise<Studio> {
 		answer(request, response, {...options, secret, room}).catch(() => refuse(response, 500));
 	});
 	await new Promise<void>((resolve, reject) => {
-		server.once('error', reject);
+		server.once('error', cause => {
+			const message = `Port ${options.port} is in use, or closed to this user.`;
+			reject(unavailable('port-in-use', message, {remedy: 'Name another with `--port`.', cause}));
+		});
 		server.listen(options.port, '127.0.0.1', resolve);
 	});
 	const {port} = server.address() as AddressInfo;

@@ -1,4 +1,5 @@
 /** The questions of `ringproof init`, as a form. */
+import {compact, dropRightWhile} from 'es-toolkit/array';
 import {useState} from 'preact/hooks';
 import {capital} from '../../../core/text.ts';
 import {
@@ -19,7 +20,8 @@ import {
 } from '../../../model/draft/answers.types.ts';
 import {isTunnelOnly} from '../../../model/draft/machines.ts';
 import {impliedBy} from '../../../model/draft/mesh.ts';
-import {PORT_FORMS} from '../../../model/draft/ports.ts';
+import {PORT_FORMS, readPorts} from '../../../model/draft/ports.ts';
+import {distanceKmOf} from '../../../model/network/places/distances.ts';
 import {Prose} from '../prose.tsx';
 import {createCluster} from '../work/opening.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
@@ -57,7 +59,7 @@ const NUMBERS = [
 
 /** Left empty, the nodes are sized for the guests. */
 const NODE_SIZES = [
-	{name: 'nodeCores', title: 'Cores of a node', unit: ''},
+	{name: 'nodeCores', title: 'Cores of a node', max: 4096, unit: ''},
 	{name: 'nodeMemory', title: 'Node memory, GiB', unit: 'GiB'},
 	{name: 'nodeDisk', title: 'Node disks, GiB', unit: 'GiB'},
 ];
@@ -74,6 +76,7 @@ const choicesIn = (form: FormData): Partial<Answers> =>
 		...ALL_QUESTIONS.map(name => [name, textIn(form, name)] as const).filter(
 			([, text]) => text !== '',
 		),
+		['nodes', Number(form.get('nodes'))] as const,
 		// The two answers together are the purpose's name, such as `company` and `-ha`.
 		['purpose', textIn(form, 'mayFail') + textIn(form, 'restart')] as const,
 	]);
@@ -90,13 +93,28 @@ function textIn(form: FormData, name: string): string {
 	return typeof value === 'string' ? value.trim() : '';
 }
 
-/** Returns the answer `places` as an entry, if any place is given. Fields beyond the number of nodes are ignored. */
-function placesIn(form: FormData): readonly (readonly [string, readonly string[]])[] {
-	const places = form
-		.getAll('places')
-		.slice(0, Number(form.get('nodes')))
-		.flatMap(place => (typeof place === 'string' && place.trim() !== '' ? place.trim() : []));
-	return places.length === 0 ? [] : [['places', places]];
+/** The places up to the last one that is given. */
+const placesIn = (form: FormData): readonly string[] =>
+	dropRightWhile(
+		form.getAll('places').map(place => (place as string).trim()),
+		place => place === '',
+	);
+
+/** Returns what `init` would refuse in the words of a program, or take for other nodes than were meant. */
+function findMistake(form: FormData): string | undefined {
+	const [ports, places] = [textIn(form, 'ports'), placesIn(form)];
+	if (ports !== '' && readPorts(ports) === null) {
+		return `Write the ports as ${PORT_FORMS}.`;
+	}
+	const [first = '', ...others] = places;
+	// Distances count from a first site that has no place.
+	const areDistances = others.length > 0 && others.every(place => distanceKmOf(place) !== null);
+	if (areDistances && distanceKmOf(first) !== null) {
+		return 'Distances count from the first place. Name it, or leave it empty.';
+	}
+	return (areDistances ? others : places).includes('')
+		? 'A place is empty, although a later one is given. Fill it in too.'
+		: undefined;
 }
 
 /** Returns the answer `hoster` as an entry, if a further node has another one than the node before it. */
@@ -113,7 +131,7 @@ function hostersIn(form: FormData): readonly (readonly [string, readonly string[
 const answersIn = (form: FormData): Partial<Answers> =>
 	Object.fromEntries([
 		...Object.entries(choicesIn(form)),
-		...placesIn(form),
+		...(placesIn(form).length > 0 ? [['places', compact(placesIn(form))] as const] : []),
 		...hostersIn(form),
 		// Each of these choices says "I accept that".
 		['accept', ['firewall', 'uplinks', 'power'].filter(name => form.get(name) === 'one')],
@@ -137,7 +155,9 @@ export function NewCluster({onClose}: DialogProps) {
 	const {guestList, refusal: listRefusal} = useGuestList();
 	const create = async (form: FormData): Promise<void> => {
 		const why =
-			listRefusal ?? (await createCluster({...answersIn(form), ...(guestList && {guestList})}));
+			listRefusal ??
+			findMistake(form) ??
+			(await createCluster({...answersIn(form), ...(guestList && {guestList})}));
 		if (why === null) {
 			kept.forget();
 			onClose();
@@ -222,7 +242,12 @@ function Places({choices}: {readonly choices: Partial<Answers>}) {
 	return placeQuestionsFor(choices).map(question => (
 		<label key={question} title={capital(PLACE_FORMS)}>
 			{question}
-			<input name="places" placeholder="such as Munich, fsn1 or 15 km" spellcheck={false} />
+			<input
+				name="places"
+				placeholder="such as Munich, fsn1 or 15 km"
+				maxLength={100}
+				spellcheck={false}
+			/>
 		</label>
 	));
 }
@@ -251,10 +276,8 @@ function Parts({choices}: {readonly choices: Partial<Answers>}) {
 		...(mayHaveTunnel(choices) && {vpn}),
 		...PART_QUESTIONS,
 		...(needsNoHoster && {hoster}),
-		...(hasHoster && {
-			hoster2: further('Who hosts the second node?'),
-			hoster3: further('Who hosts the other nodes?'),
-		}),
+		...(hasHoster && {hoster2: further('Who hosts the second node?')}),
+		...(hasHoster && choices.nodes !== 2 && {hoster3: further('Who hosts the other nodes?')}),
 	})
 		.filter(([name]) => isAsked(name, choices))
 		.map(([name, question]) => (
@@ -290,10 +313,10 @@ function Hardware() {
 					))}
 				</select>
 			</label>
-			{NODE_SIZES.map(({name, title}) => (
+			{NODE_SIZES.map(({name, title, max}) => (
 				<label key={name}>
 					{title}
-					<input name={name} type="number" min={1} placeholder="as needed" />
+					<input name={name} type="number" min={1} max={max} placeholder="as needed" />
 				</label>
 			))}
 		</div>
