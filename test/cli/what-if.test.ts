@@ -165,3 +165,33 @@ test('bash completes faults, the design’s targets and keys', async t => {
 	t.deepEqual(await complete('impairment node:n1 extra'), ['extraDelay=']);
 	t.deepEqual(await complete('node-kill n1 --engine d'), ['docker']);
 });
+
+test('a fault of weeks is refused before it is simulated', async t => {
+	const {design} = await folderWithDesign(t);
+	const {exitCode, stderr} = await ringproofHere([
+		'what-if',
+		design,
+		'node-kill',
+		'n1',
+		'for=700h',
+	]);
+	t.is(exitCode, 65);
+	t.regex(stderr, /`for=700h` is longer than/);
+});
+
+test('the missing folder of an output is made', async t => {
+	const {folder, design} = await folderWithDesign(t);
+	const commands = {
+		'chaos/dies.yaml': ['what-if', design, 'node-kill', 'n1', '--save'],
+		'plans/new/stop.html': ['plan', design, '--stop', 'n1', '-o'],
+	};
+	for (const [file, words] of Object.entries(commands)) {
+		await ringproofHere([...words, join(folder, file)]);
+		t.not(await readFile(join(folder, file), 'utf8'), '');
+	}
+});
+
+test('the file for zsh completes the first time that it is run', async t => {
+	const {stdout} = await ringproofHere(['completion', 'zsh']);
+	t.regex(stdout, /= _ringproof \]; then\s+_bash_complete -o default -F _ringproof\s/);
+});

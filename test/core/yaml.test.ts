@@ -152,3 +152,21 @@ test('a missing space after a colon is named, wherever its line is in the block'
 		]);
 	});
 });
+
+test('a quote that is not closed is reported where it begins', t => {
+	for (const text of [
+		'a: 1\nb: "open\nc: 2\nd: 3\n',
+		"a: 1\nb: 'open\nc: 2\n",
+		'a:\n b: "open\n c: 2\n  d: "x"\n',
+		'a: 1\nb: "open\nc: "x"\n',
+		'a: 1\nb: {c: "open}\nd: 1\n',
+	]) {
+		const error = t.throws(() => readYaml(text, 'x.yaml'), {instanceOf: RingproofError});
+		t.like(
+			error.problems,
+			[{message: 'The quote that begins here is not closed.', place: {line: 2}}],
+			text,
+		);
+		t.is(error.problems.length, 1);
+	}
+});

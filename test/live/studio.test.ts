@@ -39,8 +39,8 @@ test.serial(
 		await sees('cable pve2-switch1: cut');
 		await sees('node pve2: no quorum, 1 of 2 members');
 		await sees('node pve1: quorate, 1 of 2 members');
-		const expected = page.locator('.story ol').nth(1);
-		await expected.getByText(/^pve2 is alone/).waitFor();
+		const events = page.locator('.story ol');
+		await events.getByText(/^pve2 is alone/).waitFor();
 		const ended = once(child, 'close');
 		child.kill('SIGINT');
 		const [code] = (await ended) as [number];

@@ -1,4 +1,5 @@
 import test from 'ava';
+import {csvText} from '../../src/report/formats/_csv.ts';
 import {check, prove, report} from '../../src/app/index.ts';
 import {ACTIVE_BACKUP_OFFICE} from '../_support/office.ts';
 import {haGuest, smallCluster} from '../_support/small-clusters.ts';
@@ -39,4 +40,9 @@ test('a name cannot become a formula', async t => {
 		await report({...run, result: {...run.result, consequences}}, 'failures'),
 		/,'=1\+1,stopped,/,
 	);
+});
+
+test('a table with more than ASCII has the mark by which Excel knows its encoding', t => {
+	t.is(csvText([['Büro']]), '\uFEFFBüro\r\n');
+	t.is(csvText([['office']]), 'office\r\n');
 });

@@ -6,19 +6,20 @@ import {clip, longestMsOf} from '../../src/engines/interface/spans.ts';
 import {downtimeOf} from '../../src/engines/readings/harm/downtime.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {bandsOf} from '../../src/report/drawing/bands.ts';
-import {formatClicksAsScenario} from '../../src/studio/play/clicks.ts';
 import {shippedText} from '../_support/networks.ts';
 
 const SAN = shippedText('gallery/company-san');
 
 /** Breaks a part for five minutes, and returns the words in the bands of the guests from just before that. */
 async function drawn(design: string, fault: string, target: string | readonly string[]) {
-	const clicks = [
-		{atMs: 10_000, step: {fault, target, id: 'b1'}},
-		{atMs: 310_000, step: {heal: 'b1'}},
+	const steps = [
+		{at: '10s', fault, target, id: 'b1'},
+		{at: '310s', heal: 'b1'},
 	];
 	const {network, runs} = await prove(design, {
-		scenario: [parseScenario(formatClicksAsScenario({title: 'a design'}, clicks), 'broken.yaml')],
+		scenario: [
+			parseScenario(JSON.stringify({schemaVersion: 2, name: 'broken', steps}), 'broken.yaml'),
+		],
 	});
 	const run = runs.find(({events}) => events.some(({kind}) => kind === 'fault'));
 	if (run === undefined) {

@@ -7,6 +7,9 @@ import {specOf} from '../../src/model/design/load-design.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
 import type {StudioEdit} from '../../src/studio/edit/edit.types.ts';
+import {cableChoices} from '../../src/studio/edit/networks.ts';
+import {pastePing} from '../../src/studio/edit/paste-ping.ts';
+import {formatErrorForPage, NOT_LOADED} from '../../src/studio/play/error-text.ts';
 import {priceEdit} from '../../src/studio/edit/prices.ts';
 import {equalPieces, hardwareOf} from '../../src/report/summary/hardware.ts';
 
@@ -238,4 +241,45 @@ test('a line can have a monthly price, and what is no price is refused with an e
 		t.throws(() => typed(wrong), {message: /write .*`\d/i}, wrong);
 	}
 	t.throws(() => typed('5 a month', 'switches.switch1'), {message: /costs to buy/});
+});
+
+test('nodes that get their second cable one by one have the same bond', t => {
+	const nodes = ['node1', 'node2', 'node3'];
+	const withSwitch = after(START, {kind: 'add-switch'});
+	const [choice] = cableChoices(specOf(withSwitch.text), {server: 'node1', to: 'switch2'});
+	const subnet = choice?.subnet ?? null;
+	const {text} = after(
+		withSwitch.text,
+		...nodes.map(server => ({kind: 'connect', server, to: 'switch2', subnet}) as const),
+	);
+	const {servers, stack} = specOf(text);
+	t.deepEqual(
+		nodes.map(node => servers[node]?.interfaces['bond0']?.ports),
+		nodes.map(() => ['eth0', 'eth1']),
+	);
+	t.is(typeof stack.ceph?.over, 'string');
+});
+
+test('a word of three letters is no currency', t => {
+	const price = (text: string) =>
+		priceEdit(specOf(START), [{places: ['servers.node1']}], {text, currency: 'EUR'});
+	t.throws(() => price('500 net'), {message: /not a price/});
+	t.like(price('500 chf'), {settings: [{value: '500 CHF'}]});
+});
+
+test('a part of the page that cannot be fetched is reported in the page’s own words', t => {
+	t.is(
+		formatErrorForPage(new TypeError('Failed to fetch dynamically imported module: part-A.js')),
+		NOT_LOADED,
+	);
+});
+
+test('a note on a pasted ping names no flag of the command line', t => {
+	const design = openDesign(readFileSync('topology/gallery/rented-wireguard.yaml', 'utf8'));
+	const between = Object.keys(specOf(design.text).servers).slice(0, 2);
+	const output =
+		'PING 192.0.2.9 (192.0.2.9) 56(84) bytes of data.\n64 bytes from 192.0.2.9: icmp_seq=1 ttl=64 time=0.5 ms\n';
+	const {html} = pastePing(design, {output, between});
+	t.regex(html, /<em>Over<\/em> /);
+	t.notRegex(html, /--over|--between/);
 });

@@ -56,10 +56,10 @@ test('the studio clears no program that it does not read, and takes Ceph’s log
 		'pmxcfs[5]: [status] notice: received log',
 		'zed[7]: error: sdb FAULTED',
 	);
-	t.notRegex(quiet.lost.join(), /Nothing was lost/);
-	t.regex(JSON.stringify(quiet.unread), /zed logged.*FAULTED/);
+	t.notRegex(quiet.html, /Nothing was lost/);
+	t.regex(quiet.html, /not cleared.*zed logged.*FAULTED/s);
 	const ceph = await played('ceph-osd[9]: osd.1 812 marked down 6 > osd_max_markdown_count 5');
-	t.regex(ceph.lost.join(), /Ceph lost osd\.1/);
+	t.regex(ceph.html, /Ceph lost osd\.1/);
 });
 
 test('logs that are dropped are explained, and play who had quorum when (long)', async t => {
@@ -71,7 +71,7 @@ test('logs that are dropped are explained, and play who had quorum when (long)',
 	await chooseFiles(page, LOGS);
 	const notice = page.getByRole('complementary', {name: 'What the logs show'});
 	await notice.getByText('What happened on 2026-11-21').waitFor();
-	t.regex((await notice.textContent()) ?? '', /without quorum for 3 min 7 s.*NIC Link is Down/);
+	t.regex((await notice.textContent()) ?? '', /without quorum for 3 min 7 s.*NIC Link is Down/s);
 
 	await sees('node pve1: quorate, 3 of 3 members');
 	const sawNoQuorum = await watchFor(page, /node pve1: no quorum, 1 of 3 members/);

@@ -3,10 +3,8 @@ import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {init} from '../../src/app/init/init.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
-import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import type {Click} from '../../src/studio/play/clicks.ts';
-import {formatClicksAsScenario} from '../../src/studio/play/clicks.ts';
 import {PAUSE_MS_MAX, withShortPauses} from '../../src/studio/play/pauses.ts';
 import {
 	listStepsOfFailure,
@@ -90,21 +88,6 @@ test('a page that was open for long still gives a link that opens', t => {
 		],
 		atMs: PAUSE_MS_MAX + 5000,
 	});
-});
-
-test('what was clicked is a scenario that `prove` takes', t => {
-	const clicks = [
-		{atMs: 1000, step: CUT},
-		{atMs: 31_000, step: {heal: 'b1'}},
-	];
-	const {steps} = parseScenario(formatClicksAsScenario(network, clicks), 'clicks.yaml');
-	t.deepEqual(
-		steps.map(({kind, atMs}) => [kind, atMs]),
-		[
-			['fault', 1000],
-			['heal', 31_000],
-		],
-	);
 });
 
 test('the story tells of a second link only if that still works', async t => {
@@ -267,6 +250,5 @@ for (const [title, switchWord, cableWord] of [
 		t.true(
 			pair.cables.every(cable => describeCableState(pair, cable, now.scene).endsWith(cableWord)),
 		);
-		t.true(storyOf(pair, play).some(({text}) => text.includes('no longer reach the QDevice')));
 	});
 }

@@ -94,3 +94,16 @@ test('the page learns why there is no lab', async t => {
 	t.regex(received, /"kind":"failed","message":"No lab here"/);
 	await reader?.cancel();
 });
+
+test('a port that is in use is no bug of Ringproof', async t => {
+	const options = {
+		readPage: () => Promise.resolve(new Uint8Array()),
+		design: null,
+		startLab: () => Promise.resolve(),
+	};
+	const first = await startStudio({...options, port: 0});
+	t.teardown(first.close);
+	await t.throwsAsync(startStudio({...options, port: Number(new URL(first.address).port)}), {
+		message: /Port \d+ is in use/,
+	});
+});

@@ -124,7 +124,7 @@ const warningSection = ({warnings, logs}: Explanation): Block =>
 		]),
 	);
 
-const quoted = (quote: Quote | null): Block | null =>
+export const quoted = (quote: Quote | null): Block | null =>
 	quote && {kind: 'quote', text: quote.text.trim(), source: `${quote.file}:${quote.line}`};
 
 function openSection({open, fetch}: Explanation): Block {

@@ -1,5 +1,6 @@
 /** Edits a design's guests: how many there are, where they run, and where their disks are. */
 import {intersection} from 'es-toolkit/array';
+import {counted, listed} from '../../core/text.ts';
 import type {DesignSpec, ServiceSpec} from '../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../model/design/limits.ts';
 import type {StudioEdit} from './edit.types.ts';
@@ -20,9 +21,7 @@ export function setGuestCount(spec: DesignSpec, count: number): string {
 	while (Object.keys(spec.services ?? {}).length < count) {
 		addGuest(spec);
 	}
-	return removed.length === 0
-		? ''
-		: `Removed ${removed.length > 3 ? `${removed.length} guests` : removed.join(', ')}.`;
+	return removed.length === 0 ? '' : `Removed ${listed(removed)}.`;
 }
 
 function addGuest(spec: DesignSpec): void {
@@ -102,9 +101,7 @@ export function moveGuestsOffServer(spec: DesignSpec, server: string): readonly 
 			);
 		}
 	}
-	return moved === 0
-		? []
-		: [`${moved === 1 ? '1 guest' : `${moved} guests`} moved to other nodes.`];
+	return moved === 0 ? [] : [`${counted(moved, 'guest')} moved to other nodes.`];
 }
 
 function replaceReplica(guest: ServiceSpec, node: string | undefined): void {

@@ -12,6 +12,7 @@ import {mode, stage} from './store.ts';
 import {lazy} from './lazy.tsx';
 import {askedCable} from './work/cabling.ts';
 import {draft} from './work/history.ts';
+import {Button} from './button.tsx';
 
 const NewCable = lazy(async () => (await import('./dialogs/new-cable.tsx')).NewCable);
 
@@ -35,9 +36,8 @@ export function Canvas() {
 			<div class="toolbar">
 				<div class="joined" role="group" aria-label="What a click does">
 					{MODES.map(({id, title}) => (
-						<button
+						<Button
 							key={id}
-							type="button"
 							aria-pressed={mode.value === id}
 							disabled={lab.value !== 'off'}
 							onClick={() => {
@@ -46,7 +46,7 @@ export function Canvas() {
 							}}
 						>
 							{title}
-						</button>
+						</Button>
 					))}
 				</div>
 				{isBuilding ? <Palette /> : <SituationLine />}

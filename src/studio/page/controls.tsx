@@ -10,54 +10,56 @@ import {
 	rewindToStart,
 } from './simulation.ts';
 import {factor, isBusy, isPaused, nowMs, pastMs, shownMs} from './store.ts';
+import {Button} from './button.tsx';
 
 const FACTORS = [1, 10, 30, 100];
 
-export function Controls() {
-	return lab.value === 'off' ? <SimulatedTime /> : <RealTime />;
-}
+export const Controls = () => (
+	<div class="controls" role="group" aria-label="Time">
+		{lab.value === 'off' ? <SimulatedTime /> : <RealTime />}
+	</div>
+);
 
-/** Replaces the controls in the live lab, since real daemons cannot be paused or turned back. */
-function RealTime() {
-	return (
-		<div class="controls" role="group" aria-label="Time">
-			<button type="button" class="play" onClick={leaveLab}>
-				Back to the simulation
-			</button>
-			{lab.value === 'building' ? (
-				<p role="status">The live lab is being built; that takes about a minute.</p>
-			) : (
-				<output class="clock" aria-label="Time since the beginning">
-					{stopwatchText(nowMs.value)}
-				</output>
-			)}
-		</div>
-	);
-}
+const Clock = () => (
+	<output class="clock" aria-label="Time since the beginning">
+		{stopwatchText(shownMs.value)}
+	</output>
+);
+
+/** Real daemons cannot be paused or turned back. */
+const RealTime = () => (
+	<>
+		<Button class="play" onClick={leaveLab}>
+			Back to the simulation
+		</Button>
+		{lab.value === 'building' ? (
+			<p role="status">The live lab is being built; that takes about a minute.</p>
+		) : (
+			<Clock />
+		)}
+	</>
+);
 
 function SimulatedTime() {
 	const paused = isPaused.value;
 	return (
-		<div class="controls" role="group" aria-label="Time">
-			<button type="button" class="play" onClick={() => setSimulationPaused(!paused)}>
+		<>
+			<Button class="play" onClick={() => setSimulationPaused(!paused)}>
 				{paused ? (pastMs.value === null ? 'Resume' : 'Resume from here') : 'Pause'}
-			</button>
-			<label>
-				<span class="hidden">Speed</span>
-				<select
-					value={String(factor.value)}
-					onChange={({currentTarget}) => setFactor(Number(currentTarget.value))}
-				>
-					{FACTORS.map(value => (
-						<option key={value} value={String(value)}>
-							{value === 1 ? 'real time' : `${value} times faster`}
-						</option>
-					))}
-				</select>
-			</label>
-			<output class="clock" aria-label="Time since the beginning">
-				{stopwatchText(shownMs.value)}
-			</output>
+			</Button>
+			<select
+				aria-label="Speed"
+				value={factor.value}
+				onChange={({currentTarget}) => setFactor(Number(currentTarget.value))}
+			>
+				{FACTORS.map(value => (
+					<option key={value} value={value}>
+						{value === 1 ? 'real time' : `${value} times faster`}
+					</option>
+				))}
+			</select>
+
+			<Clock />
 			<input
 				type="range"
 				aria-label="Look back"
@@ -66,14 +68,12 @@ function SimulatedTime() {
 				value={Math.ceil(shownMs.value / 1000)}
 				onInput={({currentTarget}) => lookBack(1000 * currentTarget.valueAsNumber)}
 			/>
-			<button type="button" onClick={rewindToStart}>
-				Start over
-			</button>
+			<Button onClick={rewindToStart}>Start over</Button>
 			{hasLab && (
-				<button type="button" disabled={isBusy.value} onClick={enterLab}>
+				<Button disabled={isBusy.value} onClick={enterLab}>
 					Run it on real daemons
-				</button>
+				</Button>
 			)}
-		</div>
+		</>
 	);
 }

@@ -7,6 +7,7 @@ import {SavedState} from './saved-state.tsx';
 import {showsNewCluster, showsWelcome, stage} from './store.ts';
 import {canStep, stepThroughVersions} from './work/editing.ts';
 import {currentWork} from './work/history.ts';
+import {Button} from './button.tsx';
 
 const DIALOGS = [
 	{title: 'Open', view: OpenDialog},
@@ -22,8 +23,7 @@ export function Header() {
 	}, []);
 	return (
 		<header>
-			<button
-				type="button"
+			<Button
 				class="quiet"
 				title="Go to the start page"
 				onClick={() => {
@@ -31,7 +31,7 @@ export function Header() {
 				}}
 			>
 				<Brand />
-			</button>
+			</Button>
 			<h1>{stage.value?.network.title ?? currentWork.value?.title ?? 'Studio'}</h1>
 			<SavedState />
 			<nav aria-label="Design">
@@ -39,18 +39,17 @@ export function Header() {
 					<Step title="Undo" by={-1} />
 					<Step title="Redo" by={1} />
 				</div>
-				<button
-					type="button"
+				<Button
 					onClick={() => {
 						showsNewCluster.value = true;
 					}}
 				>
 					New cluster
-				</button>
+				</Button>
 				{DIALOGS.map(dialog => (
-					<button key={dialog.title} type="button" onClick={() => show(dialog)}>
+					<Button key={dialog.title} onClick={() => show(dialog)}>
 						{dialog.title}
-					</button>
+					</Button>
 				))}
 				<a href="docs/studio.html" target="_blank">
 					Help
@@ -63,8 +62,7 @@ export function Header() {
 
 function Step({title, by}: {readonly title: string; readonly by: -1 | 1}) {
 	return (
-		<button
-			type="button"
+		<Button
 			class="icon"
 			aria-label={title}
 			title={title}
@@ -75,7 +73,7 @@ function Step({title, by}: {readonly title: string; readonly by: -1 | 1}) {
 			<svg viewBox="-8 -8 16 16" width={16} height={16} aria-hidden="true">
 				<path transform={`scale(${-by} 1)`} d="M-3-6l-3 3 3 3M-6-3h8a4 4 0 0 1 0 8h-4" />
 			</svg>
-		</button>
+		</Button>
 	);
 }
 

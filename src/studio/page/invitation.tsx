@@ -4,6 +4,7 @@ import {listStepsOfFailure} from '../play/failure-modes.ts';
 import {injectFault} from './visitor-actions.ts';
 import {latestForecast, stage} from './store.ts';
 import {assessment} from './verdict/judging.ts';
+import {Button} from './button.tsx';
 
 /** The most failures to suggest. The picture offers many, so only the most instructive are listed. */
 const SUGGESTIONS_MAX = 3;
@@ -32,12 +33,9 @@ export function Invitation() {
 			<ul>
 				{listSuggestions().map(({id, title}) => (
 					<li key={id}>
-						<button
-							type="button"
-							onClick={() => listStepsOfFailure(network, id).forEach(injectFault)}
-						>
+						<Button onClick={() => listStepsOfFailure(network, id).forEach(injectFault)}>
 							{title}
-						</button>
+						</Button>
 					</li>
 				))}
 			</ul>

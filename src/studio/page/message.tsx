@@ -2,6 +2,7 @@
 import {useEffect} from 'preact/hooks';
 import {Paragraph} from './prose.tsx';
 import {message} from './store.ts';
+import {Button} from './button.tsx';
 
 /** How long a note is shown: the time to notice it, and to read it. An error stays until it is dismissed. */
 const shownMs = (text: string): number => 5000 + 80 * text.length;
@@ -19,9 +20,9 @@ export function Message() {
 		now && (
 			<div class={`message ${now.isError ? 'fail' : ''}`} role={now.isError ? 'alert' : 'status'}>
 				<Paragraph text={now.text} />
-				<button type="button" class="quiet" aria-label="Dismiss" onClick={dismiss}>
+				<Button class="quiet" aria-label="Dismiss" onClick={dismiss}>
 					×
-				</button>
+				</Button>
 			</div>
 		)
 	);

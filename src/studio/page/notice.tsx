@@ -2,10 +2,10 @@
 import type {ComponentChildren} from 'preact';
 import type {Incident} from '../play/incident.ts';
 import type {WorkerReply} from '../play/messages.types.ts';
-import type {ReplayedOutage} from '../play/outage.types.ts';
-import {Paragraph, Prose} from './prose.tsx';
+import {Html, Paragraph, Prose} from './prose.tsx';
 import {showTab} from './show-tab.ts';
 import {notice} from './store.ts';
+import {Button, Heading} from './button.tsx';
 
 const QUESTIONS_MAX = 4;
 
@@ -18,7 +18,11 @@ export function Notice() {
 		case 'incident':
 			return <IncidentNotice {...now.incident} />;
 		case 'explained':
-			return <Explained {...now.outage} />;
+			return (
+				<Frame label="What the logs show" title={now.title}>
+					<Html html={now.html} />
+				</Frame>
+			);
 		case 'assumed':
 			return <Assumed {...now} />;
 	}
@@ -36,36 +40,9 @@ function Frame({label, title, children}: FrameProps) {
 	};
 	return (
 		<aside class="notice" aria-label={label}>
-			<div class="heading">
-				<h2>{title}</h2>
-				<button type="button" class="quiet" aria-label="Close this note" onClick={dismiss}>
-					×
-				</button>
-			</div>
+			<Heading title={title} label="Close this note" onLeave={dismiss} />
 			{children}
 		</aside>
-	);
-}
-
-function Explained({title, lost, first, line, nextTime, unread}: ReplayedOutage) {
-	return (
-		<Frame label="What the logs show" title={title}>
-			<Paragraph text={lost.join(' ')} />
-			{first !== null && (
-				<p>
-					The first thing that went wrong: <Prose text={first} />
-				</p>
-			)}
-			{line !== null && <pre>{line}</pre>}
-			<Items items={nextTime} />
-			{unread.length > 0 && <h3>Not understood, so not cleared</h3>}
-			{unread.map(part => (
-				<div key={part.text}>
-					<p>{part.text}</p>
-					{part.line !== null && <pre>{part.line}</pre>}
-				</div>
-			))}
-		</Frame>
 	);
 }
 
@@ -92,28 +69,20 @@ function Assumed({by, questions, obstacle}: WorkerReply & {readonly kind: 'assum
 			{obstacle !== null && (
 				<p class="lesson">
 					<Prose text={obstacle} />{' '}
-					<button type="button" onClick={() => showTab('findings')}>
-						See what to do
-					</button>
+					<Button onClick={() => showTab('findings')}>See what to do</Button>
 				</p>
 			)}
 			<details open={by === 'import'}>
 				<summary>What was assumed</summary>
-				<Items items={questions.slice(0, QUESTIONS_MAX)} />
+				<ul>
+					{questions.slice(0, QUESTIONS_MAX).map(text => (
+						<li key={text}>
+							<Prose text={text} />
+						</li>
+					))}
+				</ul>
 				{rest > 0 && <p>{rest} more questions are in the YAML.</p>}
 			</details>
 		</Frame>
-	);
-}
-
-function Items({items}: {readonly items: readonly string[]}) {
-	return (
-		<ul>
-			{items.map(item => (
-				<li key={item}>
-					<Prose text={item} />
-				</li>
-			))}
-		</ul>
 	);
 }

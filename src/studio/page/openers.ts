@@ -1,7 +1,7 @@
 /** Everything that another cluster can be opened from: the gallery, an incident, files of one's own. */
 import {readText} from '../../core/input.ts';
 import {isTableName} from '../../operations/import/guest-list/table-name.ts';
-import {formatErrorForPage} from '../play/error-text.ts';
+import {formatErrorForPage, NOT_LOADED} from '../play/error-text.ts';
 import type {IncidentFile, Incident} from '../play/incident.ts';
 import {firstDesign, gallery} from './examples.ts';
 import {setMode, setSimulationPaused} from './simulation.ts';
@@ -44,7 +44,7 @@ async function fetched(path: string): Promise<string | null> {
 	if (answer?.ok === true) {
 		return answer.text();
 	}
-	complain('This could not be loaded. Is there a connection?');
+	complain(NOT_LOADED);
 	return null;
 }
 

@@ -1,4 +1,5 @@
 /** Beside the picture: events or properties, the guests, the YAML, or the findings. */
+import {h} from 'preact';
 import {chosen} from './visitor-actions.ts';
 import {lazy} from './lazy.tsx';
 import {Notice} from './notice.tsx';
@@ -9,6 +10,7 @@ import {Breaking, Together} from './tools/breaking.tsx';
 import {assessment} from './verdict/judging.ts';
 import {openings} from './work/history.ts';
 import {Yaml} from './yaml/yaml.tsx';
+import {Button} from './button.tsx';
 
 const Guests = lazy(async () => (await import('./properties/guest-panel.tsx')).Guests);
 const Prices = lazy(async () => (await import('./properties/prices.tsx')).Prices);
@@ -34,16 +36,15 @@ export function Panel() {
 		<section class="panel" aria-label="Details">
 			<div class="tabs" role="tablist">
 				{tabs.map(({id, title, count}) => (
-					<button
+					<Button
 						key={id}
 						id={`tab-${id}`}
-						type="button"
 						role="tab"
 						aria-selected={shown === id}
 						onClick={() => showTab(id)}
 					>
 						{title} {count > 0 && <span class="count">{count}</span>}
-					</button>
+					</Button>
 				))}
 			</div>
 			<div
@@ -56,27 +57,14 @@ export function Panel() {
 				{shown === 'yaml' ? (
 					<Yaml key={openings.value} />
 				) : (
-					drawn !== null && <Sheet key={openings.value} {...drawn} />
+					drawn !== null && h(SHEETS[shown], {key: openings.value, ...drawn})
 				)}
 			</div>
 		</section>
 	);
 }
 
-function Sheet(drawn: DrawnDesign) {
-	switch (tab.value) {
-		case 'guests':
-			return <Guests {...drawn} />;
-		case 'prices':
-			return <Prices {...drawn} />;
-		case 'yaml':
-			return null;
-		case 'findings':
-			return <Findings {...drawn} />;
-		case 'mode':
-			return <ModeSheet {...drawn} />;
-	}
-}
+const SHEETS = {mode: ModeSheet, guests: Guests, prices: Prices, findings: Findings};
 
 function ModeSheet(drawn: DrawnDesign) {
 	const {network} = drawn;

@@ -20,3 +20,8 @@ export function Paragraph({
 		</p>
 	);
 }
+
+/** Markup from the reports' writer, which has escaped every text. */
+export const Html = ({html}: {readonly html: string}) => (
+	<div class="written" dangerouslySetInnerHTML={{__html: html}} />
+);

@@ -16,19 +16,11 @@ const say = (reply: ProverReply): void => {
 
 let last: {readonly design: string; readonly proof: Proof} | null = null;
 
-/** The title of the scenario that the page shows as running, and the one before it. */
-let titles = {shown: '', before: ''};
-
 function onProgress(progress: Progress): void {
-	if (progress.kind === 'begin') {
-		titles = {shown: progress.title, before: titles.shown};
-		say({kind: 'trying', title: titles.shown});
-	} else if (progress.kind === 'end' && progress.status === 'not-applicable') {
-		// The last title stays on the page while the runs are judged, so it has to be of one that ran.
-		titles.shown = titles.before;
-		say({kind: 'trying', title: titles.shown});
+	if (progress.kind === 'begin' && progress.isSkipped !== true) {
+		say({kind: 'progress', text: progress.title});
 	} else if (progress.kind === 'share') {
-		say({kind: 'share', done: progress.done, total: progress.total});
+		say({kind: 'progress', text: `${progress.done} of ${progress.total} done`});
 	}
 }
 

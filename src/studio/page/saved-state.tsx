@@ -1,6 +1,7 @@
 /** Says whether the browser's storage holds the design as the page shows it. */
 import {editsWaiting, unsettledFields} from './store.ts';
 import {currentWork, save, saveState} from './work/history.ts';
+import {Button} from './button.tsx';
 
 const BY_ANOTHER_TAB = {
 	deleted: {text: 'Not saved: it was deleted in another tab.', action: 'Save again'},
@@ -20,10 +21,7 @@ export function SavedState() {
 		const {text, action} = BY_ANOTHER_TAB[state];
 		return (
 			<p class="saved fail" role="alert">
-				{text}{' '}
-				<button type="button" onClick={() => save(work)}>
-					{action}
-				</button>
+				{text} <Button onClick={() => save(work)}>{action}</Button>
 			</p>
 		);
 	}

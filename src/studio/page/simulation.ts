@@ -3,15 +3,14 @@ import {batch} from '@preact/signals';
 import type {Click} from '../play/clicks.ts';
 import type {WorkerReply} from '../play/messages.types.ts';
 import {sendToWorker, listen} from './channel.ts';
-import {expect} from './expected.ts';
 import {actInLab, endLab, lab, requestLiveLab} from './live.ts';
+import * as record from './record.ts';
 import * as store from './store.ts';
 
 /** The limit of the history, which a cluster that flaps for days would grow until the memory is full. It is enough for about a thousand memberships. */
 const EVENTS_MAX = 100_000;
 
-// Beside the live lab the simulator only says what it would have expected.
-listen(reply => (lab.value === 'running' ? expect(reply) : hear(reply)));
+listen(reply => lab.value !== 'running' && hear(reply));
 
 /** Switches the mode. Simulated time stands still in build mode. */
 export function setMode(mode: 'break' | 'build'): void {
@@ -25,9 +24,10 @@ export function sendStep(step: Click['step']): void {
 	returnToPast();
 	store.message.value = null;
 	store.sent.value = [...store.sent.value, step];
-	sendToWorker({kind: 'act', step});
 	if (lab.value === 'running') {
 		actInLab(step);
+	} else {
+		sendToWorker({kind: 'act', step});
 	}
 }
 
@@ -47,7 +47,7 @@ export function setFactor(factor: number): void {
 /** Shows an earlier moment. Simulated time stands still meanwhile. */
 export function lookBack(atMs: number): void {
 	store.pastMs.value = atMs >= store.nowMs.value ? null : atMs;
-	store.record.lookBack(atMs);
+	record.lookBack(atMs);
 	store.isPaused.value = true;
 	keepPace();
 }
@@ -69,16 +69,15 @@ export function startAfresh(): void {
 	setSimulationPaused(false);
 }
 
-/** Both clusters begin at the same moment, and their time passes at the same speed. */
+/** The simulation stands still until the visitor leaves the lab. */
 export function enterLab(): void {
 	store.pastMs.value = null;
 	store.message.value = null;
+	sendToWorker({kind: 'pace', factor: 0, isWatched: true});
 	requestLiveLab(reply => {
-		if (reply.kind === 'renewed') {
-			sendToWorker({kind: 'back', atMs: -1});
-			sendToWorker({kind: 'pace', factor: 1, isWatched: true});
-		}
-		hear(reply);
+		batch(() => hear(reply));
+		// A lab that could not be built has ended by itself.
+		if (lab.value === 'off') keepPace();
 	});
 }
 
@@ -104,16 +103,13 @@ function keepPace(): void {
 function hear(reply: WorkerReply): void {
 	switch (reply.kind) {
 		case 'opened':
-			batch(() => {
-				const {design, spec, network} = reply;
-				store.opened.value = {design, spec, network};
-				// A pause that only came from looking at the past ends here.
-				store.isPaused.value &&= store.pastMs.value === null;
-				begin([]);
-				store.nowMs.value = 0;
-				store.isBusy.value = true;
-				store.isReplay.value = false;
-			});
+			store.opened.value = reply;
+			// A pause that only came from looking at the past ends here.
+			store.isPaused.value &&= store.pastMs.value === null;
+			begin([]);
+			store.nowMs.value = 0;
+			store.isBusy.value = true;
+			store.isReplay.value = false;
 			keepPace();
 			break;
 		case 'renewed':
@@ -124,12 +120,10 @@ function hear(reply: WorkerReply): void {
 			break;
 		case 'clicked': {
 			const {step} = reply.click;
-			batch(() => {
-				store.allClicks.value = [...store.allClicks.value, reply.click];
-				store.sent.value = store.sent.value.filter(
-					other => JSON.stringify(other) !== JSON.stringify(step),
-				);
-			});
+			store.allClicks.value = [...store.allClicks.value, reply.click];
+			store.sent.value = store.sent.value.filter(
+				other => JSON.stringify(other) !== JSON.stringify(step),
+			);
 			break;
 		}
 		case 'failed':
@@ -148,27 +142,23 @@ function hear(reply: WorkerReply): void {
 
 function begin(clicks: readonly Click[]): void {
 	const network = store.stage.value?.network;
-	batch(() => {
-		if (network !== undefined) {
-			store.record.begin(network);
-		}
-		store.isBusy.value = false;
-		store.pastMs.value = null;
-		store.allClicks.value = clicks;
-		store.sent.value = [];
-	});
+	if (network !== undefined) {
+		record.begin(network);
+	}
+	store.isBusy.value = false;
+	store.pastMs.value = null;
+	store.allClicks.value = clicks;
+	store.sent.value = [];
 }
 
 function hearTime(news: WorkerReply & {readonly kind: 'passed'}): void {
-	batch(() => {
-		store.nowMs.value = news.nowMs;
-		if (
-			store.record.add(news, store.allClicks.value.length) > EVENTS_MAX &&
-			!store.isPaused.value &&
-			lab.value === 'off'
-		) {
-			store.complain('The cluster keeps flapping, so the simulation is paused.');
-			setSimulationPaused(true);
-		}
-	});
+	store.nowMs.value = news.nowMs;
+	if (
+		record.add(news, store.allClicks.value.length) > EVENTS_MAX &&
+		!store.isPaused.value &&
+		lab.value === 'off'
+	) {
+		store.complain('The cluster keeps flapping, so the simulation is paused.');
+		setSimulationPaused(true);
+	}
 }

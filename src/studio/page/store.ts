@@ -11,7 +11,9 @@ import {type PageLayout, layoutIn, type Room} from '../play/layout.ts';
 import type {ResultForPage} from '../play/assessment.ts';
 import type {WorkerReply} from '../play/messages.types.ts';
 import type {SceneGuest, Scene} from '../play/scene.ts';
-import {createRecord} from './record.ts';
+import * as record from './record.ts';
+
+export {complain, message} from './notes.ts';
 
 type Opened = {
 	/** The text that the network was compiled from. */
@@ -55,13 +57,6 @@ export const mode = signal<'break' | 'build'>('break');
 /** The panel's open tab. `mode` shows the events while breaking, and the properties while building. */
 export const tab = signal<'mode' | 'guests' | 'prices' | 'yaml' | 'findings'>('mode');
 
-/** What the last action did, or why it did nothing. */
-export const message = signal<{readonly text: string; readonly isError: boolean} | null>(null);
-
-export function complain(text: string): void {
-	message.value = {text, isError: true};
-}
-
 /** The notice about the design that was opened last: an incident that is played, or what had to be assumed. */
 export const notice = signal<
 	| null
@@ -82,8 +77,6 @@ export const pastMs = signal<number | null>(null);
 export const factor = signal(10);
 export const isPaused = signal(false);
 
-/** The run that the picture shows. */
-export const record = createRecord(complain);
 export const allClicks = signal<readonly Click[]>([]);
 /** The clicks that the worker has not answered yet. */
 export const sent = signal<readonly Click['step'][]>([]);
@@ -92,7 +85,9 @@ export const shownMs = computed(() => pastMs.value ?? nowMs.value);
 const recordedScene = computed<Scene | null>(
 	() => (pastMs.value === null ? null : record.past.value) ?? record.present.value?.scene ?? null,
 );
-const countdowns = computed(() => record.countdownsAt(shownMs.value));
+const countdowns = computed(() =>
+	record.countdowns.value.findLast(({atMs}) => atMs <= shownMs.value),
+);
 /** The times at which the watchdogs that are no longer renewed will reset their nodes, as it stood at the shown time. */
 export const resetsDueMs = computed(() => new Map(countdowns.value?.resetsDueMs));
 /** The shown time in whole seconds, so that an otherwise still picture is redrawn only once for each. */

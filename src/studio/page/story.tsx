@@ -5,11 +5,11 @@ import {foldLines} from '../story/fold-lines.ts';
 import {findUpstreamSource} from '../story/sources.ts';
 import type {StoryLine} from '../story/line.types.ts';
 import {stopwatchText} from '../../core/units.ts';
-import {expected} from './expected.ts';
 import {Invitation} from './invitation.tsx';
 import {lab} from './live.ts';
 import {Prose} from './prose.tsx';
 import {lines} from './store.ts';
+import {Button} from './button.tsx';
 
 /** Earlier lines are drawn only when asked for, since the list is redrawn with each new one. */
 const SHOWN_AT_FIRST = 60;
@@ -17,30 +17,15 @@ const SHOWN_AT_FIRST = 60;
 const MARKS = {broken: '✕', repaired: '↺', bad: '▼', good: '▲', plain: '·'} as const;
 
 export function StoryPanel() {
-	const shown = lines.value;
+	const [showsAll, setShowsAll] = useState(false);
+	const folded = foldLines(lines.value);
+	const hidden = showsAll ? 0 : Math.max(0, folded.length - SHOWN_AT_FIRST);
 	const isLive = lab.value === 'running';
 	return (
 		<section class="story" aria-labelledby="story-title">
 			<h2 id="story-title">{isLive ? 'What the real daemons do' : 'What happens'}</h2>
-			{shown.length === 0 && !isLive && <Invitation />}
-			<Sentences lines={shown} isNews />
-			{isLive && (
-				<>
-					<h2>What the simulator expected</h2>
-					<Sentences lines={expected.present.value?.lines ?? []} />
-				</>
-			)}
-		</section>
-	);
-}
-
-function Sentences({lines: all, isNews = false}: {lines: readonly StoryLine[]; isNews?: boolean}) {
-	const [showsAll, setShowsAll] = useState(false);
-	const folded = foldLines(all);
-	const hidden = showsAll ? 0 : Math.max(0, folded.length - SHOWN_AT_FIRST);
-	return (
-		<>
-			<ol reversed aria-live={isNews ? 'polite' : 'off'} aria-relevant="additions">
+			{folded.length === 0 && !isLive && <Invitation />}
+			<ol reversed aria-live="polite" aria-relevant="additions">
 				{folded
 					.slice(hidden)
 					.reverse()
@@ -49,11 +34,9 @@ function Sentences({lines: all, isNews = false}: {lines: readonly StoryLine[]; i
 					))}
 			</ol>
 			{hidden > 0 && (
-				<button type="button" onClick={() => setShowsAll(true)}>
-					Show {counted(hidden, 'earlier event')}
-				</button>
+				<Button onClick={() => setShowsAll(true)}>Show {counted(hidden, 'earlier event')}</Button>
 			)}
-		</>
+		</section>
 	);
 }
 

@@ -1,5 +1,6 @@
 /** The visitor's actions on the running cluster: selecting, breaking and repairing its parts. */
 import {signal} from '@preact/signals';
+import {compact} from 'es-toolkit/array';
 import type {ClickedFault} from '../play/clicks.ts';
 import {
 	type HarmfulStep,
@@ -52,11 +53,7 @@ export function isInForce({harms}: FailureMode): boolean {
 export function toggleFailureMode(failureMode: FailureMode): void {
 	const steps = failureMode.harms.map(stepOf);
 	if (isInForce(failureMode)) {
-		steps.forEach(step => {
-			if (step !== undefined) {
-				healFault(step);
-			}
-		});
+		compact(steps).forEach(healFault);
 	} else {
 		failureMode.harms.filter((_, index) => steps[index] === undefined).forEach(injectFault);
 	}

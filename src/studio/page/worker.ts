@@ -31,46 +31,31 @@ async function openRun(opening: Opening): Promise<Run> {
 	return (await import('../play/run.ts')).openRun(opening);
 }
 
-// Handles a request. Code that most visitors never need is imported on first use.
 async function handleRequest(request: Request): Promise<void> {
-	switch (request.kind) {
-		case 'open':
-		case 'take':
-		case 'init':
-		case 'edit':
-		case 'ping':
-			await handleDesignRequest(request).then(
-				note => say({kind: 'edited', isDone: true, note}),
-				(error: unknown) => say({kind: 'edited', isDone: false, note: formatErrorForPage(error)}),
-			);
-			break;
-		case 'pace':
-			pace = request;
-			break;
-		case 'act':
-		case 'afresh':
-		case 'back':
-			if (stage !== null) {
-				await handleRunRequest(stage, request);
-			}
+	if (request.kind === 'pace') {
+		pace = request;
+	} else if (request.kind !== 'act' && request.kind !== 'afresh' && request.kind !== 'back') {
+		await handleDesignRequest(request).then(
+			note => say({kind: 'edited', isDone: true, note}),
+			(error: unknown) => say({kind: 'edited', isDone: false, note: formatErrorForPage(error)}),
+		);
+	} else if (stage !== null) {
+		await handleRunRequest(stage, request);
 	}
 }
 
-/** Resolves to the note of its answer. */
+/** Resolves to the note of its answer. Code that most visitors never need is imported on first use. */
 async function handleDesignRequest(request: DesignRequest): Promise<string> {
-	switch (request.kind) {
-		case 'open':
-			open(request);
-			return '';
-		case 'take':
-			await take(request);
-			return '';
-		case 'init':
-			return create(request);
-		case 'edit':
-		case 'ping':
-			return change(request);
+	if (request.kind === 'open') {
+		open(request);
+	} else if (request.kind === 'take') {
+		await take(request);
+	} else if (request.kind === 'init') {
+		await create(request);
+	} else {
+		return change(request);
 	}
+	return '';
 }
 
 async function handleRunRequest(
@@ -123,7 +108,7 @@ async function take({files}: Request & {readonly kind: 'take'}): Promise<void> {
 	if (logs !== null) {
 		stage = show(logs.design, 'own');
 		begin(stage, logs.run);
-		say({kind: 'explained', outage: logs.outage});
+		say({kind: 'explained', ...logs.outage});
 		return;
 	}
 	const {takeFiles} = await import('../play/take.ts');
@@ -135,12 +120,11 @@ async function take({files}: Request & {readonly kind: 'take'}): Promise<void> {
 	}
 }
 
-async function create({answers}: Request & {readonly kind: 'init'}): Promise<string> {
+async function create({answers}: Request & {readonly kind: 'init'}): Promise<void> {
 	const {init} = await import('../../app/init/init.ts');
 	const {text, questions, obstacleCause: obstacle = null} = init(answers);
 	stage = show(openDesign(text), 'own');
 	say({kind: 'assumed', by: 'init', questions: questions.map(asked => asked.text), obstacle});
-	return '';
 }
 
 async function change(request: Request & {readonly kind: 'edit' | 'ping'}): Promise<string> {

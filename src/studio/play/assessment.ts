@@ -13,7 +13,8 @@ import {
 	UNTESTED,
 } from '../../judge/scoring/findings/read.ts';
 import {verdictText} from '../../report/summary/findings.ts';
-import {type ShownSteps, shownSteps} from '../../report/summary/steps.ts';
+import {blocksMarkup} from '../../report/document/html.ts';
+import {stepBlocks} from '../../report/sheet/steps.ts';
 import {purposeText, readyForText} from '../../report/summary/verdict-scope.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {explainOutsideMark} from '../../report/sheet/what-if.ts';
@@ -25,7 +26,8 @@ export type ResultForPage = {
 	readonly table: ShortTable & {readonly outsideKey: string | null};
 	/** The latency answer's bars and the slowest path, as HTML. It is empty if no two nodes have a path. */
 	readonly latencyDrawings: string;
-	readonly steps: ShownSteps;
+	/** The next steps, as HTML. */
+	readonly steps: string;
 	/** The findings under their headings, in the order of their harm. */
 	readonly findings: readonly (readonly [heading: string, findings: readonly Finding[]])[];
 	/** How many findings block or need a decision. */
@@ -47,7 +49,7 @@ export function prepareResultForPage(result: Result): ResultForPage {
 		result,
 		answers: leadingAnswersOf(result),
 		table: {...shortTable(result), outsideKey: explainOutsideMark(result)},
-		steps: shownSteps(result),
+		steps: blocksMarkup(stepBlocks(result)).markup,
 		latencyDrawings: drawings.map(drawing => drawing?.markup ?? '').join(''),
 		findings: [
 			...groupBy(

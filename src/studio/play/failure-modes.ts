@@ -29,12 +29,6 @@ const written = ({fault, target, params}: FaultStep): HarmfulStep => ({fault, ta
 
 const cut = (cable: string): HarmfulStep => written(unplugStep(cable));
 
-const cutOneWay = (cable: string, direction: 'aToB' | 'bToA'): HarmfulStep => ({
-	fault: 'cable-cut',
-	target: `cable:${cable}`,
-	direction,
-});
-
 /** Returns the fault that a click on the part causes. */
 export function defaultFaultOf(network: Network, {kind, id}: ClickablePart): HarmfulStep {
 	if (kind === 'cable') {
@@ -96,13 +90,20 @@ export function listFailureModes(network: Network, part: ClickablePart): readonl
 
 function cableWays({cables}: Network, id: string, plain: HarmfulStep): readonly FailureMode[] {
 	const cable = cables.find(candidate => candidate.id === id);
+	const target = `cable:${id}`;
 	return cable === undefined
 		? []
 		: [
 				{title: 'Cut', harms: [plain]},
-				{title: `Nothing gets to ${cable.b.device}`, harms: [cutOneWay(id, 'aToB')]},
-				{title: `Nothing gets to ${cable.a.device}`, harms: [cutOneWay(id, 'bToA')]},
-				{title: 'Blocks multicast', harms: [{fault: 'multicast-block', target: `cable:${id}`}]},
+				{
+					title: `Nothing gets to ${cable.b.device}`,
+					harms: [{fault: 'cable-cut', target, direction: 'aToB'}],
+				},
+				{
+					title: `Nothing gets to ${cable.a.device}`,
+					harms: [{fault: 'cable-cut', target, direction: 'bToA'}],
+				},
+				{title: 'Blocks multicast', harms: [{fault: 'multicast-block', target}]},
 			];
 }
 

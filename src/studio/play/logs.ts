@@ -11,14 +11,17 @@ import {noLossText, unreadParts} from '../../report/explanation/words.ts';
 import {dayTimeText, onDay} from '../../report/explanation/when.ts';
 import {listResetNodes} from '../../engines/readings/harm/incidents.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import type {ReplayedOutage} from './outage.types.ts';
+import {list, section, text as paragraph} from '../../report/document/blocks.ts';
+import {quoted} from '../../report/explanation/document.ts';
+import {htmlOf} from './html.ts';
 import type {Run} from './run.ts';
 import {takeFiles} from './take.ts';
 
 export type PlayedLogs = {
 	readonly design: Design;
 	readonly run: Run;
-	readonly outage: ReplayedOutage;
+	/** A short answer, in the words of `ringproof explain`. */
+	readonly outage: {readonly title: string; readonly html: string};
 };
 
 const OF_A_CLUSTER = /\[(?:TOTEM|KNET|QUORUM) *\]|watchdog-mux|pve-ha-[cl]rm\[|pmxcfs\[/;
@@ -88,32 +91,26 @@ function withHaOfLogs(design: Design, events: readonly HistoryEvent[]): Design {
 	return openDesign(text, design.file);
 }
 
-function outageOf(explanation: Explanation): ReplayedOutage {
+function outageOf(explanation: Explanation): PlayedLogs['outage'] {
 	const {logs, outage, unrest, warnings} = explanation;
-	const unread = unreadParts(explanation).map(({text, quote}) => ({
-		text,
-		line: quote?.text.trim() ?? null,
-	}));
 	const episode = outage ?? unrest;
-	const title = `What happened${onDay(logs, episode?.fromMs ?? logs.fromMs)}`;
-	if (episode === null) {
-		return {
-			title,
-			lost: [noLossText(explanation), ...warnings.map(({text}) => text)],
-			first: null,
-			line: null,
-			nextTime: warnings.flatMap(({remedy}) => remedy ?? []),
-			unread,
-		};
-	}
-	const {lost, first, nextTime} = episode;
+	const first = episode?.first ?? null;
+	const lost = episode?.lost ?? [noLossText(explanation), ...warnings.map(({text}) => text)];
 	return {
-		title,
-		lost,
-		first: first === null ? null : `${dayTimeText(logs, first.atMs)}: ${first.text}`,
-		line: first?.quote?.text.trim() ?? null,
-		nextTime,
-		unread,
+		title: `What happened${onDay(logs, episode?.fromMs ?? logs.fromMs)}`,
+		html: htmlOf([
+			paragraph(lost.join(' ')),
+			first &&
+				paragraph(
+					`The first thing that went wrong: ${dayTimeText(logs, first.atMs)}: ${first.text}`,
+				),
+			first && quoted(first.quote),
+			list(episode?.nextTime ?? warnings.flatMap(({remedy}) => remedy ?? [])),
+			section(
+				'Not understood, so not cleared',
+				...unreadParts(explanation).flatMap(({text, quote}) => [paragraph(text), quoted(quote)]),
+			),
+		]),
 	};
 }
 

@@ -12,7 +12,6 @@ import type {Answers} from '../../model/draft/answers.types.ts';
 import type {StudioEdit} from '../edit/edit.types.ts';
 import type {ResultForPage} from './assessment.ts';
 import type {Click} from './clicks.ts';
-import type {ReplayedOutage} from './outage.types.ts';
 import type {StoryLine} from '../story/line.types.ts';
 import type {Scene} from './scene.ts';
 
@@ -77,7 +76,7 @@ export type WorkerReply =
 			readonly obstacle: string | null;
 	  }
 	/** The explanation of dropped logs, which are replayed from now on. */
-	| {readonly kind: 'explained'; readonly outage: ReplayedOutage}
+	| {readonly kind: 'explained'; readonly title: string; readonly html: string}
 	| {
 			readonly kind: 'refused';
 			readonly origin: TextSource;
@@ -122,8 +121,7 @@ export type ProverRequest = {
 };
 
 export type ProverReply =
-	| {readonly kind: 'trying'; readonly title: string}
-	| {readonly kind: 'share'; readonly done: number; readonly total: number}
+	| {readonly kind: 'progress'; readonly text: string}
 	| ({readonly kind: 'proved'} & ResultForPage)
 	| {readonly kind: 'advised'; readonly advice: Advice; readonly changedTexts: readonly string[]}
 	| {readonly kind: 'reported'; readonly html: string}

@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import type {Click} from './clicks.ts';
 import type {WorkerReply} from './messages.types.ts';
-import {openPlay, repeatPlay, type Replay} from './play.ts';
+import {repeatPlay, type Replay} from './play.ts';
 
 export type Run = {
 	readonly nowMs: () => number;
@@ -44,10 +44,7 @@ type Course = Pick<Replay, 'goesOn'> & {
 };
 
 async function runOf(network: Network, {past, script, atMs, ...replay}: Course): Promise<Run> {
-	const play =
-		past.length === 0 && atMs <= 0
-			? await openPlay({network, seed: SEED})
-			: await repeatPlay({network, seed: SEED}, {...replay, clicks: past, untilMs: atMs});
+	const play = await repeatPlay({network, seed: SEED}, {...replay, clicks: past, untilMs: atMs});
 	const clicks = [...past];
 	const due = script.filter(click => click.atMs > atMs);
 	const act = async (step: Click['step']): Promise<Click> => {

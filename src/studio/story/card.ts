@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Cable, Device, Network} from '../../model/network/network.types.ts';
 import {isHba} from '../../model/network/queries/hbas.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
 import {isDark, type NodeView} from '../../report/replay.ts';
 import type {Scene} from '../play/scene.ts';
 import {counted, listed} from '../../core/text.ts';
@@ -85,7 +86,7 @@ function runningWord(device: Device): string {
 
 /** Returns a device's index among the cluster's nodes, or -1 if it is not a node. */
 function placeAmongMembers(network: Network, device: Device): number {
-	return network.cluster?.members.findIndex(member => member.device === device.id) ?? -1;
+	return memberIds(network).indexOf(device.id);
 }
 
 /** Describes a device from the design alone, for a picture in which nothing runs. */

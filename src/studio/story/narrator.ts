@@ -7,7 +7,6 @@ import {faultSentence} from './faults.ts';
 import {followLinks} from './links.ts';
 import type {StoryLine, StorySentence} from './line.types.ts';
 import {memberSentence, tokenSentence} from './membership.ts';
-import {followVote} from './qdevice.ts';
 import type {Scene} from '../play/scene.ts';
 import {tellDisruptions} from './disruptions.ts';
 import {followMoves} from './moves.ts';
@@ -32,7 +31,7 @@ export function createStory(network: Network) {
 function createNarrator(network: Network): (event: HistoryEvent) => readonly StoryLine[] {
 	const members = memberIds(network);
 	const beliefs = followBeliefs(members);
-	const parts = [followLinks(network), followVote(network), followMoves()];
+	const parts = [followLinks(network), followMoves()];
 	/** The keys of the present memberships that have been reported, and `token` if the loss of the token has been. */
 	const reported = new Set<string>();
 

@@ -5,35 +5,24 @@ export type SourceId = keyof typeof SOURCES | OverlayKind;
 
 type Source = {readonly title: string; readonly url: string};
 
+const manPage = (page: string, topic = ''): Source => ({
+	title: `${page}(5)${topic}`,
+	url: `https://manpages.debian.org/bookworm/corosync/${page}.5.en.html`,
+});
+
+const proxmox = (topic: string, chapter: string): Source => ({
+	title: `Proxmox VE: ${topic}`,
+	url: `https://pve.proxmox.com/pve-docs/chapter-${chapter}`,
+});
+
 const SOURCES = {
-	token: {
-		title: 'corosync.conf(5): token, consensus',
-		url: 'https://manpages.debian.org/bookworm/corosync/corosync.conf.5.en.html',
-	},
-	quorum: {
-		title: 'votequorum(5)',
-		url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html',
-	},
-	network: {
-		title: 'Proxmox VE: network requirements',
-		url: 'https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network_requirements',
-	},
-	multicast: {
-		title: 'corosync.conf(5): transport',
-		url: 'https://manpages.debian.org/bookworm/corosync/corosync.conf.5.en.html',
-	},
-	links: {
-		title: 'Proxmox VE: corosync redundancy',
-		url: 'https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy',
-	},
-	fencing: {
-		title: 'Proxmox VE: fencing',
-		url: 'https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing',
-	},
-	ha: {
-		title: 'Proxmox VE: high availability',
-		url: 'https://pve.proxmox.com/pve-docs/chapter-ha-manager.html',
-	},
+	token: manPage('corosync.conf', ': token, consensus'),
+	quorum: manPage('votequorum'),
+	multicast: manPage('corosync.conf', ': transport'),
+	network: proxmox('network requirements', 'pvecm.html#pvecm_cluster_network_requirements'),
+	links: proxmox('corosync redundancy', 'pvecm.html#pvecm_redundancy'),
+	fencing: proxmox('fencing', 'ha-manager.html#ha_manager_fencing'),
+	ha: proxmox('high availability', 'ha-manager.html'),
 	ceph: {
 		title: 'Ceph: monitor quorum',
 		url: 'https://docs.ceph.com/en/latest/rados/configuration/mon-config-ref/#monitor-quorum',

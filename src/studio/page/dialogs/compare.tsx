@@ -5,12 +5,14 @@ import {counted} from '../../../core/text.ts';
 import type {ComparerReply} from '../../play/messages.types.ts';
 import {gallery} from '../examples.ts';
 import {exampleText} from '../openers.ts';
-import {Paragraph} from '../prose.tsx';
+import {Html, Paragraph} from '../prose.tsx';
 import {opened} from '../store.ts';
 import {DRAFT_IN_THE_WAY} from '../work/editing.ts';
 import {currentWork, draft} from '../work/history.ts';
 import {allWorks, type Work} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
+import {NOT_LOADED} from '../../play/error-text.ts';
+import {startWorker} from '../start-worker.ts';
 
 type Candidate = {
 	readonly group: string;
@@ -91,13 +93,15 @@ function Comparison({other}: {readonly other: Candidate}) {
 	const design = opened.value?.design;
 	const [reply, setReply] = useState<ComparerReply | null>(null);
 	useEffect(() => {
-		const fail = (): void =>
-			setReply({kind: 'failed', message: 'The comparison could not be loaded. Reload the page.'});
-		const worker = new Worker(new URL('comparer.js', import.meta.url), {type: 'module'});
-		worker.addEventListener('message', ({data}: MessageEvent<ComparerReply>) => setReply(data));
-		worker.addEventListener('error', fail);
+		const worker = startWorker<ComparerReply>('comparer', setReply);
 		setReply(null);
-		void other.read().then(text => (text === null ? fail() : worker.postMessage([text, design])));
+		void other
+			.read()
+			.then(text =>
+				text === null
+					? setReply({kind: 'failed', message: NOT_LOADED})
+					: worker.postMessage([text, design]),
+			);
 		return () => worker.terminate();
 	}, [other, design]);
 	if (reply === null) {
@@ -112,7 +116,7 @@ function Comparison({other}: {readonly other: Candidate}) {
 	) : (
 		<div class="comparison">
 			<Paragraph class="conclusion" role="status" text={reply.conclusion} />
-			<div dangerouslySetInnerHTML={{__html: reply.html}} />
+			<Html html={reply.html} />
 		</div>
 	);
 }

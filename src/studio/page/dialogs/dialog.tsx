@@ -1,5 +1,6 @@
 import type {ComponentChildren} from 'preact';
 import {useLayoutEffect, useRef} from 'preact/hooks';
+import {Heading} from '../button.tsx';
 
 export type DialogProps = {readonly onClose: () => void};
 
@@ -10,17 +11,7 @@ export function Dialog({title, onClose, children}: Props) {
 	useLayoutEffect(() => element.current?.showModal(), []);
 	return (
 		<dialog ref={element} aria-label={title} onClose={onClose}>
-			<div class="heading">
-				<h2>{title}</h2>
-				<button
-					type="button"
-					class="quiet"
-					aria-label="Close"
-					onClick={() => element.current?.close()}
-				>
-					×
-				</button>
-			</div>
+			<Heading title={title} label="Close" onLeave={() => element.current?.close()} />
 			{children}
 		</dialog>
 	);

@@ -5,6 +5,7 @@ import type {DrawnDesign} from '../store.ts';
 import {askedCable} from '../work/cabling.ts';
 import {edit} from '../work/editing.ts';
 import {Dialog} from './dialog.tsx';
+import {Button} from '../button.tsx';
 
 const close = (): void => {
 	askedCable.value = null;
@@ -33,15 +34,15 @@ export function NewCable({
 			<ul class="entries">
 				{cableChoices(spec, ends).map(choice => (
 					<li key={choice.subnet}>
-						<button type="button" onClick={() => choose(choice.subnet)}>
+						<Button onClick={() => choose(choice.subnet)}>
 							{nameOf(choice.subnet)} <span class="hint">{effectOf(choice)}</span>
-						</button>
+						</Button>
 					</li>
 				))}
 				<li>
-					<button type="button" onClick={() => choose(null)}>
+					<Button onClick={() => choose(null)}>
 						A new network <span class="hint">in a subnet of its own</span>
-					</button>
+					</Button>
 				</li>
 			</ul>
 		</Dialog>

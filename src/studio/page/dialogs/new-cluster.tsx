@@ -106,6 +106,9 @@ function findMistake(form: FormData): string | undefined {
 	if (ports !== '' && readPorts(ports) === null) {
 		return `Write the ports as ${PORT_FORMS}.`;
 	}
+	if (textIn(form, 'hoster') === '' && textIn(form, 'hoster2') + textIn(form, 'hoster3') !== '') {
+		return 'Choose a hoster for the first node too.';
+	}
 	const [first = '', ...others] = places;
 	// Distances count from a first site that has no place.
 	const areDistances = others.length > 0 && others.every(place => distanceKmOf(place) !== null);
@@ -125,7 +128,7 @@ function hostersIn(form: FormData): readonly (readonly [string, readonly string[
 		0,
 		Number(form.get('nodes')),
 	);
-	return first === '' || new Set(all).size === 1 ? [] : [['hoster', all]];
+	return new Set(all).size === 1 ? [] : [['hoster', all]];
 }
 
 const answersIn = (form: FormData): Partial<Answers> =>
@@ -254,30 +257,36 @@ function Places({choices}: {readonly choices: Partial<Answers>}) {
 
 /** The questions that depend on other answers. An empty value leaves one unanswered. */
 function Parts({choices}: {readonly choices: Partial<Answers>}) {
-	const vpn = {...VPN_QUESTION, choices: {'': 'none', ...VPN_QUESTION.choices}};
+	const isRented = choices.where === 'rented';
+	const vpn = {
+		...VPN_QUESTION,
+		choices: {
+			'': isRented ? 'none, or WireGuard between several hosters' : 'none',
+			...VPN_QUESTION.choices,
+		},
+	};
 	const {hoster: _hoster, ...withoutHoster} = choices;
-	const needsNoHoster = choices.where === 'rented' && isTunnelOnly(withoutHoster);
+	const needsNoHoster = isRented && isTunnelOnly(withoutHoster);
 	const hoster = {
 		...PART_QUESTIONS.hoster,
 		choices: {'': 'none: only the tunnel', ...PART_QUESTIONS.hoster.choices},
 	};
-	const further = (text: string) => ({
-		text,
+	const further = (who: string, before: string) => ({
+		text: `Who hosts ${who}?`,
 		choices: {
-			'': 'the same hoster',
+			'': `the hoster of the ${before} node`,
 			ovh: 'OVHcloud',
 			hetzner: 'Hetzner',
 			scaleway: 'Scaleway',
 			dedibox: 'Dedibox',
 		},
 	});
-	const hasHoster = choices.where === 'rented' && !(needsNoHoster && choices.hoster === undefined);
 	return Object.entries({
 		...(mayHaveTunnel(choices) && {vpn}),
 		...PART_QUESTIONS,
 		...(needsNoHoster && {hoster}),
-		...(hasHoster && {hoster2: further('Who hosts the second node?')}),
-		...(hasHoster && choices.nodes !== 2 && {hoster3: further('Who hosts the other nodes?')}),
+		...(isRented && {hoster2: further('the second node', 'first')}),
+		...(isRented && choices.nodes !== 2 && {hoster3: further('the other nodes', 'second')}),
 	})
 		.filter(([name]) => isAsked(name, choices))
 		.map(([name, question]) => (

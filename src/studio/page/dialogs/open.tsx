@@ -1,4 +1,5 @@
 /** The dialog that opens another cluster: a saved one, the user's files, an example, or a failure that really happened. */
+import type {ComponentChildren} from 'preact';
 import {useState} from 'preact/hooks';
 import {groupBy} from '../../../core/group-by.ts';
 import {describeVerdict, VERDICT_TONES} from '../../../report/words.ts';
@@ -8,56 +9,50 @@ import {currentWork, ownFile, recheckStorage} from '../work/history.ts';
 import {openExample, openWork} from '../work/opening.ts';
 import {allWorks, forget, refusedWorks, type Work} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
-
-type Entry = {readonly title: string; readonly open: () => unknown};
+import {Button} from '../button.tsx';
 
 export function Open({onClose}: DialogProps) {
 	const file = ownFile.value;
-	const examples: readonly Entry[] = [
-		...(file === null
-			? []
-			: [
-					{
-						title: 'The file that the studio was started with',
-						open: () => openExample(file),
-					},
-				]),
-		...gallery
-			.filter(({group}) => group === undefined)
-			.map(({name, title}) => ({title, open: () => openFromGallery(name)})),
-	];
-	const played = incidents.map(incident => ({
-		title: incident.title,
-		open: () => playIncident(incident),
-	}));
+	const entry: DrawEntry = (open, content, more) => (
+		<li>
+			<Button
+				onClick={() => {
+					open();
+					onClose();
+				}}
+			>
+				{content}
+			</Button>
+			{more}
+		</li>
+	);
+	const groups = groupBy(gallery, ({group}) => group);
 	return (
 		<Dialog title="Open" onClose={onClose}>
 			<div class="columns open">
 				<div>
-					<label class="drop">
-						<input
-							type="file"
-							multiple
-							onChange={({currentTarget}) => {
-								void openFiles(currentTarget.files ?? []);
-								onClose();
-							}}
-						/>
-						<strong>Choose files</strong>
-						<span class="hint">
-							or drop them on the page: a design, a list of guests, <code>pvereport</code> of each
-							node, or the logs of an outage
-						</span>
-					</label>
-					<Saved onClose={onClose} />
-					<Entries title="Outages that really happened" entries={played} onClose={onClose} />
-					<Entries title="More examples" entries={examples} onClose={onClose} />
+					<ChooseFiles onClose={onClose} />
+					<Saved entry={entry} />
+					<Entries title="Outages that really happened">
+						{incidents.map(incident => entry(() => playIncident(incident), incident.title))}
+					</Entries>
+					<Entries title="More examples">
+						{file !== null &&
+							entry(() => openExample(file), 'The file that the studio was started with')}
+						{groups
+							.get(undefined)
+							?.map(({name, title}) => entry(() => openFromGallery(name), title))}
+					</Entries>
 				</div>
 				<div>
-					{[...groupBy(gallery, ({group}) => group)].map(
+					{[...groups].map(
 						([title, designs]) =>
 							title !== undefined && (
-								<Cards key={title} title={title} designs={designs} onClose={onClose} />
+								<Entries key={title} title={title} look="cards">
+									{designs.map(design =>
+										entry(() => openFromGallery(design.name), <Card {...design} />),
+									)}
+								</Entries>
 							),
 					)}
 				</div>
@@ -70,65 +65,53 @@ export function Open({onClose}: DialogProps) {
 	);
 }
 
-function Cards({
-	title,
-	designs,
-	onClose,
-}: DialogProps & {title: string; designs: readonly Example[]}) {
-	return (
-		<section aria-label={title}>
-			<h3>{title}</h3>
-			<ul class="cards">
-				{designs.map(({name, title: about, verdict = 'inconclusive', missesTwoMs = false}) => (
-					<li key={name}>
-						<button
-							type="button"
-							onClick={() => {
-								void openFromGallery(name);
-								onClose();
-							}}
-						>
-							<img src={`designs/${name}.svg`} alt="" loading="lazy" />
-							<span>{about}</span>{' '}
-							<small class={VERDICT_TONES[verdict]}>
-								{describeVerdict({verdict, missesTwoMs})}
-							</small>
-						</button>
-					</li>
-				))}
-			</ul>
-		</section>
-	);
-}
+const ChooseFiles = ({onClose}: DialogProps) => (
+	<label class="drop">
+		<input
+			type="file"
+			multiple
+			onChange={({currentTarget}) => {
+				void openFiles(currentTarget.files ?? []);
+				onClose();
+			}}
+		/>
+		<strong>Choose files</strong>
+		<span class="hint">
+			or drop them on the page: a design, a list of guests, <code>pvereport</code> of each node, or
+			the logs of an outage
+		</span>
+	</label>
+);
 
-function Entries({
-	title,
-	entries,
-	onClose,
-}: DialogProps & {title: string; entries: readonly Entry[]}) {
-	return (
-		<section aria-label={title}>
-			<h3>{title}</h3>
-			<ul class="entries">
-				{entries.map(entry => (
-					<li key={entry.title}>
-						<button
-							type="button"
-							onClick={() => {
-								entry.open();
-								onClose();
-							}}
-						>
-							{entry.title}
-						</button>
-					</li>
-				))}
-			</ul>
-		</section>
-	);
-}
+type EntriesProps = {
+	readonly title: string;
+	readonly look?: 'entries' | 'cards';
+	readonly children: ComponentChildren;
+};
 
-function Saved({onClose}: DialogProps) {
+const Entries = ({title, look = 'entries', children}: EntriesProps) => (
+	<section aria-label={title}>
+		<h3>{title}</h3>
+		<ul class={look}>{children}</ul>
+	</section>
+);
+
+const Card = ({name, title, verdict = 'inconclusive', missesTwoMs = false}: Example) => (
+	<>
+		<img src={`designs/${name}.svg`} alt="" loading="lazy" />
+		<span>{title}</span>{' '}
+		<small class={VERDICT_TONES[verdict]}>{describeVerdict({verdict, missesTwoMs})}</small>
+	</>
+);
+
+/** Draws an entry whose button opens a design and closes the dialog. `more` stands beside it. */
+type DrawEntry = (
+	open: () => unknown,
+	content: ComponentChildren,
+	more?: ComponentChildren,
+) => ComponentChildren;
+
+function Saved({entry}: {readonly entry: DrawEntry}) {
 	const [works, setWorks] = useState(allWorks);
 	const [toConfirm, setToConfirm] = useState<Work | null>(null);
 	const remove = (work: Work): void => {
@@ -140,29 +123,21 @@ function Saved({onClose}: DialogProps) {
 		setToConfirm(work);
 	};
 	return works.length === 0 ? null : (
-		<section aria-label="Saved in this browser">
-			<h3>Saved in this browser</h3>
-			<ul class="entries">
-				{works.map(work => (
-					<li key={work.id}>
-						<button
-							type="button"
-							onClick={() => {
-								openWork(() => allWorks().find(({id}) => id === work.id) ?? work);
-								onClose();
-							}}
-						>
-							{work.title} <SavedAt {...work} />
-						</button>
-						{work.id !== currentWork.value?.id && (
-							<button type="button" class="remove" onClick={() => remove(work)}>
-								{toConfirm === work ? 'Really delete' : 'Delete'}
-							</button>
-						)}
-					</li>
-				))}
-			</ul>
-		</section>
+		<Entries title="Saved in this browser">
+			{works.map(work =>
+				entry(
+					() => openWork(() => allWorks().find(({id}) => id === work.id) ?? work),
+					<>
+						{work.title} <SavedAt {...work} />
+					</>,
+					work.id !== currentWork.value?.id && (
+						<Button key={work.id} class="remove" onClick={() => remove(work)}>
+							{toConfirm === work ? 'Really delete' : 'Delete'}
+						</Button>
+					),
+				),
+			)}
+		</Entries>
 	);
 }
 

@@ -2,7 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import {useState} from 'preact/hooks';
 import {TONE_MARKS} from '../../../report/words.ts';
-import {Paragraph, Prose} from '../prose.tsx';
+import {Html, Paragraph, Prose} from '../prose.tsx';
 import {latestForecast, isForecastOld, opened} from '../store.ts';
 import {submitPing} from '../work/editing.ts';
 import type {Answer} from '../work/turns.ts';
@@ -97,7 +97,7 @@ function Outcome({isDone, note}: Answer) {
 		: latestForecast.value?.answers.find(({id}) => id === 'latency');
 	return (
 		<div class="pinged" role="status">
-			<div dangerouslySetInnerHTML={{__html: note}} />
+			<Html html={note} />
 			{latency !== undefined && (
 				<p class={latency.tone}>
 					<strong>

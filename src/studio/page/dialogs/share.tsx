@@ -1,6 +1,5 @@
 /** The dialog with the link that holds the design and the clicks, and with everything that can be downloaded. */
 import {useEffect, useState} from 'preact/hooks';
-import type {Network} from '../../../model/network/network.types.ts';
 import {PAUSE_MS_MAX} from '../../play/pauses.ts';
 import {savedTest} from '../../play/saved-test.ts';
 import {hasLab} from '../live.ts';
@@ -10,6 +9,7 @@ import {download} from '../work/download.ts';
 import {draft} from '../work/history.ts';
 import {fragmentOf} from '../work/link.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
+import {Button} from '../button.tsx';
 
 export function Share({onClose}: DialogProps) {
 	const drawn = stage.value;
@@ -21,41 +21,30 @@ export function Share({onClose}: DialogProps) {
 		);
 	}
 	const {design, network} = drawn;
-	const clicks = allClicks.value;
+	const [{name}, clicks] = [network, allClicks.value];
 	return (
 		<Dialog title="Share" onClose={onClose}>
 			<Draft
-				name={network.name}
+				name={name}
 				text="The YAML has a mistake. The link and the files below hold the design as it was before that."
 			/>
 			<Link design={design} />
 			<h3>Download</h3>
 			<div class="row">
-				<button type="button" onClick={() => download(`${network.name}.yaml`, design, 'text/yaml')}>
-					Design (YAML)
-				</button>
-				<button
-					type="button"
-					onClick={() =>
-						void pictureFile().then(svg => download(`${network.name}.svg`, svg, 'image/svg+xml'))
-					}
-				>
-					Picture (SVG)
-				</button>
-				<button
-					type="button"
+				<Download title="Design (YAML)" file={`${name}.yaml`} write={() => design} />
+				<Download title="Picture (SVG)" file={`${name}.svg`} write={pictureFile} />
+				<Download
+					title="List to order from (CSV)"
+					file={`${name}-order.csv`}
 					disabled={draft.value !== null}
-					onClick={() => void downloadOrder(network)}
-				>
-					List to order from (CSV)
-				</button>
-				<button
-					type="button"
+					write={async () => (await import('../../../report/formats/order.ts')).orderCsv(network)}
+				/>
+				<Download
+					title="What was broken, as a chaos test"
+					file="broken-by-hand.yaml"
 					disabled={clicks.length === 0}
-					onClick={() => download('broken-by-hand.yaml', savedTest(network, clicks), 'text/yaml')}
-				>
-					What was broken, as a chaos test
-				</button>
+					write={() => savedTest(network, clicks)}
+				/>
 			</div>
 		</Dialog>
 	);
@@ -66,17 +55,26 @@ function Draft({name, text}: {readonly name: string; readonly text: string}) {
 	return typed === null ? null : (
 		<p class="draft fail" role="alert">
 			{text}{' '}
-			<button type="button" onClick={() => download(`${name}-draft.yaml`, typed, 'text/yaml')}>
-				Download it as typed
-			</button>
+			<Download title="Download it as typed" file={`${name}-draft.yaml`} write={() => typed} />
 		</p>
 	);
 }
 
-async function downloadOrder(network: Network): Promise<void> {
-	const {orderCsv} = await import('../../../report/formats/order.ts');
-	download(`${network.name}-order.csv`, orderCsv(network), 'text/csv');
-}
+type DownloadProps = {
+	readonly title: string;
+	readonly file: string;
+	readonly disabled?: boolean;
+	readonly write: () => string | Promise<string>;
+};
+
+const Download = ({title, file, disabled = false, write}: DownloadProps) => (
+	<Button
+		disabled={disabled}
+		onClick={() => void Promise.resolve(write()).then(text => download(file, text))}
+	>
+		{title}
+	</Button>
+);
 
 function Link({design}: {readonly design: string}) {
 	const [link, setLink] = useState<string | null>('');
@@ -102,9 +100,9 @@ function Link({design}: {readonly design: string}) {
 					value={link}
 					onFocus={({currentTarget}) => currentTarget.select()}
 				/>
-				<button type="button" class="primary" disabled={link === ''} onClick={() => void copy()}>
+				<Button class="primary" disabled={link === ''} onClick={() => void copy()}>
 					Copy link
-				</button>
+				</Button>
 			</div>
 			<p class="hint" role="status">
 				<strong>{feedback}</strong>The link holds the design and what was broken, in the part that

@@ -5,6 +5,7 @@ import type {LegendEntry} from '../../../report/picture/picture.types.ts';
 import {legendText, type Shape, swatchShape} from '../../../report/picture/shapes.ts';
 import {isNarrow} from '../../play/layout.ts';
 import {hidesRisks, room, stage} from '../store.ts';
+import {Button} from '../button.tsx';
 
 const ZOOM = {step: 1.25, min: 0.4, max: 4};
 
@@ -36,9 +37,8 @@ export function ViewControls({legend}: {readonly legend: readonly LegendEntry[]}
 	return (
 		<div class="view-controls" role="group" aria-label="Filter by network, and zoom">
 			{legend.map(entry => (
-				<button
+				<Button
 					key={entry.name}
-					type="button"
 					class="quiet"
 					title="Show this network alone"
 					aria-pressed={chosenNetwork.value === entry.name}
@@ -50,11 +50,10 @@ export function ViewControls({legend}: {readonly legend: readonly LegendEntry[]}
 						<Shapes of={[swatchShape(entry)]} />
 					</svg>{' '}
 					{legendText(isNarrow(room.value) ? {...entry, subnets: []} : entry)}
-				</button>
+				</Button>
 			))}
 			{(hidesRisks.value || stage.value?.plan.risks.length !== 0) && stage.value !== null && (
-				<button
-					type="button"
+				<Button
 					class="quiet"
 					aria-pressed={!hidesRisks.value}
 					onClick={() => {
@@ -62,23 +61,16 @@ export function ViewControls({legend}: {readonly legend: readonly LegendEntry[]}
 					}}
 				>
 					Power and shared risks
-				</button>
+				</Button>
 			)}
 			<div class="joined">
-				<button
-					type="button"
-					aria-label="Zoom out"
-					data-repeats
-					onClick={() => zoomBy(1 / ZOOM.step)}
-				>
+				<Button aria-label="Zoom out" data-repeats onClick={() => zoomBy(1 / ZOOM.step)}>
 					−
-				</button>
-				<button type="button" onClick={zoomToFit}>
-					Fit
-				</button>
-				<button type="button" aria-label="Zoom in" data-repeats onClick={() => zoomBy(ZOOM.step)}>
+				</Button>
+				<Button onClick={zoomToFit}>Fit</Button>
+				<Button aria-label="Zoom in" data-repeats onClick={() => zoomBy(ZOOM.step)}>
 					+
-				</button>
+				</Button>
 			</div>
 		</div>
 	);

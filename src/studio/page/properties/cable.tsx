@@ -10,6 +10,7 @@ import type {DrawnDesign} from '../store.ts';
 import {
 	EditButton,
 	asNumber,
+	KeyField,
 	type Options,
 	optionsOf,
 	SelectField,
@@ -54,7 +55,7 @@ export function CableProperties({
 		return null;
 	}
 	const {section, ends} = line;
-	const {rate = '', oneWayDelay = '', mtu = ''} = spec[section]?.[id] ?? {};
+	const {oneWayDelay = ''} = spec[section]?.[id] ?? {};
 	return (
 		<>
 			{([0, 1] as const).map(end => (
@@ -68,13 +69,28 @@ export function CableProperties({
 					toEdit={to => ({kind: 'move-cable', cable: id, end, to})}
 				/>
 			))}
-			<SelectField
+			<KeyField
 				title="Speed"
-				value={rate}
-				options={[['', 'not given'], ...optionsOf(RATES)]}
-				toEdit={setOne([section, id, 'rate'])}
+				options={optionsOf(RATES, 'not given')}
+				path={[section, id, 'rate']}
 			/>
-			<MediumAndLength section={section} id={id} line={spec[section]?.[id]} />
+
+			<KeyField
+				title="Medium"
+				usual="ethernet"
+				options={MEDIUM_OPTIONS[section]}
+				path={[section, id, 'medium']}
+			/>
+			{/* An uplink has no length: the places of the sites give the distance. */}
+			{section === 'cables' && (
+				<KeyField
+					title="Length"
+					placeholder="such as 40m or 12km"
+					path={[section, id, 'length']}
+					convert={withUnit('m')}
+				/>
+			)}
+
 			<TextField
 				title="One-way delay, ms"
 				isNumber
@@ -85,46 +101,11 @@ export function CableProperties({
 					text => `${text.replace(',', '.').replace(/ ?ms$/, '')}ms`,
 				)}
 			/>
-			<TextField
-				title="MTU"
-				isNumber
-				placeholder="default"
-				value={String(mtu)}
-				toEdit={setOne([section, id, 'mtu'], asNumber)}
-			/>
+			<KeyField title="MTU" placeholder="default" path={[section, id, 'mtu']} convert={asNumber} />
 			{section === 'cables' && <Vlans id={id} vlans={spec.cables?.[id]?.vlans} />}
 			<div class="row">
 				<EditButton title={`Remove ${id}`} edit={{kind: 'remove-cable', cable: id}} isRemoval />
 			</div>
-		</>
-	);
-}
-
-type LineProps = {
-	readonly section: keyof typeof MEDIUM_OPTIONS;
-	readonly id: string;
-	readonly line: Pick<CableSpec, 'medium' | 'length'> | undefined;
-};
-
-/** An uplink has no length: the places of the sites give the distance. */
-function MediumAndLength({section, id, line = {}}: LineProps) {
-	const {medium = 'ethernet', length = ''} = line;
-	return (
-		<>
-			<SelectField
-				title="Medium"
-				value={medium === 'ethernet' ? '' : medium}
-				options={MEDIUM_OPTIONS[section]}
-				toEdit={setOne([section, id, 'medium'])}
-			/>
-			{section === 'cables' && (
-				<TextField
-					title="Length"
-					placeholder="such as 40m or 12km"
-					value={length}
-					toEdit={setOne([section, id, 'length'], withUnit('m'))}
-				/>
-			)}
 		</>
 	);
 }

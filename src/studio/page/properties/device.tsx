@@ -12,15 +12,15 @@ import {
 	asNumber,
 	CheckField,
 	FieldGroup,
+	KeyField,
 	type Options,
 	SelectField,
-	setOne,
 	setTo,
-	TextField,
 } from './fields.tsx';
 import {Supplies} from './power.tsx';
 import {SiteFields} from './site.tsx';
 import {layCable} from '../work/cabling.ts';
+import {Button} from '../button.tsx';
 
 type Props = {readonly spec: DesignSpec; readonly id: string};
 
@@ -74,18 +74,15 @@ function Server({spec, id, server}: Props & {readonly server: ServerSpec}) {
 	return (
 		<>
 			<Supplies spec={spec} path={['servers', id]} power={server.power} />
-			{isSized(server) && <ResourceFields spec={spec} servers={[id]} />}
+			{isSized(server) && <ResourceFields servers={[id]} />}
 			<Addresses spec={spec} id={id} />
 			{ceph !== undefined && server.role !== 'firewall' && (
 				<FieldGroup title="Ceph">
-					<TextField
+					<KeyField
 						title="OSDs"
-						isNumber
 						placeholder="none"
-						value={String(ceph.osds?.[id] ?? '')}
-						toEdit={text =>
-							setOne(['stack', 'ceph', 'osds', id], asNumber)(text === '0' ? '' : text)
-						}
+						path={['stack', 'ceph', 'osds', id]}
+						convert={text => (text === '0' ? undefined : asNumber(text))}
 					/>
 					<CheckField
 						title="Runs a monitor"
@@ -109,12 +106,11 @@ function Addresses({spec, id}: Props) {
 	);
 	return (
 		<FieldGroup title="Addresses">
-			{addressed.map(([port, {address}]) => (
-				<TextField
+			{addressed.map(([port]) => (
+				<KeyField
 					key={port}
 					title={port}
-					value={address}
-					toEdit={setOne([...machinePath(spec, id), 'interfaces', port, 'address'])}
+					path={[...machinePath(spec, id), 'interfaces', port, 'address']}
 				/>
 			))}
 		</FieldGroup>
@@ -122,7 +118,7 @@ function Addresses({spec, id}: Props) {
 }
 
 function Switch({spec, id}: Props) {
-	const {mlag, spanningTree = '', mtu = '', corosyncPriority = false} = spec.switches?.[id] ?? {};
+	const {mlag, corosyncPriority = false} = spec.switches?.[id] ?? {};
 	const [mate] = matesOf(spec, id);
 	const pairs: Options = Object.keys(spec.switches ?? {})
 		.filter(name => name !== id)
@@ -147,30 +143,21 @@ function Switch({spec, id}: Props) {
 				options={[['', 'none'], ...pairs]}
 				toEdit={toPair}
 			/>
-			<SelectField
+			<KeyField
 				title="Spanning tree"
-				value={spanningTree === 'none' ? '' : spanningTree}
+				usual="none"
 				options={[
 					['', 'none'],
 					['stp', 'STP'],
 					['rstp', 'RSTP'],
 				]}
-				toEdit={setOne(['switches', id, 'spanningTree'])}
+				path={['switches', id, 'spanningTree']}
 			/>
-			<TextField
-				title="MTU"
-				isNumber
-				placeholder="1500"
-				value={String(mtu)}
-				toEdit={setOne(['switches', id, 'mtu'], asNumber)}
-			/>
+			<KeyField title="MTU" placeholder="1500" path={['switches', id, 'mtu']} convert={asNumber} />
 			<CheckField
 				title="Priority queue for corosync"
 				value={String(corosyncPriority)}
-				toEdit={isOn => ({
-					kind: 'set',
-					settings: [{path: ['switches', id, 'corosyncPriority'], value: isOn || undefined}],
-				})}
+				toEdit={isOn => setTo(['switches', id, 'corosyncPriority'], isOn || undefined)}
 			/>
 		</>
 	);
@@ -187,9 +174,9 @@ function Cables({spec, id}: Props) {
 					const [near, far] = endsFrom(line, id);
 					return (
 						<li key={line.name}>
-							<button type="button" onClick={() => choose(line.name)}>
+							<Button onClick={() => choose(line.name)}>
 								{near === id ? '' : nicOf(near)} → {far} <span class="hint">{line.name}</span>
-							</button>
+							</Button>
 						</li>
 					);
 				})}

@@ -1,17 +1,18 @@
 /** Form fields that write into the design when they lose focus. If an edit is refused, the reason is shown at its field. */
 import type {ComponentChildren} from 'preact';
 import {useId, useRef, useState} from 'preact/hooks';
-import type {ServiceSpec} from '../../../model/design/design.types.ts';
-import {complain} from '../store.ts';
+import {ownValueOf} from '../../../core/merge-patch.ts';
+import {complain, opened} from '../store.ts';
 import type {StudioEdit, Setting} from '../../edit/edit.types.ts';
 import {Prose} from '../prose.tsx';
 import {edit, tryEdit} from '../work/editing.ts';
 import {useKeptEntry, useUnsettled} from './kept-entry.ts';
+import {Button} from '../button.tsx';
 
 type Path = Setting['path'];
 
 /** Builds an edit that sets all these paths to one value. An empty text removes the key. */
-export const setAll =
+const setAll =
 	(paths: readonly Path[], convert: (text: string) => unknown = text => text) =>
 	(text: string): StudioEdit => ({
 		kind: 'set',
@@ -76,12 +77,12 @@ function reportRefusal(reason: string | null): void {
 	}
 }
 
-type TextProps = FieldProps & {readonly placeholder?: string; readonly isNumber?: true};
+type TextProps = FieldProps & {readonly placeholder?: string; readonly isNumber?: boolean};
 
 /** A text that was refused while the design had `value`. */
 type Refusal = Pick<FieldProps, 'value'> & {readonly text: string; readonly reason: string};
 
-export function TextField({placeholder = '', isNumber, ...field}: TextProps) {
+export function TextField({placeholder = '', isNumber = false, ...field}: TextProps) {
 	const {entered, enter, commit} = useEntry(field);
 	const [lastRefusal, setRefusal] = useState<Refusal | null>(null);
 	const refusal = lastRefusal?.value === field.value ? lastRefusal : null;
@@ -130,7 +131,11 @@ export function TextField({placeholder = '', isNumber, ...field}: TextProps) {
 /** The choices of a drop-down list. */
 export type Options = readonly (readonly [value: string, title: string])[];
 
-export const optionsOf = (names: readonly string[]): Options => names.map(name => [name, name]);
+/** `none` is the title of a first choice that leaves the key out. */
+export const optionsOf = (names: readonly string[], none?: string): Options => [
+	...(none === undefined ? [] : [['', none] as const]),
+	...names.map(name => [name, name] as const),
+];
 
 export function SelectField({options, ...field}: FieldProps & {readonly options: Options}) {
 	const {shown = 'various', commit} = useEntry(field);
@@ -176,31 +181,58 @@ export function CheckField({
 	);
 }
 
+type KeyProps = {
+	readonly title: string;
+	readonly convert?: ((text: string) => unknown) | undefined;
+	readonly placeholder?: string;
+	/** With these, the field is a drop-down list. */
+	readonly options?: Options;
+	/** The value that means the same as no key. */
+	readonly usual?: string;
+} & ({readonly path: Path} | {readonly paths: readonly Path[]});
+
+/** A field for a key of the design, or for the same key of several parts. */
+export function KeyField({convert, options, usual, ...field}: KeyProps) {
+	const paths = 'path' in field ? [field.path] : field.paths;
+	const stated = common(
+		paths.map(path => valueText(path.map(String).reduce<unknown>(ownValueOf, opened.value?.spec))),
+	);
+	const entry = {
+		...field,
+		value: stated === usual && usual !== undefined ? '' : stated,
+		toEdit: setAll(paths, convert),
+	};
+	return options === undefined ? (
+		<TextField {...entry} isNumber={convert === asNumber} />
+	) : (
+		<SelectField {...entry} options={options} />
+	);
+}
+
+/** Of the keys that have a field, only `over` can hold a list or a mapping. */
+export function valueText(value: unknown = ''): string {
+	if (Array.isArray(value)) {
+		return value.map(entry => valueText(entry)).join(', ');
+	}
+	return typeof value === 'object' ? 'differs by node' : String(value as string | number);
+}
+
 const SIZES = [
 	{key: 'cpuCores', title: 'Cores', convert: asNumber},
 	{key: 'memory', title: 'Memory', convert: asSize},
 	{key: 'disk', title: 'Disk', convert: asSize},
 ] as const;
 
-type SizeProps = {
-	readonly values: readonly Pick<ServiceSpec, (typeof SIZES)[number]['key']>[];
-	readonly paths: readonly Path[];
-};
-
 /** Cores, memory and disk of servers or of guests. */
-export function SizeFields({values, paths}: SizeProps) {
+export function SizeFields({paths}: {readonly paths: readonly Path[]}) {
 	return (
 		<div class="trio">
-			{SIZES.map(({key, title, convert}) => (
-				<TextField
+			{SIZES.map(({key, ...field}) => (
+				<KeyField
 					key={key}
-					title={title}
+					{...field}
 					placeholder="unknown"
-					value={common(values.map(value => value[key]))}
-					toEdit={setAll(
-						paths.map(path => [...path, key]),
-						convert,
-					)}
+					paths={paths.map(path => [...path, key])}
 				/>
 			))}
 		</div>
@@ -211,9 +243,9 @@ type ActionProps = {readonly title: string; readonly edit: StudioEdit; readonly 
 
 export function EditButton({title, edit: wanted, isRemoval}: ActionProps) {
 	return (
-		<button type="button" class={isRemoval ? 'remove' : ''} onClick={() => void edit(wanted)}>
+		<Button class={isRemoval ? 'remove' : ''} onClick={() => void edit(wanted)}>
 			{title}
-		</button>
+		</Button>
 	);
 }
 

@@ -16,6 +16,7 @@ import {
 	TextField,
 } from './fields.tsx';
 import {GuestStorage} from './storage.tsx';
+import {Button, Heading} from '../button.tsx';
 
 export function Guests({spec}: DrawnDesign) {
 	const [wanted, choose] = useState<string | null>(null);
@@ -35,12 +36,7 @@ export function Guests({spec}: DrawnDesign) {
 				</FieldGroup>
 			) : (
 				<div key={name}>
-					<div class="heading">
-						<h2>{name}</h2>
-						<button type="button" class="quiet" onClick={() => choose(null)}>
-							‹ All guests
-						</button>
-					</div>
+					<Heading title={name} back="‹ All guests" onLeave={() => choose(null)} />
 					<TextField
 						title="Name"
 						value={name}
@@ -69,7 +65,7 @@ function Settings({spec, names}: {readonly spec: DesignSpec; readonly names: rea
 	return (
 		<>
 			<GuestStorage spec={spec} names={names} />
-			<SizeFields values={selected} paths={names.map(name => ['services', name])} />
+			<SizeFields paths={names.map(name => ['services', name])} />
 			<CheckField
 				title="High availability: restart on another node"
 				value={common(selected.map(({highlyAvailable = false}) => highlyAvailable))}
@@ -100,15 +96,14 @@ function ByServer({chosen, onChoose}: ByServerProps) {
 					</h2>
 					<div class="chips">
 						{hosted.map(({name, state}) => (
-							<button
+							<Button
 								key={name}
-								type="button"
 								class={state === 'down' ? 'fail' : ''}
 								aria-pressed={name === chosen}
 								onClick={() => choose(name)}
 							>
 								{state === 'down' ? `${name}: down` : name}
-							</button>
+							</Button>
 						))}
 					</div>
 				</section>

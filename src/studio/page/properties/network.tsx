@@ -9,8 +9,8 @@ import {
 	type Options,
 	optionsOf,
 	SelectField,
-	setAll,
 	setOne,
+	valueText,
 } from './fields.tsx';
 
 type Props = {readonly spec: DesignSpec};
@@ -80,9 +80,6 @@ export function Bonds({spec}: Props) {
 	);
 }
 
-export const overText = (over: unknown): string =>
-	typeof over === 'string' ? over : 'differs by node';
-
 export function Links({spec}: Props) {
 	const links = spec.stack.corosync?.links ?? [];
 	const unused = networksOf(spec).filter(name => !links.some(({over}) => over === name));
@@ -93,22 +90,22 @@ export function Links({spec}: Props) {
 				<SelectField
 					key={index}
 					title={`Link ${index}`}
-					value={overText(over)}
+					value={valueText(over)}
 					options={[
 						...optionsOf(networksOf(spec).filter(name => name === over || unused.includes(name))),
 						...(links.length > 1 ? [['', 'remove this link'] as const] : []),
 					]}
-					toEdit={name => setAll([[...path, index, ...(name === '' ? [] : ['over'])]])(name)}
+					toEdit={name => setOne([...path, index, ...(name === '' ? [] : ['over'])])(name)}
 				/>
 			))}
 			{unused.length > 0 && (
 				<SelectField
 					title={`Link ${links.length}`}
 					value=""
-					options={[
-						['', links.length === 0 ? 'over the default gateway’s NIC' : 'none'],
-						...optionsOf(unused),
-					]}
+					options={optionsOf(
+						unused,
+						links.length === 0 ? 'over the default gateway’s NIC' : 'none',
+					)}
 					toEdit={setOne(path, over => [...links, {over}])}
 				/>
 			)}

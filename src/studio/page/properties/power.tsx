@@ -2,23 +2,23 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {StudioEdit, Setting} from '../../edit/edit.types.ts';
 import type {DrawnDesign} from '../store.ts';
-import {EditButton, FieldGroup, optionsOf, SelectField, setOne, setTo} from './fields.tsx';
+import {EditButton, FieldGroup, KeyField, optionsOf, SelectField, setTo} from './fields.tsx';
 
 export function PowerFeeds({network: {power, failureDomains}}: Pick<DrawnDesign, 'network'>) {
 	return power.length === 0 ? null : (
 		<FieldGroup title="Power">
-			{power.map(({id, kind, devices, domain}) => {
+			{power.map(({id, devices, domain}) => {
 				const alone = failureDomains.find(candidate => candidate.id === domain)?.devices ?? [];
 				return (
 					<div key={id}>
-						<SelectField
+						<KeyField
 							title={id}
-							value={kind === 'ups' ? '' : kind}
+							usual="ups"
 							options={[
 								['', 'UPS'],
 								['mains', 'mains, without a UPS'],
 							]}
-							toEdit={setOne(['power', id, 'kind'])}
+							path={['power', id, 'kind']}
 						/>
 						<div class="heading">
 							<p class="hint">
@@ -53,13 +53,13 @@ export function Supplies({spec, path, power = []}: Props) {
 			<SelectField
 				title="Power supply"
 				value={first}
-				options={[['', 'not given'], ...optionsOf(feeds)]}
+				options={optionsOf(feeds, 'not given')}
 				toEdit={feed => plug(feed, second)}
 			/>
 			<SelectField
 				title="Second supply"
 				value={second}
-				options={[['', 'none'], ...optionsOf(feeds)]}
+				options={optionsOf(feeds, 'none')}
 				toEdit={feed => plug(first, feed)}
 			/>
 		</>

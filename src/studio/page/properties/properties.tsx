@@ -6,6 +6,7 @@ import {CableProperties} from './cable.tsx';
 import {ClusterProperties} from './cluster.tsx';
 import {DeviceProperties} from './device.tsx';
 import {TextField} from './fields.tsx';
+import {Heading} from '../button.tsx';
 
 export function Properties({
 	drawn,
@@ -23,12 +24,7 @@ export function Properties({
 	};
 	return (
 		<div key={`${kind} ${firstId}`}>
-			<div class="heading">
-				<h2>{id}</h2>
-				<button type="button" class="quiet" onClick={deselect}>
-					‹ Whole cluster
-				</button>
-			</div>
+			<Heading title={id} back="‹ Whole cluster" onLeave={deselect} />
 			<TextField
 				title="Name"
 				value={id}

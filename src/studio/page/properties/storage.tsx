@@ -8,14 +8,12 @@ import {
 	asNumber,
 	common,
 	FieldGroup,
+	KeyField,
 	type Options,
 	optionsOf,
 	SelectField,
-	setAll,
-	setOne,
-	TextField,
+	withUnit,
 } from './fields.tsx';
-import {overText} from './network.tsx';
 
 type Props = {readonly spec: DesignSpec};
 
@@ -52,14 +50,11 @@ export function GuestStorage({spec, names}: Props & {readonly names: readonly st
 				toEdit={storage => ({kind: 'change-guests', names, to: {storage}})}
 			/>
 			{replicated.length > 0 && (
-				<TextField
+				<KeyField
 					title="Replicate every"
 					placeholder="15min"
-					value={common(replicated.map(name => spec.services?.[name]?.replication?.every))}
-					toEdit={setAll(
-						replicated.map(name => ['services', name, 'replication', 'every']),
-						text => (/^\d+$/.test(text) ? `${text}min` : text.replaceAll(' ', '')),
-					)}
+					paths={replicated.map(name => ['services', name, 'replication', 'every'])}
+					convert={withUnit('min')}
 				/>
 			)}
 		</>
@@ -96,44 +91,36 @@ export function StorageFields({spec}: Props) {
 /** The network that a store runs over. It is at `stack.KIND.NAME.over`, but Ceph and Gluster have only one, at `stack.KIND.over`. */
 function StorageNetwork({spec, storage}: Props & {readonly storage: string}) {
 	const path = ['stack', ...storage.replace(/^gluster:.*/, 'gluster').split(':'), 'over'];
-	const over = path.reduce<unknown>(
-		(holder, key) => (holder as Record<string, unknown>)[key],
-		spec,
-	);
 	return (
-		<SelectField
+		<KeyField
 			title={`${storage === 'ceph' ? 'Ceph' : storage} over`}
-			value={Array.isArray(over) ? over.map(overText).join(', ') : overText(over)}
 			options={optionsOf(networksOf(spec))}
-			toEdit={setOne(path)}
+			path={path}
 		/>
 	);
 }
 
 function CephFields({spec: {stack}}: Props) {
-	const {size = '', min_size: minSize = '', osds = {}} = stack.ceph ?? {};
-	const osdCountPaths = Object.keys(osds).map(host => ['stack', 'ceph', 'osds', host]);
+	const osdCountPaths = Object.keys(stack.ceph?.osds ?? {}).map(host => [
+		'stack',
+		'ceph',
+		'osds',
+		host,
+	]);
 	return (
 		<div class="trio">
-			<TextField
-				title="OSDs a node"
-				isNumber
-				value={common(Object.values(osds))}
-				toEdit={setAll(osdCountPaths, asNumber)}
-			/>
-			<TextField
+			<KeyField title="OSDs a node" paths={osdCountPaths} convert={asNumber} />
+			<KeyField
 				title="size"
-				isNumber
 				placeholder={String(opened.value?.network.workload.ceph?.size ?? '')}
-				value={String(size)}
-				toEdit={setOne(['stack', 'ceph', 'size'], asNumber)}
+				path={['stack', 'ceph', 'size']}
+				convert={asNumber}
 			/>
-			<TextField
+			<KeyField
 				title="min_size"
-				isNumber
 				placeholder="default"
-				value={String(minSize)}
-				toEdit={setOne(['stack', 'ceph', 'min_size'], asNumber)}
+				path={['stack', 'ceph', 'min_size']}
+				convert={asNumber}
 			/>
 		</div>
 	);

@@ -5,11 +5,10 @@ import {networksOf, writtenNodes} from '../../../model/edit/spec.ts';
 import {
 	CheckField,
 	FieldGroup,
+	KeyField,
 	optionsOf,
 	SelectField,
-	setOne,
 	setTo,
-	TextField,
 	withUnit,
 } from './fields.tsx';
 
@@ -30,48 +29,46 @@ export function TrafficFields({spec}: Props) {
 			<Transfer spec={spec} kind="migration" title="Migration" />
 			{hasReplication && <Transfer spec={spec} kind="replication" title="Replication" />}
 			<Backup spec={spec} />
-			<Limit spec={spec} kind="guests" title="Limit of a guest’s NIC" />
-			<TextField
+			<Limit kind="guests" title="Limit of a guest’s NIC" />
+			<KeyField
 				title="Data changed a day"
 				placeholder="such as 5%"
-				value={spec.traffic?.changedPerDay ?? ''}
-				toEdit={setOne(['traffic', 'changedPerDay'], withUnit('%'))}
+				path={['traffic', 'changedPerDay']}
+				convert={withUnit('%')}
 			/>
-			<TextField
+			<KeyField
 				title="Corosync round trip below"
 				placeholder="such as 2ms"
-				value={spec.requirements?.maxRtt ?? ''}
-				toEdit={setOne(['requirements', 'maxRtt'], withUnit('ms'))}
+				path={['requirements', 'maxRtt']}
+				convert={withUnit('ms')}
 			/>
 		</FieldGroup>
 	);
 }
 
-type Titled<Kind> = Props & {readonly kind: Kind; readonly title: string};
+type Titled<Kind> = {readonly kind: Kind; readonly title: string};
 
-function Transfer({spec, kind, title}: Titled<'migration' | 'replication'>) {
-	const over = spec.traffic?.[kind]?.over ?? '';
+function Transfer({spec, kind, title}: Props & Titled<'migration' | 'replication'>) {
 	const usual = kind === 'migration' ? 'the management network' : 'the migration network';
 	return (
 		<>
-			<SelectField
+			<KeyField
 				title={`${title} over`}
-				value={typeof over === 'string' ? over : undefined}
-				options={[['', usual], ...optionsOf(networksOf(spec))]}
-				toEdit={setOne(['traffic', kind, 'over'])}
+				options={optionsOf(networksOf(spec), usual)}
+				path={['traffic', kind, 'over']}
 			/>
-			<Limit spec={spec} kind={kind} title={`${title} limit`} />
+			<Limit kind={kind} title={`${title} limit`} />
 		</>
 	);
 }
 
-function Limit({spec, kind, title}: Titled<'migration' | 'replication' | 'backup' | 'guests'>) {
+function Limit({kind, title}: Titled<'migration' | 'replication' | 'backup' | 'guests'>) {
 	return (
-		<TextField
+		<KeyField
 			title={title}
 			placeholder="none, or Mbit/s"
-			value={spec.traffic?.[kind]?.limit ?? ''}
-			toEdit={setOne(['traffic', kind, 'limit'], asRate)}
+			path={['traffic', kind, 'limit']}
+			convert={asRate}
 		/>
 	);
 }
@@ -90,8 +87,7 @@ function Backup({spec}: Props) {
 				title="Backup to"
 				value={backup?.to ?? ''}
 				options={[
-					['', 'no backup'],
-					...optionsOf([...servers, ...nodes]),
+					...optionsOf([...servers, ...nodes], 'no backup'),
 					[NEW_SERVER, 'a new backup server'],
 				]}
 				toEdit={to =>
@@ -104,13 +100,13 @@ function Backup({spec}: Props) {
 			/>
 			{backup !== undefined && (
 				<>
-					<TextField
+					<KeyField
 						title="Backup every"
 						placeholder="1d"
-						value={backup.every ?? ''}
-						toEdit={setOne(['traffic', 'backup', 'every'], withUnit('d'))}
+						path={['traffic', 'backup', 'every']}
+						convert={withUnit('d')}
 					/>
-					<Limit spec={spec} kind="backup" title="Backup limit" />
+					<Limit kind="backup" title="Backup limit" />
 					<CheckField
 						title="Incremental backups"
 						value={String(backup.incremental ?? false)}

@@ -8,6 +8,7 @@ import {
 } from '../../play/failure-modes.ts';
 import {isInForce, toggleFailureMode} from '../visitor-actions.ts';
 import {Quality} from './quality.tsx';
+import {Button} from '../button.tsx';
 
 export function Breaking({
 	thing,
@@ -40,14 +41,13 @@ function Ways({ways}: {readonly ways: readonly FailureMode[]}) {
 	return (
 		<div class="ways">
 			{ways.map(way => (
-				<button
+				<Button
 					key={way.title}
-					type="button"
 					aria-pressed={isInForce(way)}
 					onClick={() => toggleFailureMode(way)}
 				>
 					{way.title}
-				</button>
+				</Button>
 			))}
 		</div>
 	);

@@ -10,6 +10,7 @@ import type {Finding} from '../../../judge/scoring/findings/read.ts';
 import {coveringFailureId} from '../../../model/network/failure-ids.ts';
 import {acceptableIds} from '../../../report/failures/remedies.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
+import {Button} from '../button.tsx';
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 
@@ -30,9 +31,7 @@ export function AcceptRisk({network, finding, rows}: Props) {
 		return isOfCheck || rows.some(row => row.class !== 'cold-start') ? (
 			<Paragraph class="hint" text={acceptance} />
 		) : (
-			<button type="button" onClick={() => void acceptColdStarts()}>
-				Accept this risk
-			</button>
+			<Button onClick={() => void acceptColdStarts()}>Accept this risk</Button>
 		);
 	}
 	const ids = (isOfCheck ? [entryOfCheck(id)] : rows.map(row => coveringFailureId(row.id))).filter(
@@ -45,9 +44,7 @@ export function AcceptRisk({network, finding, rows}: Props) {
 	) : (
 		<p class="accept">
 			<span>Accepted: {accepted.because}</span>
-			<button type="button" onClick={() => void writeReason(ids, undefined)}>
-				Withdraw
-			</button>
+			<Button onClick={() => void writeReason(ids, undefined)}>Withdraw</Button>
 		</p>
 	);
 }
@@ -64,11 +61,7 @@ function ReasonForm({ids}: {readonly ids: readonly string[]}) {
 		keep(name, text ?? '');
 	};
 	if (reason === null) {
-		return (
-			<button type="button" onClick={() => setReason('')}>
-				Accept this risk
-			</button>
-		);
+		return <Button onClick={() => setReason('')}>Accept this risk</Button>;
 	}
 	const submit = async (event: Event): Promise<void> => {
 		event.preventDefault();
@@ -89,9 +82,7 @@ function ReasonForm({ids}: {readonly ids: readonly string[]}) {
 			<button type="submit" class="primary" disabled={reason.trim() === ''}>
 				Accept
 			</button>
-			<button type="button" onClick={() => setReason(null)}>
-				Cancel
-			</button>
+			<Button onClick={() => setReason(null)}>Cancel</Button>
 		</form>
 	);
 }

@@ -4,24 +4,24 @@ import type {TriedSet, Unrepaired} from '../../../app/advise/advice.types.ts';
 import {lineDiff} from '../../../app/advise/line-diff.ts';
 import {describeVerdict} from '../../../report/words.ts';
 import {repairTradeOffTexts} from '../../../report/summary/trade-off.ts';
-import {Prose} from '../prose.tsx';
+import {Paragraph, Prose} from '../prose.tsx';
 import {opened} from '../store.ts';
 import {applyText} from '../work/editing.ts';
 import {draft} from '../work/history.ts';
 import {advised, requestJudging, work} from './judging.ts';
+import {Button} from '../button.tsx';
 
 export function AdvisedRepairs() {
 	const found = advised.value;
 	if (found === null) {
 		return (
-			<button
-				type="button"
+			<Button
 				class="primary"
 				disabled={work.value !== null || draft.value !== null}
 				onClick={() => requestJudging('advise')}
 			>
 				Find what would help
-			</button>
+			</Button>
 		);
 	}
 	const {advice, changedTexts} = found;
@@ -69,9 +69,9 @@ function Repair({repair, number, text}: RepairProps) {
 				<summary>What changes in the file</summary>
 				<pre>{patch.join('\n')}</pre>
 			</details>
-			<button type="button" class="primary" onClick={() => applyText(text)}>
+			<Button class="primary" onClick={() => applyText(text)}>
 				Apply
-			</button>
+			</Button>
 		</section>
 	);
 }
@@ -82,9 +82,7 @@ function NoRepair({unrepaired}: {readonly unrepaired: readonly Unrepaired[]}) {
 			<h2>No repair that Ringproof knows is enough</h2>
 			{unrepaired.length === 0 && <p>Follow the advice at each finding, or accept its risk.</p>}
 			{unrepaired.map(({check, reason, why}) => (
-				<p key={check}>
-					<Prose text={`${reason} ${why}`} />
-				</p>
+				<Paragraph key={check} text={`${reason} ${why}`} />
 			))}
 		</section>
 	);

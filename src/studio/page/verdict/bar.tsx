@@ -7,6 +7,7 @@ import {showTab} from '../show-tab.ts';
 import {isForecastOld, problems, stage} from '../store.ts';
 import {draft} from '../work/history.ts';
 import {requestJudging, assessment, cancel, proved, work} from './judging.ts';
+import {Button} from '../button.tsx';
 
 export function VerdictBar() {
 	const hasMistake = problems.value.length > 0;
@@ -53,7 +54,7 @@ function verdictTile({result: {verdict, score, engine}, verdict: text}: ResultFo
 
 function Tile({tone, label, text, tab = 'findings'}: TileProps) {
 	return (
-		<button type="button" class={`tile ${tone}`} onClick={() => showTab(tab)}>
+		<Button class={`tile ${tone}`} onClick={() => showTab(tab)}>
 			<span class="badge" aria-hidden="true">
 				{TONE_MARKS[tone]}
 			</span>
@@ -61,7 +62,7 @@ function Tile({tone, label, text, tab = 'findings'}: TileProps) {
 			<strong>
 				<Prose text={text} />
 			</strong>
-		</button>
+		</Button>
 	);
 }
 
@@ -78,30 +79,28 @@ function TestButtons() {
 				</p>
 			)}
 			{now === null && proved.value === null && (
-				<button
-					type="button"
+				<Button
 					disabled={lacksDesign}
 					title="Run every failure in the simulator"
 					onClick={() => requestJudging('prove')}
 				>
 					Test
-				</button>
+				</Button>
 			)}
 			{now === null || now.isUnasked ? (
-				<button
+				<Button
 					key="report"
-					type="button"
 					class="primary"
 					disabled={lacksDesign}
 					title="Test the design and download its report"
 					onClick={() => requestJudging('report')}
 				>
 					Report
-				</button>
+				</Button>
 			) : (
-				<button key="stop" type="button" onClick={cancel}>
+				<Button key="stop" onClick={cancel}>
 					Stop
-				</button>
+				</Button>
 			)}
 		</div>
 	);

@@ -5,64 +5,25 @@ import {type Finding, formatRemedyWithDrawback} from '../../../judge/scoring/fin
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import type {QuestionAnswer} from '../../../report/summary/answer.types.ts';
 import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
-import type {ShownStep, ShownSteps} from '../../../report/summary/steps.ts';
 import {EVIDENCE_TAGS, TONE_MARKS} from '../../../report/words.ts';
 import {PastePing} from '../dialogs/paste-ping.tsx';
 import {CheckField, setTo} from '../properties/fields.tsx';
-import {Paragraph, Prose} from '../prose.tsx';
+import {Html, Paragraph, Prose} from '../prose.tsx';
 import {isForecastOld, problems, type DrawnDesign} from '../store.ts';
 import {DRAFT_IN_THE_WAY, edit} from '../work/editing.ts';
 import {AcceptRisk} from './accept-risk.tsx';
 import {AdvisedRepairs, formatToBuy} from './advised.tsx';
 import {assessment, proved} from './judging.ts';
 import {Matrix} from './matrix.tsx';
-
-/** The result's next steps, as the terminal and the report list them. */
-function Steps({needed, outcome, recommended, closing, optional, limits}: ShownSteps) {
-	return (
-		<section class="steps" aria-label="Next steps">
-			{needed.length + outcome.length > 0 && <h2>Needed</h2>}
-			<NumberedSteps steps={needed} />
-			{outcome.map(text => (
-				<Paragraph key={text} text={text} />
-			))}
-			{recommended.length > 0 && <h2>Recommended</h2>}
-			<NumberedSteps steps={recommended} />
-			{[...closing, ...(optional === null ? [] : [optional.text]), ...limits].map(text => (
-				<Paragraph key={text} text={text} />
-			))}
-		</section>
-	);
-}
-
-function NumberedSteps({steps}: {readonly steps: readonly ShownStep[]}) {
-	return steps.length === 0 ? null : (
-		<ol start={steps[0]?.number}>
-			{steps.map(({number, text, purchase, why, drawback}) => (
-				<li key={number}>
-					<p>
-						<Prose text={text} /> {purchase}
-					</p>
-					<p class="hint">
-						<Prose
-							text={[why, drawback !== null && `Drawback: ${drawback}`].filter(Boolean).join(' ')}
-						/>
-					</p>
-				</li>
-			))}
-		</ol>
-	);
-}
+import {Button} from '../button.tsx';
 
 /** Shows the slowest path beneath the answer on latency, with a button to replace its figures with a real ping. */
 function SlowestPath({drawing}: {readonly drawing: string}) {
 	const [isPasting, setPasting] = useState(false);
 	return (
 		<div class="beneath-answer">
-			<div dangerouslySetInnerHTML={{__html: drawing}} />
-			<button type="button" onClick={() => setPasting(true)}>
-				Paste a ping
-			</button>
+			<Html html={drawing} />
+			<Button onClick={() => setPasting(true)}>Paste a ping</Button>
 			{isPasting && <PastePing onClose={() => setPasting(false)} />}
 		</div>
 	);
@@ -80,7 +41,9 @@ export function Findings({network}: DrawnDesign) {
 	return (
 		<>
 			<Paragraph text={verdictMeaning} />
-			<Steps {...steps} />
+			<section aria-label="Next steps">
+				<Html html={steps} />
+			</section>
 			{toActOn > 0 && <AdvisedRepairs />}
 			{findings.map(([heading, group]) => (
 				<section key={heading}>
@@ -191,14 +154,13 @@ function FindingView({finding, result}: Pick<EntryProps, 'finding' | 'result'>) 
 
 function RepairButton({repair: ids}: Finding) {
 	return ids === undefined ? null : (
-		<button
-			type="button"
+		<Button
 			class="primary"
 			disabled={isForecastOld.value}
 			onClick={() => void edit({kind: 'repair', ids})}
 		>
 			Repair
-		</button>
+		</Button>
 	);
 }
 

@@ -8,6 +8,7 @@ import {complain, latestForecast, isForecastOld, isReplay, stage, tab} from '../
 import {download} from '../work/download.ts';
 import {currentWork, draft} from '../work/history.ts';
 import {inTurn} from '../work/turns.ts';
+import {startWorker} from '../start-worker.ts';
 
 type Work = {
 	readonly what: ProverRequest['kind'];
@@ -82,14 +83,7 @@ function begin(what: Work['what'], isUnasked = false): void {
 	}
 	cancel();
 	work.value = {what, now: 'Starting', isUnasked};
-	if (worker === null) {
-		worker = new Worker(new URL('prover.js', import.meta.url), {type: 'module'});
-		worker.addEventListener('message', ({data}: MessageEvent<ProverReply>) => hear(data));
-		worker.addEventListener('error', () => {
-			cancel();
-			complain('The simulator could not be loaded. Is the page’s server still running?');
-		});
-	}
+	worker ??= startWorker<ProverReply>('prover', hear);
 	worker.postMessage({kind: what, design, file: `${network.name}.yaml`} satisfies ProverRequest);
 }
 
@@ -99,11 +93,8 @@ function hear(reply: ProverReply): void {
 		return;
 	}
 	switch (reply.kind) {
-		case 'trying':
-			work.value = {...now, now: reply.title};
-			break;
-		case 'share':
-			work.value = {...now, now: `${reply.done} of ${reply.total} done`};
+		case 'progress':
+			work.value = {...now, now: reply.text};
 			break;
 		case 'proved':
 			showProof(reply, now);
@@ -114,10 +105,10 @@ function hear(reply: ProverReply): void {
 			break;
 		case 'reported':
 			work.value = null;
-			download(`${stage.value?.network.name ?? 'cluster'}-report.html`, reply.html, 'text/html');
+			download(`${stage.value?.network.name ?? 'cluster'}-report.html`, reply.html);
 			break;
 		case 'failed':
-			work.value = null;
+			cancel();
 			complain(reply.message);
 			break;
 	}

@@ -7,6 +7,7 @@ import {listSilentSteps, listStepsOfFailure} from '../../play/failure-modes.ts';
 import {Prose} from '../prose.tsx';
 import {playAlone} from '../visitor-actions.ts';
 import {stage} from '../store.ts';
+import {Button} from '../button.tsx';
 
 export function Matrix({
 	columns,
@@ -58,14 +59,9 @@ function Line({
 	return (
 		<tr>
 			<th scope="row">
-				<button
-					type="button"
-					class="quiet"
-					disabled={harms.length === 0}
-					onClick={() => playAlone(harms)}
-				>
+				<Button class="quiet" disabled={harms.length === 0} onClick={() => playAlone(harms)}>
 					{title}
-				</button>
+				</Button>
 				<p class="hint">
 					{costs.map((cost, index) => `${columns[index + 1]}: ${cost}.`).join(' ')}
 				</p>

@@ -9,6 +9,7 @@ import {openFromGallery, playIncident} from '../openers.ts';
 import {showsNewCluster} from '../store.ts';
 import {currentWork} from '../work/history.ts';
 import {leaveWelcome} from '../work/opening.ts';
+import {Button} from '../button.tsx';
 
 type Choice = {readonly label: string; readonly open: () => Promise<void>};
 
@@ -80,9 +81,7 @@ export function Welcome() {
 				<Brand />
 				<nav aria-label="Site">
 					{currentWork.value !== null && (
-						<button type="button" onClick={leaveWelcome}>
-							Back to your design
-						</button>
+						<Button onClick={leaveWelcome}>Back to your design</Button>
 					)}
 					<a href="docs/index.html">Manual</a>
 				</nav>
@@ -99,20 +98,17 @@ export function Welcome() {
 					))}
 				</div>
 				<div class="row">
-					<button
-						type="button"
+					<Button
 						onClick={() => {
 							showsNewCluster.value = true;
 						}}
 					>
 						New cluster
-					</button>
-					<button type="button" onClick={() => void openFromGallery('three-servers')}>
+					</Button>
+					<Button onClick={() => void openFromGallery('three-servers')}>
 						Learn with three nodes
-					</button>
-					<button type="button" onClick={() => showOpen(true)}>
-						Open a file or another example
-					</button>
+					</Button>
+					<Button onClick={() => showOpen(true)}>Open a file or another example</Button>
 				</div>
 				<p class="hint">The simulator runs in your browser. Your design is not uploaded.</p>
 				<Message />
@@ -129,14 +125,9 @@ function WayCard({title, about, picture, shows, choices}: WayIn) {
 			<h2>{title}</h2>
 			<p>{about}</p>
 			{choices.map(({label, open}, index) => (
-				<button
-					key={label}
-					type="button"
-					class={index === 0 ? 'primary' : 'quiet'}
-					onClick={() => void open()}
-				>
+				<Button key={label} class={index === 0 ? 'primary' : 'quiet'} onClick={() => void open()}>
 					{label}
-				</button>
+				</Button>
 			))}
 		</section>
 	);

@@ -6,6 +6,7 @@ import {discardDraft, typeText} from '../work/editing.ts';
 import {currentVersion} from '../work/history.ts';
 import type {Version} from '../work/saved.ts';
 import type {Editor} from './editor.ts';
+import {Button} from '../button.tsx';
 
 const textOf = (version: Version | null): string => version?.draft ?? version?.design ?? '';
 
@@ -39,11 +40,7 @@ export function Yaml() {
 							</li>
 						))}
 					</ul>
-					{opened.value !== null && (
-						<button type="button" onClick={discardDraft}>
-							Discard what was typed
-						</button>
-					)}
+					{opened.value !== null && <Button onClick={discardDraft}>Discard what was typed</Button>}
 				</div>
 			)}
 		</>

@@ -1,0 +1,75 @@
+/** What a newcomer meets first: outage examples, the form for a new cluster, and the page on a phone. */
+import test from 'ava';
+import type {Browser} from 'playwright-core';
+import {specOf} from '../../src/model/design/load-design.ts';
+import {startBrowser, violations} from '../_support/browser.ts';
+import {arrive, type Site, startSite, visit} from '../_support/site.ts';
+import {button, designOf, flaws} from './_page.ts';
+
+let browser: Browser;
+let site: Site;
+
+test.before(async () => {
+	[browser, site] = await Promise.all([startBrowser(), startSite()]);
+});
+
+test.after.always(async () => {
+	await Promise.all([browser.close(), site.close()]);
+});
+
+test.serial('a click repairs what an outage example broke (long)', async t => {
+	const {page, incidents} = await arrive(t, browser, site);
+	await button(page, 'Open a file or another example').click();
+	await button(page, /^A NIC fails, and both nodes stop/).click();
+	await button(page, /node2-vrack: (?:cut|no link)$/).press('Enter');
+	await button(page, /node2-vrack: works$/).waitFor();
+	t.deepEqual(incidents, []);
+});
+
+test.serial(
+	'New cluster gives each node its own place and hoster, or says what is missing (long)',
+	async t => {
+		const {page} = await arrive(t, browser, site);
+		await button(page, 'New cluster').click();
+		await page.locator('[name=where][value=rented]').check();
+		await page.getByLabel('Where is the second node?').fill('Munich');
+		await page.getByLabel('Who hosts the second node?').selectOption('hetzner');
+		await page.getByLabel('Ports of a node').fill('many');
+		await button(page, 'Create').click();
+		await page.getByText(/^Write the ports as/).waitFor();
+		await page.getByLabel('Ports of a node').fill('');
+		await button(page, 'Create').click();
+		await page.getByText(/^A place is empty/).waitFor();
+		await page.getByLabel('Where is the first node?').fill('Paris');
+		await button(page, 'Create').click();
+		const {servers, sites = {}} = specOf(await designOf(page));
+		t.deepEqual(
+			['node1', 'node2'].map(node => sites[servers[node]?.site ?? '']?.place),
+			['Paris', 'Munich'],
+		);
+	},
+);
+
+test.serial(
+	'on a phone the picture and the slider keep their place, and a key moves by a second (long)',
+	async t => {
+		const viewport = {width: 390, height: 800};
+		const {page} = await visit(t, browser, {
+			...site,
+			viewport,
+			colorScheme: 'dark',
+			bypassCSP: true,
+		});
+		const [slider, headline] = [page.getByLabel('Look back'), page.locator('.situation')];
+		await button(page, /^node node3: quorate/).waitFor();
+		const [calm, running] = [await headline.boundingBox(), await slider.boundingBox()];
+		await button(page, /^switch switch1/).click();
+		await headline.getByText(/No node has quorum/).waitFor();
+		t.is((await headline.boundingBox())?.height, calm?.height);
+		await slider.press('Home');
+		await slider.press('ArrowRight');
+		t.is(await page.getByLabel('Time since the beginning').innerText(), '0:01');
+		t.is((await slider.boundingBox())?.width, running?.width);
+		t.deepEqual([await flaws(page), await violations(page)], [[], []]);
+	},
+);
