@@ -2,7 +2,7 @@
  * Reads a YAML file that a person wrote into plain values and remembers where each of them stands. The file may come
  * from anybody, so size, nesting and aliases are limited, and no key can reach an object's prototype.
  */
-import {Composer, Lexer, LineCounter, Parser, type CST, type Document, visit} from 'yaml';
+import {Composer, Lexer, LineCounter, Parser, type CST, type Document, isScalar, visit} from 'yaml';
 import {bug, invalidFile, invalidInput, type Place, type Problem} from './errors.ts';
 import {refuseRichText} from './input.ts';
 import {cleanPasted} from './pasted.ts';
@@ -217,13 +217,13 @@ function findOpenQuote(
 	placeAt: (offset: number) => Place,
 ): Problem | null {
 	const [at = -1] = document?.errors[0]?.pos ?? [];
+	if (at === -1) return null;
 	let place: Place | undefined;
-	visit(document ?? null, {
-		Scalar(_, {type, range}) {
-			const [from = 0, to = 0] = range ?? [];
-			const isAtError = type?.startsWith('QUOTE') === true && from <= at && at <= to;
-			if (isAtError && !/^(.).*\1$/.test(text.slice(from, to))) place ??= placeAt(from);
-		},
+	visit(document ?? null, (_, node) => {
+		if (!isScalar(node) || node.type?.startsWith('QUOTE') !== true) return;
+		const [from = 0, to = 0] = node.range ?? [];
+		const isClosedOnItsLine = /^(.).*\1$/.test(text.slice(from, to));
+		if (from <= at && at <= to && !isClosedOnItsLine) place ??= placeAt(from);
 	});
 	const message = 'The quote that begins here is not closed.';
 	return place

@@ -1,9 +1,9 @@
 import type {ButtonHTMLAttributes} from 'preact';
 
 /** A button that sends no form. */
-export const Button = (attributes: ButtonHTMLAttributes) => (
-	<button type="button" {...attributes} />
-);
+export function Button(attributes: ButtonHTMLAttributes) {
+	return <button type="button" {...attributes} />;
+}
 
 type HeadingProps = {
 	readonly title: string;
@@ -14,11 +14,13 @@ type HeadingProps = {
 };
 
 /** The heading of a dialog, a notice or a part's properties, with the button that leaves them. */
-export const Heading = ({title, back = '×', label, onLeave}: HeadingProps) => (
-	<div class="heading">
-		<h2>{title}</h2>
-		<Button class="quiet" aria-label={label} onClick={onLeave}>
-			{back}
-		</Button>
-	</div>
-);
+export function Heading({title, back = '×', label, onLeave}: HeadingProps) {
+	return (
+		<div class="heading">
+			<h2>{title}</h2>
+			<Button class="quiet" aria-label={label} onClick={onLeave}>
+				{back}
+			</Button>
+		</div>
+	);
+}

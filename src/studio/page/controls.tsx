@@ -14,31 +14,37 @@ import {Button} from './button.tsx';
 
 const FACTORS = [1, 10, 30, 100];
 
-export const Controls = () => (
-	<div class="controls" role="group" aria-label="Time">
-		{lab.value === 'off' ? <SimulatedTime /> : <RealTime />}
-	</div>
-);
+export function Controls() {
+	return (
+		<div class="controls" role="group" aria-label="Time">
+			{lab.value === 'off' ? <SimulatedTime /> : <RealTime />}
+		</div>
+	);
+}
 
-const Clock = () => (
-	<output class="clock" aria-label="Time since the beginning">
-		{stopwatchText(shownMs.value)}
-	</output>
-);
+function Clock() {
+	return (
+		<output class="clock" aria-label="Time since the beginning">
+			{stopwatchText(shownMs.value)}
+		</output>
+	);
+}
 
 /** Real daemons cannot be paused or turned back. */
-const RealTime = () => (
-	<>
-		<Button class="play" onClick={leaveLab}>
-			Back to the simulation
-		</Button>
-		{lab.value === 'building' ? (
-			<p role="status">The live lab is being built; that takes about a minute.</p>
-		) : (
-			<Clock />
-		)}
-	</>
-);
+function RealTime() {
+	return (
+		<>
+			<Button class="play" onClick={leaveLab}>
+				Back to the simulation
+			</Button>
+			{lab.value === 'building' ? (
+				<p role="status">The live lab is being built; that takes about a minute.</p>
+			) : (
+				<Clock />
+			)}
+		</>
+	);
+}
 
 function SimulatedTime() {
 	const paused = isPaused.value;

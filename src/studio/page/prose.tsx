@@ -22,6 +22,6 @@ export function Paragraph({
 }
 
 /** Markup from the reports' writer, which has escaped every text. */
-export const Html = ({html}: {readonly html: string}) => (
-	<div class="written" dangerouslySetInnerHTML={{__html: html}} />
-);
+export function Html({html}: {readonly html: string}) {
+	return <div class="written" dangerouslySetInnerHTML={{__html: html}} />;
+}

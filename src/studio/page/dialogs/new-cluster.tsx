@@ -76,7 +76,6 @@ const choicesIn = (form: FormData): Partial<Answers> =>
 		...ALL_QUESTIONS.map(name => [name, textIn(form, name)] as const).filter(
 			([, text]) => text !== '',
 		),
-		['nodes', Number(form.get('nodes'))] as const,
 		// The two answers together are the purpose's name, such as `company` and `-ha`.
 		['purpose', textIn(form, 'mayFail') + textIn(form, 'restart')] as const,
 	]);
@@ -177,7 +176,8 @@ export function NewCluster({onClose}: DialogProps) {
 					if (target instanceof HTMLInputElement && target.name === 'network') {
 						pickImplied(currentTarget);
 					}
-					setChoices(choicesIn(new FormData(currentTarget)));
+					const form = new FormData(currentTarget);
+					setChoices({...choicesIn(form), nodes: Number(form.get('nodes'))});
 					kept.save();
 				}}
 				onSubmit={event => {

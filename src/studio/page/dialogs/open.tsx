@@ -65,23 +65,25 @@ export function Open({onClose}: DialogProps) {
 	);
 }
 
-const ChooseFiles = ({onClose}: DialogProps) => (
-	<label class="drop">
-		<input
-			type="file"
-			multiple
-			onChange={({currentTarget}) => {
-				void openFiles(currentTarget.files ?? []);
-				onClose();
-			}}
-		/>
-		<strong>Choose files</strong>
-		<span class="hint">
-			or drop them on the page: a design, a list of guests, <code>pvereport</code> of each node, or
-			the logs of an outage
-		</span>
-	</label>
-);
+function ChooseFiles({onClose}: DialogProps) {
+	return (
+		<label class="drop">
+			<input
+				type="file"
+				multiple
+				onChange={({currentTarget}) => {
+					void openFiles(currentTarget.files ?? []);
+					onClose();
+				}}
+			/>
+			<strong>Choose files</strong>
+			<span class="hint">
+				or drop them on the page: a design, a list of guests, <code>pvereport</code> of each node,
+				or the logs of an outage
+			</span>
+		</label>
+	);
+}
 
 type EntriesProps = {
 	readonly title: string;
@@ -89,20 +91,24 @@ type EntriesProps = {
 	readonly children: ComponentChildren;
 };
 
-const Entries = ({title, look = 'entries', children}: EntriesProps) => (
-	<section aria-label={title}>
-		<h3>{title}</h3>
-		<ul class={look}>{children}</ul>
-	</section>
-);
+function Entries({title, look = 'entries', children}: EntriesProps) {
+	return (
+		<section aria-label={title}>
+			<h3>{title}</h3>
+			<ul class={look}>{children}</ul>
+		</section>
+	);
+}
 
-const Card = ({name, title, verdict = 'inconclusive', missesTwoMs = false}: Example) => (
-	<>
-		<img src={`designs/${name}.svg`} alt="" loading="lazy" />
-		<span>{title}</span>{' '}
-		<small class={VERDICT_TONES[verdict]}>{describeVerdict({verdict, missesTwoMs})}</small>
-	</>
-);
+function Card({name, title, verdict = 'inconclusive', missesTwoMs = false}: Example) {
+	return (
+		<>
+			<img src={`designs/${name}.svg`} alt="" loading="lazy" />
+			<span>{title}</span>{' '}
+			<small class={VERDICT_TONES[verdict]}>{describeVerdict({verdict, missesTwoMs})}</small>
+		</>
+	);
+}
 
 /** Draws an entry whose button opens a design and closes the dialog. `more` stands beside it. */
 type DrawEntry = (

@@ -67,14 +67,16 @@ type DownloadProps = {
 	readonly write: () => string | Promise<string>;
 };
 
-const Download = ({title, file, disabled = false, write}: DownloadProps) => (
-	<Button
-		disabled={disabled}
-		onClick={() => void Promise.resolve(write()).then(text => download(file, text))}
-	>
-		{title}
-	</Button>
-);
+function Download({title, file, disabled = false, write}: DownloadProps) {
+	return (
+		<Button
+			disabled={disabled}
+			onClick={() => void Promise.resolve(write()).then(text => download(file, text))}
+		>
+			{title}
+		</Button>
+	);
+}
 
 function Link({design}: {readonly design: string}) {
 	const [link, setLink] = useState<string | null>('');

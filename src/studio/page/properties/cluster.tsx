@@ -53,6 +53,6 @@ export function ClusterProperties({spec, network}: DrawnDesign) {
 	);
 }
 
-export const ResourceFields = ({servers}: {readonly servers: readonly string[]}) => (
-	<SizeFields paths={servers.map(name => ['servers', name, 'resources'])} />
-);
+export function ResourceFields({servers}: {readonly servers: readonly string[]}) {
+	return <SizeFields paths={servers.map(name => ['servers', name, 'resources'])} />;
+}

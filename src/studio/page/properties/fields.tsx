@@ -82,7 +82,7 @@ type TextProps = FieldProps & {readonly placeholder?: string; readonly isNumber?
 /** A text that was refused while the design had `value`. */
 type Refusal = Pick<FieldProps, 'value'> & {readonly text: string; readonly reason: string};
 
-export function TextField({placeholder = '', isNumber = false, ...field}: TextProps) {
+export function TextField({placeholder = '', isNumber, ...field}: TextProps) {
 	const {entered, enter, commit} = useEntry(field);
 	const [lastRefusal, setRefusal] = useState<Refusal | null>(null);
 	const refusal = lastRefusal?.value === field.value ? lastRefusal : null;
@@ -107,7 +107,7 @@ export function TextField({placeholder = '', isNumber = false, ...field}: TextPr
 					value={shown}
 					placeholder={field.value === undefined ? 'various' : placeholder}
 					spellcheck={false}
-					inputMode={isNumber ? 'decimal' : 'text'}
+					inputMode={isNumber === true ? 'decimal' : 'text'}
 					aria-invalid={refusal !== null}
 					aria-describedby={refusal === null ? undefined : errorId}
 					onInput={({currentTarget}) => {
@@ -214,7 +214,7 @@ export function valueText(value: unknown = ''): string {
 	if (Array.isArray(value)) {
 		return value.map(entry => valueText(entry)).join(', ');
 	}
-	return typeof value === 'object' ? 'differs by node' : String(value as string | number);
+	return typeof value === 'string' || typeof value === 'number' ? String(value) : 'differs by node';
 }
 
 const SIZES = [

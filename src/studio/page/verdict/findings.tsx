@@ -1,9 +1,7 @@
 /** The panel that explains the verdict: the next steps, the findings with their remedies, the four questions, and each failure. */
-import {Fragment} from 'preact';
 import {useState} from 'preact/hooks';
 import {type Finding, formatRemedyWithDrawback} from '../../../judge/scoring/findings/read.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
-import type {QuestionAnswer} from '../../../report/summary/answer.types.ts';
 import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
 import {EVIDENCE_TAGS, TONE_MARKS} from '../../../report/words.ts';
 import {PastePing} from '../dialogs/paste-ping.tsx';
@@ -55,38 +53,16 @@ export function Findings({network}: DrawnDesign) {
 					</ul>
 				</section>
 			))}
-			{answers.map(answer => (
-				<Fragment key={answer.id}>
-					<Answered {...answer} />
-					{answer.id === 'latency' && <SlowestPath drawing={latencyDrawings} />}
-				</Fragment>
+			{answers.map(({id, question, tone, text}) => (
+				<section key={id}>
+					<h2>{question}</h2>
+					<Paragraph class={tone} text={`${TONE_MARKS[tone]} ${text}`} />
+					{id === 'latency' && <SlowestPath drawing={latencyDrawings} />}
+				</section>
 			))}
 			<Matrix {...table} />
 			<Assumed {...network} />
 		</>
-	);
-}
-
-function Answered({question, tone, text: answer, facts}: QuestionAnswer) {
-	return (
-		<details class="answer">
-			<summary>
-				<h2>{question}</h2>
-				<strong class={tone}>
-					{TONE_MARKS[tone]} <Prose text={answer} />
-				</strong>
-			</summary>
-			<dl>
-				{facts.map(({label, text}) => (
-					<div key={label}>
-						<dt>{label}</dt>
-						<dd>
-							<Prose text={text} />
-						</dd>
-					</div>
-				))}
-			</dl>
-		</details>
 	);
 }
 
