@@ -28,10 +28,11 @@ test('the catalogue lists the one kind of repair that each file of the folder ha
 			const exported: unknown = await import(
 				`../../../src/judge/advice/${path.replace(/ts$/, 'js')}`
 			);
-			return CHANGES.filter(kind => Object.values(exported ?? {}).includes(kind));
+			return Object.values(exported ?? {}).filter(value => new Set<unknown>(CHANGES).has(value))
+				.length;
 		}),
 	);
-	t.true(kinds.every(({length}) => length === 1));
+	t.true(kinds.every(count => count === 1));
 	t.is(kinds.length, new Set(CHANGES).size);
 });
 
