@@ -1,5 +1,5 @@
 /** Defines a fault: a named way to break a network, and the effects that do it. The engine ends effects by their id. */
-import {z} from 'zod';
+import * as z from 'zod';
 
 import {EXIT, invalidInput, RingproofError} from '../../core/errors.ts';
 import type {Effect} from '../interface/effect.types.ts';
