@@ -9,7 +9,8 @@ import {Html, Paragraph} from '../prose.tsx';
 import {opened} from '../store.ts';
 import {DRAFT_IN_THE_WAY} from '../work/editing.ts';
 import {currentWork, draft} from '../work/history.ts';
-import {allWorks, type Work} from '../work/saved.ts';
+import {describeSaving} from '../work/saved-at.ts';
+import {allWorks} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 import {NOT_LOADED} from '../../play/error-text.ts';
 import {startWorker} from '../start-worker.ts';
@@ -72,7 +73,7 @@ function listCandidates(): readonly Candidate[] {
 	const saved = allWorks()
 		.filter(work => work.id !== id)
 		.map(work => ({
-			title: `${work.title} (${describeSaving(work)})`,
+			title: `${work.title} (${counted(work.at, 'change')}, ${describeSaving(work)})`,
 			design: work.versions[work.at]?.design ?? null,
 		}));
 	return [
@@ -84,10 +85,6 @@ function listCandidates(): readonly Candidate[] {
 		),
 	];
 }
-
-/** Designs often have the same title. */
-const describeSaving = ({savedAtMs, at}: Work): string =>
-	`${counted(at, 'change')}, ${savedAtMs === null ? 'not saved' : new Date(savedAtMs).toLocaleString()}`;
 
 function Comparison({other}: {readonly other: Candidate}) {
 	const design = opened.value?.design;

@@ -7,7 +7,8 @@ import {type Example, gallery, incidents} from '../examples.ts';
 import {openFiles, openFromGallery, playIncident} from '../openers.ts';
 import {currentWork, ownFile, recheckStorage} from '../work/history.ts';
 import {openExample, openWork} from '../work/opening.ts';
-import {allWorks, forget, refusedWorks, type Work} from '../work/saved.ts';
+import {describeSaving} from '../work/saved-at.ts';
+import {allWorks, forget, type Work} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 import {Button} from '../button.tsx';
 
@@ -134,7 +135,7 @@ function Saved({entry}: {readonly entry: DrawEntry}) {
 				entry(
 					() => openWork(() => allWorks().find(({id}) => id === work.id) ?? work),
 					<>
-						{work.title} <SavedAt {...work} />
+						{work.title} <span class="hint">{describeSaving(work)}</span>
 					</>,
 					work.id !== currentWork.value?.id && (
 						<Button key={work.id} class="remove" onClick={() => remove(work)}>
@@ -144,17 +145,5 @@ function Saved({entry}: {readonly entry: DrawEntry}) {
 				),
 			)}
 		</Entries>
-	);
-}
-
-function SavedAt({id, savedAtMs}: Work) {
-	return savedAtMs === null || refusedWorks.value.some(work => work.id === id) ? (
-		<span class="hint">
-			<span class="fail">Not saved, only in this tab</span>
-		</span>
-	) : (
-		<time class="hint">
-			{new Date(savedAtMs).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'})}
-		</time>
 	);
 }

@@ -5,9 +5,8 @@ export async function pictureFile(): Promise<string> {
 	const style = await (await fetch('style.css')).text();
 	const copy = drawn.cloneNode(true) as SVGElement;
 	copy.querySelector('.wiring')?.remove();
-	copy.setAttribute('xmlns', 'http://www.w3.org/2000/svg');
 	copy.setAttribute('font-family', 'system-ui, Arial, sans-serif');
-	const sheet = document.createElementNS('http://www.w3.org/2000/svg', 'style');
+	const sheet = document.createElementNS(copy.namespaceURI, 'style');
 	sheet.textContent = style;
 	copy.prepend(sheet);
 	return new XMLSerializer().serializeToString(copy);

@@ -72,12 +72,22 @@ type EntryProps = {
 	readonly finding: Finding;
 };
 
+/** Shows one finding. Of an accepted risk, the title is enough. */
 function Entry({network, result, finding}: EntryProps) {
-	const {repair, toBuy, alternative, failures} = finding;
+	const {id, state, title, text, evidence, checks, repair, toBuy, alternative, failures} = finding;
+	const tone = findingTone(finding);
+	// The score of a forecast says little.
+	const cost = proved.value && scoreCostText(finding, result);
 	const remedy = formatRemedyWithDrawback(finding);
 	return (
-		<li class={`is-${findingTone(finding)}`}>
-			<FindingView finding={finding} result={result} />
+		<li class={`is-${tone}`}>
+			<h3>
+				<span class={tone}>{TONE_MARKS[tone]}</span>{' '}
+				<Prose text={failures.length > 0 && id !== checks[0] ? `Loss of ${title}` : title} />{' '}
+				<span class="tag">{EVIDENCE_TAGS[evidence]}</span>{' '}
+				{cost !== null && <span class="tag">{cost}</span>}
+			</h3>
+			{state !== 'accepted' && <Paragraph text={text} />}
 			{remedy !== null && (
 				<p class="remedy">
 					{repair !== undefined && `${fixLabel(finding, result)}: `}
@@ -92,51 +102,22 @@ function Entry({network, result, finding}: EntryProps) {
 				</p>
 			)}
 			<div class="row">
-				<RepairButton {...finding} />
+				{repair !== undefined && (
+					<Button
+						class="primary"
+						disabled={isForecastOld.value}
+						onClick={() => void edit({kind: 'repair', ids: repair})}
+					>
+						Repair
+					</Button>
+				)}
 				<AcceptRisk
 					network={network}
 					finding={finding}
-					rows={result.consequences.filter(({id}) => failures.includes(id))}
+					rows={result.consequences.filter(row => failures.includes(row.id))}
 				/>
 			</div>
 		</li>
-	);
-}
-
-/** Shows one finding. Of an accepted risk, the title is enough. */
-function FindingView({finding, result}: Pick<EntryProps, 'finding' | 'result'>) {
-	const {state, title, text, evidence} = finding;
-	const tone = findingTone(finding);
-	// The score of a forecast says little.
-	const cost = proved.value === null ? null : scoreCostText(finding, result);
-	return (
-		<>
-			<h3>
-				<span class={tone}>{TONE_MARKS[tone]}</span>{' '}
-				<Prose
-					text={
-						finding.failures.length > 0 && finding.id !== finding.checks[0]
-							? `Loss of ${title}`
-							: title
-					}
-				/>{' '}
-				<span class="tag">{EVIDENCE_TAGS[evidence]}</span>{' '}
-				{cost !== null && <span class="tag">{cost}</span>}
-			</h3>
-			{state !== 'accepted' && <Paragraph text={text} />}
-		</>
-	);
-}
-
-function RepairButton({repair: ids}: Finding) {
-	return ids === undefined ? null : (
-		<Button
-			class="primary"
-			disabled={isForecastOld.value}
-			onClick={() => void edit({kind: 'repair', ids})}
-		>
-			Repair
-		</Button>
 	);
 }
 
