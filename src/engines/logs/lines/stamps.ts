@@ -78,29 +78,17 @@ export const STAMPS: readonly Form[] = [
 		// journalctl -o short and syslog: `Nov 05 03:00:01`, `Nov  5 03:00:01.123456`, `11月 05 03:00:01`.
 		pattern:
 			/^(\d{1,2} ?[月월]|Thg? ?\d{1,2}|[\p{L}\p{M}.]{3,10})(?: +|(?<=[月월]))(\d{1,2})(?: ?[日일])? +(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?: (\d{4})(?= ))?(?:$| +)/u,
-		read: ([month = '', day = '', hour, minute, second, fraction, year], nowUnixMs) => {
-			const dayMs = dayOf({month, day, year}, nowUnixMs);
-			const seconds = (Number(hour) * 60 + Number(minute)) * 60 + Number(second);
-			return dayMs === null
-				? null
-				: {unixMs: dayMs + seconds * 1000 + milliseconds(fraction), zoneMinutes: null};
-		},
+		read: ([month = '', day = '', ...time], nowUnixMs) =>
+			localTime(dayOf({month, day, year: time[4]}, nowUnixMs), time),
 	},
 	{
 		// rsyslog’s newer stamps, journalctl -o short-iso, Ceph, OpenVPN, tinc; also with the weekday of -o short-full.
 		pattern:
 			/^(?:\p{L}{2,4}\.? )?(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(Z|[+-]\d\d:?\d\d)?(?: (UTC|MSK|[A-Z]{2,3}T|[+-]\d\d(?::?\d\d)?)(?= |$))?:? */u,
-		read: ([year, month, day, hour, minute, second, fraction, zone, named]) => {
+		read: ([year, month, day, ...time]) => {
+			const [zone, named] = time.slice(4);
 			const zoneMinutes = minutesEast(zone ?? named ?? '');
-			const atMs =
-				Date.UTC(
-					Number(year),
-					Number(month) - 1,
-					Number(day),
-					Number(hour),
-					Number(minute),
-					Number(second),
-				) + milliseconds(fraction);
+			const atMs = Date.UTC(Number(year), Number(month) - 1, Number(day)) + timeOfDayMs(time);
 			return {unixMs: atMs - (zoneMinutes ?? 0) * 60_000, zoneMinutes};
 		},
 	},
@@ -109,50 +97,24 @@ export const STAMPS: readonly Form[] = [
 		pattern:
 			/^\[?\p{L}{1,4}\.? +(\d{1,2}[月월]|[\p{L}\p{M}.]{3,10}) +(\d{1,2}) (\d\d):(\d\d):(\d\d) (\d{4})\]? /u,
 		isOfDmesg: true,
-		read: ([month = '', day, hour, minute, second, year]) => {
-			const index = monthOf(month);
-			return index === null
-				? null
-				: {
-						unixMs: Date.UTC(
-							Number(year),
-							index,
-							Number(day),
-							Number(hour),
-							Number(minute),
-							Number(second),
-						),
-						zoneMinutes: null,
-					};
-		},
+		read: ([month = '', day = '', hour, minute, second, year], nowUnixMs) =>
+			localTime(dayOf({month, day, year}, nowUnixMs), [hour, minute, second]),
 	},
 	{
 		// journalctl -o short-unix.
 		pattern: /^(\d{9,10})\.(\d{6}) /,
-		read: ([seconds, fraction]) => ({
-			unixMs: Number(seconds) * 1000 + milliseconds(fraction),
-			zoneMinutes: 0,
-		}),
+		read: time => ({unixMs: timeOfDayMs(['0', '0', ...time]), zoneMinutes: 0}),
 	},
 	{
 		// Posted logs are often shortened to the time of day. It is also all that can be read after a month in an unknown language.
 		pattern: /^(?:\p{L}[\p{L}\p{M}.]{1,11} +\d\d )?(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))? /u,
-		read: ([hour, minute, second, fraction], nowUnixMs) => ({
-			unixMs:
-				Math.floor(nowUnixMs / DAY_MS) * DAY_MS +
-				((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000 +
-				milliseconds(fraction),
-			zoneMinutes: null,
-		}),
+		read: (time, nowUnixMs) => localTime(Math.floor(nowUnixMs / DAY_MS) * DAY_MS, time),
 		since: 'midnight',
 	},
 	{
 		// dmesg, journalctl -o short-monotonic and short-delta.
 		pattern: /^\[ *(\d+)\.(\d{6})(?: [ <>.\d]*)?\](?:\[ *[TC]\d+\])? /,
-		read: ([seconds, fraction]) => ({
-			unixMs: Number(seconds) * 1000 + milliseconds(fraction),
-			zoneMinutes: null,
-		}),
+		read: time => localTime(0, ['0', '0', ...time]),
 		since: 'boot',
 		isOfDmesg: true,
 	},
@@ -213,8 +175,15 @@ function midnightOf({month, day, year}: Day, nowUnixMs: number): number | null {
 	return inYear(year === undefined ? now - Number(inYear(now) > nowUnixMs + DAY_MS) : Number(year));
 }
 
-const milliseconds = (fraction?: string): number =>
-	fraction === undefined ? 0 : Number(`0.${fraction}`) * 1000;
+/** The groups of a time: hour, minute, second and fraction. */
+type Time = readonly (string | undefined)[];
+
+const timeOfDayMs = ([hour, minute, second, fraction = '0']: Time): number =>
+	((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000 +
+	Number(`0.${fraction}`) * 1000;
+
+const localTime = (dayMs: number | null, time: Time): Stamp | null =>
+	dayMs === null ? null : {unixMs: dayMs + timeOfDayMs(time), zoneMinutes: null};
 
 function minutesEast(zone: string): number | null {
 	const [, sign, hours, minutes = '0'] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone) ?? [];

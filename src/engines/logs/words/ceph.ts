@@ -6,7 +6,7 @@
  */
 import {CEPH_HEALTH} from './ceph-health.ts';
 import {DAMAGE_IN_CEPH} from './data-damage.ts';
-import type {Rule, LogEvent} from './sign.types.ts';
+import type {Rule, LogEvent, ReadSigns} from './sign.types.ts';
 
 /** Matches the thread id and the level that follow the timestamp in a daemon's own log. */
 const OWN_LINE = /(?:^|\d )[\da-f]{8,16} +(-?\d+) /;
@@ -48,6 +48,11 @@ const aboutWritingOsd = (kind: LogEvent['kind'], message: string, detail?: strin
 	};
 };
 
+const fromOsd =
+	(kind: LogEvent['kind']): ReadSigns =>
+	(_, message) =>
+		aboutWritingOsd(kind, message);
+
 /** Pings go out at most 6 s apart, so a network whose last answer is this much older failed alone. */
 const ONE_NETWORK_MS = 10_000;
 
@@ -65,128 +70,107 @@ function silentNetwork(back: string, front: string): string {
 const TIME = String.raw`(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d)\S*`;
 
 export const CEPH: readonly Rule[] = [
-	{
-		pattern: new RegExp(
+	[
+		new RegExp(
 			String.raw`heartbeat_check: no reply from (?:\S+ )?(osd\.\d+) (?:since back ${TIME} front ${TIME}|(ever on either))?`,
 		),
-		sign: ([what = '', back = '', front = '', never], message) => ({
+		([what = '', back = '', front = '', never], message) => ({
 			kind: 'osd-no-reply',
 			what,
 			detail: never === '' ? silentNetwork(back, front) : 'never',
 			...writerOf(message),
 		}),
-	},
-	{
-		pattern:
-			/(osd\.\d+) (?:\S+ )?failed (?:\((?:[^)]*host=([^,)]+))?[^)]*\) )?\((connection refused|\d+ report)/,
-		sign: ([what = '', host = '', how]) => ({
+	],
+	[
+		/(osd\.\d+) (?:\S+ )?failed (?:\((?:[^)]*host=([^,)]+))?[^)]*\) )?\((connection refused|\d+ report)/,
+		([what = '', host = '', how]) => ({
 			kind: how === 'connection refused' ? 'osd-refused' : 'osd-marked-down',
 			what,
 			...(host !== '' && {names: [host]}),
 		}),
-	},
-	{
-		pattern: /(osd\.\d+) marked down after no (?:beacon|pg stats)/,
-		sign: ([what = '']) => ({kind: 'osd-marked-down', what, detail: 'beacon'}),
-	},
-	{
-		pattern: /Monitor daemon marked (osd\.\d+) down, but it is still running/,
-		sign: ([what = ''], message) => ({
+	],
+	[/(osd\.\d+) marked down after no (?:beacon|pg stats)/, 'osd-marked-down', {detail: 'beacon'}],
+	[
+		/Monitor daemon marked (osd\.\d+) down, but it is still running/,
+		([what = ''], message) => ({
 			kind: 'osd-still-running',
 			what,
 			...(message.includes('log_channel') && {daemon: what}),
 		}),
-	},
-	{
-		pattern: /marked down \d+ > osd_max_markdown_count/,
-		sign: (_, message) => aboutWritingOsd('osd-flapped', message),
-	},
-	{pattern: /state: booting -> active/, sign: (_, message) => aboutWritingOsd('osd-up', message)},
-	{pattern: /(osd\.\d+) \S+ boot$/, sign: ([what = '']) => ({kind: 'osd-up', what})},
-	{
-		pattern:
-			/((?:osd|mon)\.[\w-]+).* \*\*\* Got [Ss]ignal Terminated|(osd\.\d+) marked itself down/,
-		sign: daemons => ({kind: 'ceph-stopped', what: daemons.join('')}),
-	},
-	{
-		pattern:
-			/(?:bdev|bluestore|bluefs|filestore).*(Input\/output error|_verify_csum bad)|(Unexpected IO error)/,
-		sign: (errors, message) =>
+	],
+	[/marked down \d+ > osd_max_markdown_count/, fromOsd('osd-flapped')],
+	[/state: booting -> active/, fromOsd('osd-up')],
+	[/(osd\.\d+) \S+ boot$/, 'osd-up'],
+	[
+		/((?:osd|mon)\.[\w-]+).* \*\*\* Got [Ss]ignal Terminated|(osd\.\d+) marked itself down/,
+		'ceph-stopped',
+	],
+	[
+		/(?:bdev|bluestore|bluefs|filestore).*(Input\/output error|_verify_csum bad)|(Unexpected IO error)/,
+		(errors, message) =>
 			aboutWritingOsd(
 				'osd-disk-error',
 				message,
 				errors[0] === '_verify_csum bad' ? 'a checksum error' : 'an I/O error',
 			),
-	},
-	{
-		pattern:
-			/heartbeat_map is_healthy 'OSD\S* .* had (?:suicide )?timed out|slow operation observed for/,
-		sign: (_, message) =>
+	],
+	[
+		/heartbeat_map is_healthy 'OSD\S* .* had (?:suicide )?timed out|slow operation observed for/,
+		(_, message) =>
 			aboutWritingOsd(
 				'osd-disk-slow',
 				message,
 				message.includes('heartbeat_map') ? 'thread' : undefined,
 			),
-	},
-	{
-		// This rule comes before the one for an abort, which may have been pasted onto the same line.
-		pattern:
-			/full status failsafe engaged|(?:bluefs|bluestore).*(?:enospc|ENOSPC|No space left)|bluefs _allocate allocation failed/,
-		sign: (_, message) => aboutWritingOsd('osd-full', message),
-	},
-	{
-		pattern:
-			/(FAILED (?:ceph_)?assert\(.{1,120}|ceph_abort_msg\(.{1,120})|\*\*\* Caught signal \(([\w ]+)\)/,
-		sign: reasons => ({kind: 'ceph-died', detail: reasons.join('')}),
-	},
-	{
-		pattern:
-			/ERROR: ((?:osd init failed|unable to open OSD superblock|error (?:opening mon data|creating empty)).{0,120})/,
-		sign: ([detail], message) => aboutWritingOsd('ceph-start-failed', message, detail),
-	},
-	{
-		pattern: /(mon\.[\w.-]+)@.* reached critical levels of available space/,
-		sign: ([what = '']) => [
+	],
+	// This rule comes before the one for an abort, which may have been pasted onto the same line.
+	[
+		/full status failsafe engaged|(?:bluefs|bluestore).*(?:enospc|ENOSPC|No space left)|bluefs _allocate allocation failed/,
+		fromOsd('osd-full'),
+	],
+	[
+		/(FAILED (?:ceph_)?assert\(.{1,120}|ceph_abort_msg\(.{1,120})|\*\*\* Caught signal \(([\w ]+)\)/,
+		reasons => ({kind: 'ceph-died', detail: reasons.join('')}),
+	],
+	[
+		/ERROR: ((?:osd init failed|unable to open OSD superblock|error (?:opening mon data|creating empty)).{0,120})/,
+		([detail], message) => aboutWritingOsd('ceph-start-failed', message, detail),
+	],
+	[
+		/(mon\.[\w.-]+)@.* reached critical levels of available space/,
+		([what = '']) => [
 			{kind: 'disk-full', what: `${what} had too little space for its database`},
 			{kind: 'ceph-died', what, isExit: true},
 		],
-	},
-	{
-		pattern: /monitor data filesystem reached concerning levels/,
-		sign: () => [
+	],
+	[
+		/monitor data filesystem reached concerning levels/,
+		() => [
 			{kind: 'disk-full', what: 'a monitor had too little space for its database'},
 			{kind: 'ceph-died', isExit: true},
 		],
-	},
+	],
 	...CEPH_HEALTH,
 	...DAMAGE_IN_CEPH,
-	{
-		pattern: /(mon\.[\w.-]+) \(rank \d+\) addr \S+ is down \(out of quorum\)/,
-		sign: ([what = '']) => ({kind: 'monitor-out', what, names: [what.slice('mon.'.length)]}),
-	},
-	{
-		// Requests pile up in a monitor that is outside a quorum.
-		pattern:
-			/(mon\.[\w.-]+)@\S*\((probing|electing)\) e\d+ (?:get_health_metrics reporting|handle_auth_request failed)/,
-		sign: ([what = '', detail = '']) => ({kind: 'monitor-without-quorum', what, detail}),
-	},
-	{
-		pattern: /is new leader, mons (\S+) in quorum/,
-		sign: ([what = '']) => ({kind: 'monitors-quorum', what}),
-	},
-	{
-		pattern: /clock skew detected on (mon\.[\w., -]*\w)|(mon\.\S+) \S+ clock skew [\d.]+s > max/,
-		sign: monitors => ({kind: 'clock-skew', what: monitors.join('')}),
-	},
-	{
-		pattern:
-			/osd\.\d+ \d+ get_health_metrics reporting \d+ slow ops|\d+ slow requests?\b|slow request (?:osd_op|[\d.]+ seconds old)/,
-		sign: (_, message) => aboutWritingOsd('osd-slow-requests', message),
-	},
-	{
-		pattern: /calling (?:new )?(?:monitor )?election/,
-		sign: () => ({kind: 'monitors-vote'}),
-	},
+	[
+		/(mon\.[\w.-]+) \(rank \d+\) addr \S+ is down \(out of quorum\)/,
+		([what = '']) => ({kind: 'monitor-out', what, names: [what.slice('mon.'.length)]}),
+	],
+	// Requests pile up in a monitor that is outside a quorum.
+	[
+		/(mon\.[\w.-]+)@\S*\((probing|electing)\) e\d+ (?:get_health_metrics reporting|handle_auth_request failed)/,
+		([what = '', detail = '']) => ({kind: 'monitor-without-quorum', what, detail}),
+	],
+	[/is new leader, mons (\S+) in quorum/, 'monitors-quorum'],
+	[
+		/clock skew detected on (mon\.[\w., -]*\w)|(mon\.\S+) \S+ clock skew [\d.]+s > max/,
+		'clock-skew',
+	],
+	[
+		/osd\.\d+ \d+ get_health_metrics reporting \d+ slow ops|\d+ slow requests?\b|slow request (?:osd_op|[\d.]+ seconds old)/,
+		fromOsd('osd-slow-requests'),
+	],
+	[/calling (?:new )?(?:monitor )?election/, 'monitors-vote'],
 ];
 
 /** Matches `ceph-osd@1.service`, or cephadm's `ceph-FSID@osd.1.service`. */
@@ -201,18 +185,12 @@ const ofUnit =
 
 /** What systemd logs about Ceph's daemons. */
 export const CEPH_UNITS: readonly Rule[] = [
-	{
-		pattern: new RegExp(`${UNIT}: [Mm]ain process exited, code=(?:killed|dumped)`),
-		sign: ofUnit('ceph-died'),
-	},
-	{
-		pattern: new RegExp(`${UNIT}: [Mm]ain process exited, code=exited, status=[1-9]`),
-		sign: groups => ({...ofUnit('ceph-died')(groups), isExit: true}),
-	},
-	{
-		pattern: new RegExp(`${UNIT}: Start request repeated too quickly`),
-		sign: ofUnit('ceph-start-failed'),
-	},
-	{pattern: new RegExp(`Failed to start ${UNIT}`), sign: ofUnit('ceph-start-failed')},
-	{pattern: new RegExp(`Stopping ${UNIT}`), sign: ofUnit('ceph-stopped')},
+	[new RegExp(`${UNIT}: [Mm]ain process exited, code=(?:killed|dumped)`), ofUnit('ceph-died')],
+	[
+		new RegExp(`${UNIT}: [Mm]ain process exited, code=exited, status=[1-9]`),
+		groups => ({...ofUnit('ceph-died')(groups), isExit: true}),
+	],
+	[new RegExp(`${UNIT}: Start request repeated too quickly`), ofUnit('ceph-start-failed')],
+	[new RegExp(`Failed to start ${UNIT}`), ofUnit('ceph-start-failed')],
+	[new RegExp(`Stopping ${UNIT}`), ofUnit('ceph-stopped')],
 ];

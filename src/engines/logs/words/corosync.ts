@@ -11,6 +11,7 @@
  *   [MAIN  ] Completed service synchronization, …       until then nobody can use it
  */
 import {ids, type Rule, type LogEvent} from './sign.types.ts';
+import {NO_SPACE, aboutIds, aboutName} from './shared-signs.ts';
 
 /** Exit codes with one meaning (exec/util.h). */
 const EXITS: ReadonlyMap<string, string> = new Map([
@@ -44,52 +45,58 @@ export function corosyncExit(status: string): readonly LogEvent[] {
 			];
 }
 
+const mtuDiffers = (
+	host = '',
+	link = '',
+	more: Pick<LogEvent, 'size' | 'detail'> = {},
+): LogEvent => ({
+	kind: 'mtu-differs',
+	nodes: ids(host),
+	...(link !== '' && {link: Number(link)}),
+	...more,
+});
+
 export const COROSYNC: readonly Rule[] = [
-	{
-		pattern: /\b(?:link|rx): host: (\d+) link: (\d+) is (up|down)/,
-		sign: ([host, link, state]) => ({
+	[
+		/\b(?:link|rx): host: (\d+) link: (\d+) is (up|down)/,
+		([host, link, state]) => ({
 			kind: state === 'up' ? 'link-up' : 'link-down',
 			nodes: ids(host),
 			link: Number(link),
 		}),
-	},
-	{
-		// This is often the only line to show that there is a second link, or a peer that never answers.
-		pattern: /host: (\d+) \(passive\) best link: (\d)/,
-		sign: ([host = '', link = '']) => ({
+	],
+	// This is often the only line to show that there is a second link, or a peer that never answers.
+	[
+		/host: (\d+) \(passive\) best link: (\d)/,
+		([host = '', link = '']) => ({
 			kind: 'link-chosen',
 			nodes: ids(host),
 			link: Number(link),
 			what: `${host} ${link}`,
 		}),
-	},
-	{pattern: /host: \d+ has no active links/, sign: () => ({kind: 'no-links'})},
-	{
-		// Version 3.1 logs the timeouts in milliseconds, and earlier versions do not.
-		pattern:
-			/A processor failed, forming new configuration\.?(?:: token timed out \((\d+) ?ms\)(?:, waiting (\d+) ?ms)?)?/,
-		sign: ([token = '', consensus = '']) => ({
+	],
+	[/host: \d+ has no active links/, 'no-links'],
+	// Version 3.1 logs the timeouts in milliseconds, and earlier versions do not.
+	[
+		/A processor failed, forming new configuration\.?(?:: token timed out \((\d+) ?ms\)(?:, waiting (\d+) ?ms)?)?/,
+		([token = '', consensus = '']) => ({
 			kind: 'token-lost',
 			...(token !== '' && {ms: Number(token)}),
 			...(consensus !== '' && {consensusMs: Number(consensus)}),
 		}),
-	},
-	{
-		pattern: /The token was lost in the (?:OPERATIONAL|COMMIT|RECOVERY) state/,
-		sign: () => ({kind: 'token-lost'}),
-	},
-	{
-		pattern: /Token has not been received in (\d+) ?ms/,
-		sign: ([late]) => ({
+	],
+	[/The token was lost in the (?:OPERATIONAL|COMMIT|RECOVERY) state/, 'token-lost'],
+	[
+		/Token has not been received in (\d+) ?ms/,
+		([late]) => ({
 			kind: 'token-late',
 			...(Number(late) <= TOKEN_LATE_MS_MAX && {ms: Number(late)}),
 		}),
-	},
-	{
-		// The ring id is `(1.1a4)` in version 3 and `(10.0.0.1:120)` before. Early versions name neither it nor the nodes that joined or left.
-		pattern:
-			/(joined or left the membership and a )?new membership (?:\(([^)]+)\) )?was formed\.?(.*)$/,
-		sign: ([early, ring = '', rest = '']) => ({
+	],
+	// The ring id is `(1.1a4)` in version 3 and `(10.0.0.1:120)` before. Early versions name neither it nor the nodes that joined or left.
+	[
+		/(joined or left the membership and a )?new membership (?:\(([^)]+)\) )?was formed\.?(.*)$/,
+		([early, ring = '', rest = '']) => ({
 			kind: 'membership',
 			...(ring !== '' && {ring}),
 			...(early === '' && {
@@ -97,179 +104,118 @@ export const COROSYNC: readonly Rule[] = [
 				left: ids(/left:([\d ]+)/.exec(rest)?.[1]),
 			}),
 		}),
-	},
-	{
-		// This line follows a membership and names the nodes that left without notice. Some posted excerpts contain nothing else.
-		pattern: /Failed to receive the leave message\. failed:([ \d]+)/,
-		sign: ([list]) => ({kind: 'went-silent', nodes: ids(list)}),
-	},
-	{
-		pattern: /Sync left\[\d+\]:([ \d]+)$/,
-		sign: ([list]) => ({kind: 'ring-left', nodes: ids(list)}),
-	},
-	{
-		// Pacemaker’s plugin of corosync 1.
-		pattern: /pcmk_peer_update: lost: (\S+) \d+/,
-		sign: ([name = '']) => ({kind: 'peer-lost', names: [name]}),
-	},
-	{
-		pattern: /Waiting for all cluster members\. Current votes: (\d+) expected_votes: (\d+)/,
-		sign: ([votes, all]) => ({kind: 'waiting-for-all', what: `${votes} of ${all}`}),
-	},
-	{
-		pattern: /This node is within the (non-)?primary component/,
-		sign: ([non = '']) => ({kind: non === '' ? 'quorum' : 'quorum-lost'}),
-	},
-	{
-		pattern: /Completed service synchronization, ready to provide service/,
-		sign: () => ({kind: 'synced'}),
-	},
-	{
-		pattern: /Retransmit List:([ \da-f]*)/,
-		sign: ([list = '']) => ({
+	],
+	// This line follows a membership and names the nodes that left without notice. Some posted excerpts contain nothing else.
+	[/Failed to receive the leave message\. failed:([ \d]+)/, aboutIds('went-silent')],
+	[/Sync left\[\d+\]:([ \d]+)$/, aboutIds('ring-left')],
+	// Pacemaker’s plugin of corosync 1.
+	[/pcmk_peer_update: lost: (\S+) \d+/, aboutName('peer-lost')],
+	[
+		/Waiting for all cluster members\. Current votes: (\d+) expected_votes: (\d+)/,
+		([votes, all]) => ({kind: 'waiting-for-all', what: `${votes} of ${all}`}),
+	],
+	[
+		/This node is within the (non-)?primary component/,
+		([non = '']) => ({kind: non === '' ? 'quorum' : 'quorum-lost'}),
+	],
+	[/Completed service synchronization, ready to provide service/, 'synced'],
+	[
+		/Retransmit List:([ \da-f]*)/,
+		([list = '']) => ({
 			kind: 'retransmit',
 			count: Math.max(1, list.split(' ').filter(Boolean).length),
 		}),
-	},
-	{
-		// What an orderly stop tells the others, from version 3 on (exec/cfg.c).
-		pattern: /Node (\d+) was shut down by sysadmin/,
-		sign: ([node]) => ({kind: 'peer-stopped', nodes: ids(node)}),
-	},
-	{pattern: /FAILED TO RECEIVE/, sign: () => ({kind: 'messages-lost'})},
-	{
-		pattern:
-			/(?:Corosync main process was not scheduled|Process pause detected)(?:.*? for (\d+(?:\.\d+)?) ?ms)?/,
-		sign: ([ms = '']) => ({kind: 'stall', ...(ms !== '' && {ms: Number(ms)})}),
-	},
-	{
-		// Redundant rings of version 2, before kronosnet.
-		pattern: /Marking (?:ringid|seqid \d+ ringid) (\d+) interface (\S+) FAULTY/,
-		sign: ([link, address = '']) => ({kind: 'ring-faulty', link: Number(link), what: address}),
-	},
-	{
-		pattern: /Automatically recovered ring (\d+)/,
-		sign: ([link]) => ({kind: 'link-up', link: Number(link)}),
-	},
-	{pattern: /The network interface \S+ is now up/, sign: () => ({kind: 'address-back'})},
-	{
-		// The second line of kronosnet's warning about the MTU.
-		pattern: /This can be caused by this node interface MTU too big/,
-		sign: () => ({kind: 'mtu-differs', detail: 'probe'}),
-	},
-	{
-		pattern: /The network interface is down|One of your ip addresses are now bound to localhost/,
-		sign: () => ({kind: 'address-lost', what: 'corosync’s interface'}),
-	},
-	{
-		pattern:
-			/Totem is unable to form a cluster because of an operating system or network fault|send(?:msg|to)\b.*(Operation not permitted|Network is unreachable|No buffer space available)/,
-		sign: ([reason = '']) => ({kind: 'cannot-send', ...(reason !== '' && {what: reason})}),
-	},
-	{
-		pattern: /Packet rejected(?: from (\S+):\d+)?/,
-		sign: ([from = '']) => ({kind: 'packets-rejected', ...(from !== '' && {what: from})}),
-	},
-	{
-		pattern: /Aborting PMTUD process|Invalid MTU detected for host: (\d+) link: (\d+)/,
-		sign: ([host, link = '']) => ({
-			kind: 'mtu-differs',
-			nodes: ids(host),
-			...(link !== '' && {link: Number(link)}),
-		}),
-	},
-	{
-		// Every link's MTU starts at the smallest size and grows, so only a decrease matters.
-		pattern: /PMTUD link change for host: (\d+) link: (\d+) from (\d+) to (\d+)/,
-		sign: ([host, link, from, to]) =>
+	],
+	// What an orderly stop tells the others, from version 3 on (exec/cfg.c).
+	[/Node (\d+) was shut down by sysadmin/, aboutIds('peer-stopped')],
+	[/FAILED TO RECEIVE/, 'messages-lost'],
+	[
+		/(?:Corosync main process was not scheduled|Process pause detected)(?:.*? for (\d+(?:\.\d+)?) ?ms)?/,
+		([ms = '']) => ({kind: 'stall', ...(ms !== '' && {ms: Number(ms)})}),
+	],
+	// Redundant rings of version 2, before kronosnet.
+	[
+		/Marking (?:ringid|seqid \d+ ringid) (\d+) interface (\S+) FAULTY/,
+		([link, address = '']) => ({kind: 'ring-faulty', link: Number(link), what: address}),
+	],
+	[/Automatically recovered ring (\d+)/, ([link]) => ({kind: 'link-up', link: Number(link)})],
+	[/The network interface \S+ is now up/, 'address-back'],
+	// The second line of kronosnet's warning about the MTU.
+	[/This can be caused by this node interface MTU too big/, 'mtu-differs', {detail: 'probe'}],
+	[
+		/The network interface is down|One of your ip addresses are now bound to localhost/,
+		'address-lost',
+		{what: 'corosync’s interface'},
+	],
+	[
+		/Totem is unable to form a cluster because of an operating system or network fault|send(?:msg|to)\b.*(Operation not permitted|Network is unreachable|No buffer space available)/,
+		'cannot-send',
+	],
+	[/Packet rejected(?: from (\S+):\d+)?/, 'packets-rejected'],
+	[
+		/Aborting PMTUD process|Invalid MTU detected for host: (\d+) link: (\d+)/,
+		([host, link]) => mtuDiffers(host, link),
+	],
+	// Every link's MTU starts at the smallest size and grows, so only a decrease matters.
+	[
+		/PMTUD link change for host: (\d+) link: (\d+) from (\d+) to (\d+)/,
+		([host, link, from, to]) =>
 			Number(to) < Number(from) && Number(to) >= KNET_MTU_MIN
-				? {
-						kind: 'mtu-differs',
-						nodes: ids(host),
-						link: Number(link),
-						size: Number(from),
-						detail: 'shrunk',
-					}
+				? mtuDiffers(host, link, {size: Number(from), detail: 'shrunk'})
 				: null,
-	},
-	{
-		pattern:
-			/possible MTU misconfiguration detected\. kernel is reporting MTU: (\d+) bytes for host (\d+) link (\d+)/,
-		sign: ([mtu, host, link]) => ({
-			kind: 'mtu-differs',
-			nodes: ids(host),
-			link: Number(link),
-			size: Number(mtu),
-			detail: 'probe',
-		}),
-	},
-	{
-		pattern:
-			/(Received config version \(\d+\) is different .*?version \(\d+\))|pars(?:e error in config|er error): (.*)$|((?:configuration error: |Configuration is not valid|Can't read file |Could not open \S*authkey|Could only read \d+ (?:bits )?of|Cannot configure new interface definitions|[Nn]ew config has different (?:address|knet transport)|Nodeid \d+.* appears twice|Crypto configuration is not valid|Knet requires an explicit nodeid|No (?:valid name found for local host|interfaces defined|multicast (?:address|port) specified)|Nodelist is|Not all bind address|Can't find (?:local|this) node|failed to parse node address).*)$/,
-		sign: ([version = '', parse = '', other = '']) => ({
+	],
+	[
+		/possible MTU misconfiguration detected\. kernel is reporting MTU: (\d+) bytes for host (\d+) link (\d+)/,
+		([mtu, host, link]) => mtuDiffers(host, link, {size: Number(mtu), detail: 'probe'}),
+	],
+	[
+		/(Received config version \(\d+\) is different .*?version \(\d+\))|pars(?:e error in config|er error): (.*)$|((?:configuration error: |Configuration is not valid|Can't read file |Could not open \S*authkey|Could only read \d+ (?:bits )?of|Cannot configure new interface definitions|[Nn]ew config has different (?:address|knet transport)|Nodeid \d+.* appears twice|Crypto configuration is not valid|Knet requires an explicit nodeid|No (?:valid name found for local host|interfaces defined|multicast (?:address|port) specified)|Nodelist is|Not all bind address|Can't find (?:local|this) node|failed to parse node address).*)$/,
+		reasons => ({
 			kind: 'settings-refused',
-			what: [version, parse, other].join('').replace(/[.!]*$|(?<=!)'$/g, ''),
+			what: reasons.join('').replace(/[.!]*$|(?<=!)'$/g, ''),
 		}),
-	},
-	{
-		pattern:
-			/(Another Corosync instance is already running|Can't initialize TOTEM layer|Unable to bind (?:listener socket|the socket)[^:]*: .*|knet_handle_new failed(?!, trying).*|Cannot chdir to state directory.*)/,
-		sign: ([reason = '']) => ({
+	],
+	[
+		/(Another Corosync instance is already running|Can't initialize TOTEM layer|Unable to bind (?:listener socket|the socket)[^:]*: .*|knet_handle_new failed(?!, trying).*|Cannot chdir to state directory.*)/,
+		([reason = '']) => ({
 			kind: 'start-failed',
 			what: `corosync: ${reason}`,
 			...(reason.startsWith('Another') && {detail: 'second-instance'}),
 		}),
-	},
-	{
-		pattern: /(No space left on device)/,
-		sign: ([what = '']) => ({kind: 'disk-full', what}),
-	},
-	{
-		pattern: /Killed by node \d+ ?: ?(.*)|cman killed by node \d+ because (.*)/,
-		sign: reasons => ({kind: 'fence-reason', what: `told to exit by a peer: ${reasons.join('')}`}),
-	},
-	{
-		pattern: /Config reload requested by node (\d+)/,
-		sign: ([node]) => ({kind: 'settings-changed', nodes: ids(node)}),
-	},
-	{
-		pattern:
-			/(?:Received message (?:has invalid digest|is too short|not encrypted)|Digest does not match|Invalid packet data|wrong auth key|packet too short|crypto: (?:Received )?(?:Incorrect packet size|Packet is too short)|Unable to decrypt(?:\/auth)? packet|Message received from \S+ has unsupported version|failed basic sanity checks|has bad magic number|using the same crypto configuration)/i,
-		sign: () => ({kind: 'key-differs'}),
-	},
-	{
-		pattern:
-			/Node was shut down by a signal|Unloading all Corosync service engines|Corosync Cluster Engine exiting normally/,
-		sign: () => ({kind: 'daemon-stopped', what: 'corosync'}),
-	},
-	{
-		pattern: /Corosync Cluster Engine exiting with status (-?\d+)/,
-		sign: ([status = '']) => corosyncExit(status),
-	},
-	{
-		pattern: /Corosync Cluster Engine.*(?:started and ready|starting up)/,
-		sign: () => ({kind: 'daemon-started', what: 'corosync'}),
-	},
+	],
+	NO_SPACE,
+	[
+		/Killed by node \d+ ?: ?(.*)|cman killed by node \d+ because (.*)/,
+		reasons => ({kind: 'fence-reason', what: `told to exit by a peer: ${reasons.join('')}`}),
+	],
+	[/Config reload requested by node (\d+)/, aboutIds('settings-changed')],
+	[
+		/(?:Received message (?:has invalid digest|is too short|not encrypted)|Digest does not match|Invalid packet data|wrong auth key|packet too short|crypto: (?:Received )?(?:Incorrect packet size|Packet is too short)|Unable to decrypt(?:\/auth)? packet|Message received from \S+ has unsupported version|failed basic sanity checks|has bad magic number|using the same crypto configuration)/i,
+		'key-differs',
+	],
+	[
+		/Node was shut down by a signal|Unloading all Corosync service engines|Corosync Cluster Engine exiting normally/,
+		'daemon-stopped',
+		{what: 'corosync'},
+	],
+	[/Corosync Cluster Engine exiting with status (-?\d+)/, ([status = '']) => corosyncExit(status)],
+	[
+		/Corosync Cluster Engine.*(?:started and ready|starting up)/,
+		'daemon-started',
+		{what: 'corosync'},
+	],
 ];
 
 /** The log messages of corosync-qdevice 2.4 and 3 (qdevices/qdevice-net-*.c, qdevice-model-net.c, qdevice-votequorum.c, qdevice-cmap.c). */
 export const QDEVICE_LOG_RULES: readonly Rule[] = [
-	{
-		pattern: /Can't dispatch (?:votequorum|cmap) messages/,
-		sign: () => ({kind: 'daemon-away', what: 'corosync'}),
-	},
-	{
-		pattern: /Failed to initialize the (?:votequorum|cmap) API/,
-		sign: () => ({kind: 'daemon-missing', what: 'corosync'}),
-	},
-	{
-		pattern:
-			/Server didn't send echo reply message on time|Can't connect to qnetd|(?:^|error +)Connect timeout|Server closed connection|POLL_ERR \(\d+\) on main socket|Unhandled error when (?:reading from|sending message to) server/,
-		sign: () => ({kind: 'device-vote-lost'}),
-	},
-	{
-		pattern:
-			/(Server certificate (?:is expired|verification failure)|Incompatible tls configuration|Can't (?:init nss|open NSS DB directory|read quorum\.device\.\S+ cmap key)|Configured (?:algorithm|tie-breaker) differs in cluster)/,
-		sign: ([what = '']) => ({kind: 'device-vote-lost', what}),
-	},
+	[/Can't dispatch (?:votequorum|cmap) messages/, 'daemon-away', {what: 'corosync'}],
+	[/Failed to initialize the (?:votequorum|cmap) API/, 'daemon-missing', {what: 'corosync'}],
+	[
+		/Server didn't send echo reply message on time|Can't connect to qnetd|(?:^|error +)Connect timeout|Server closed connection|POLL_ERR \(\d+\) on main socket|Unhandled error when (?:reading from|sending message to) server/,
+		'device-vote-lost',
+	],
+	[
+		/(Server certificate (?:is expired|verification failure)|Incompatible tls configuration|Can't (?:init nss|open NSS DB directory|read quorum\.device\.\S+ cmap key)|Configured (?:algorithm|tie-breaker) differs in cluster)/,
+		'device-vote-lost',
+	],
 ];

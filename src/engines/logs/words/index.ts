@@ -4,7 +4,6 @@ import {CEPH, CEPH_UNITS, isCephError} from './ceph.ts';
 import {COROSYNC, QDEVICE_LOG_RULES} from './corosync.ts';
 import {GLUSTER, ZED} from './data-damage.ts';
 import {GUEST_UNITS, QEMU, QMEVENTD} from './killed-guests.ts';
-import * as harmless from './harmless.ts';
 import {KERNEL} from './kernel.ts';
 import {CLOCK, NETWORK_MANAGERS, POWER, SYSLOG, SYSTEMD} from './system.ts';
 import {AGENTS, PACEMAKER, SBD} from './pacemaker.ts';
@@ -12,6 +11,23 @@ import {HA_MANAGER, PMXCFS, TASK_LOG, TASKS, WATCHDOG} from './proxmox.ts';
 import {KEEPALIVED, tunnelRules} from './services.ts';
 import type {Rule, LogEvent} from './sign.types.ts';
 import {ISCSID, MULTIPATHD, STORAGE_DRIVER} from './storage.ts';
+import {
+	HARMLESS_AGENTS,
+	HARMLESS_CEPH,
+	HARMLESS_COROSYNC,
+	HARMLESS_HA_MANAGER,
+	HARMLESS_ISCSID,
+	HARMLESS_KEEPALIVED,
+	HARMLESS_MULTIPATHD,
+	HARMLESS_PACEMAKER,
+	HARMLESS_PMXCFS,
+	HARMLESS_PVESTATD,
+	HARMLESS_QDEVICE,
+	HARMLESS_SBD,
+	HARMLESS_STORAGE_DRIVERS,
+	HARMLESS_TASKS,
+	HARMLESS_WATCHDOG,
+} from './harmless.ts';
 
 /** Which part of a node’s log a program stands for: a filtered log lacks some of them. */
 export type Source = 'corosync' | 'cluster' | 'ha' | 'kernel' | 'system' | 'services';
@@ -21,15 +37,17 @@ type Reader = {
 	readonly rules: readonly Rule[];
 	/** All patterns combined, to reject quickly the many lines that match none. */
 	readonly any: RegExp;
+	/** The harmless lines of a program that serves the cluster or its storage. Its other lines have to be understood. */
+	readonly harmless: RegExp | undefined;
 };
 
 const readers = (
 	programs: string,
 	source: Source,
-	rules: readonly Rule[],
+	[rules, harmless]: readonly [rules: readonly Rule[], harmless?: RegExp],
 ): readonly (readonly [string, Reader])[] => {
-	const any = new RegExp(rules.map(({pattern}) => pattern.source).join('|'), 'i');
-	return programs.split(' ').map(program => [program, {source, rules, any}]);
+	const any = new RegExp(rules.map(([pattern]) => pattern.source).join('|'), 'i');
+	return programs.split(' ').map(program => [program, {source, rules, any, harmless}]);
 };
 
 /** Stands for every resource agent of Pacemaker. */
@@ -39,40 +57,38 @@ export const AGENT = 'resource-agent';
 export const TASK = 'pve-task';
 
 const READERS: ReadonlyMap<string, Reader> = new Map([
-	...readers('corosync openais', 'corosync', COROSYNC),
-	...readers('corosync-qdevice', 'cluster', QDEVICE_LOG_RULES),
-	...readers('pmxcfs', 'cluster', PMXCFS),
-	...readers('pve-ha-lrm pve-ha-crm', 'ha', HA_MANAGER),
-	...readers('watchdog-mux', 'cluster', WATCHDOG),
+	...readers('corosync openais', 'corosync', [COROSYNC, HARMLESS_COROSYNC]),
+	...readers('corosync-qdevice', 'cluster', [QDEVICE_LOG_RULES, HARMLESS_QDEVICE]),
+	...readers('pmxcfs', 'cluster', [PMXCFS, HARMLESS_PMXCFS]),
+	...readers('pve-ha-lrm pve-ha-crm', 'ha', [HA_MANAGER, HARMLESS_HA_MANAGER]),
+	...readers('watchdog-mux', 'cluster', [WATCHDOG, HARMLESS_WATCHDOG]),
 	...readers(
 		'pacemakerd pacemaker-controld pacemaker-fenced pacemaker-schedulerd pacemaker-based ' +
 			'pacemaker-attrd pacemaker-execd crmd stonith-ng stonithd pengine cib attrd lrmd',
 		'cluster',
-		PACEMAKER,
+		[PACEMAKER, HARMLESS_PACEMAKER],
 	),
-	...readers(AGENT, 'system', AGENTS),
-	...readers('sbd', 'ha', SBD),
-	...readers('kernel', 'kernel', KERNEL),
+	...readers(AGENT, 'system', [AGENTS, HARMLESS_AGENTS]),
+	...readers('sbd', 'ha', [SBD, HARMLESS_SBD]),
+	...readers('kernel', 'kernel', [KERNEL]),
 	...readers('systemd systemd-logind systemd-shutdown systemd-journald shutdown', 'system', [
-		...CEPH_UNITS,
-		...GUEST_UNITS,
-		...SYSTEMD,
+		[...CEPH_UNITS, ...GUEST_UNITS, ...SYSTEMD],
 	]),
-	...readers('rsyslogd liblogging-stdlog syslogd syslog-ng', 'system', SYSLOG),
-	...readers('NetworkManager systemd-networkd networking ifup', 'system', NETWORK_MANAGERS),
-	...readers('chronyd systemd-timesyncd', 'system', CLOCK),
-	...readers('vzdump pvescheduler pvedaemon pvestatd pvesr pveproxy', 'system', TASKS),
-	...readers(TASK, 'system', [...TASK_LOG, ...TASKS]),
-	...readers('QEMU', 'system', QEMU),
-	...readers('qmeventd', 'system', QMEVENTD),
-	...readers('iscsid', 'system', ISCSID),
-	...readers('multipathd', 'system', MULTIPATHD),
-	...readers('zed', 'system', ZED),
-	...readers('glusterfs glusterfsd glustershd', 'system', GLUSTER),
-	...readers('upsmon apcupsd nut-monitor', 'system', POWER),
-	...readers('ceph-mon ceph-osd ceph', 'system', CEPH),
-	...readers('Keepalived_vrrp Keepalived', 'system', KEEPALIVED),
-	...TUNNEL_LOGS.flatMap(log => readers(log.program, 'system', tunnelRules(log))),
+	...readers('rsyslogd liblogging-stdlog syslogd syslog-ng', 'system', [SYSLOG]),
+	...readers('NetworkManager systemd-networkd networking ifup', 'system', [NETWORK_MANAGERS]),
+	...readers('chronyd systemd-timesyncd', 'system', [CLOCK]),
+	...readers('vzdump pvescheduler pvedaemon pvestatd pvesr pveproxy', 'system', [TASKS]),
+	...readers(TASK, 'system', [[...TASK_LOG, ...TASKS]]),
+	...readers('QEMU', 'system', [QEMU]),
+	...readers('qmeventd', 'system', [QMEVENTD]),
+	...readers('iscsid', 'system', [ISCSID, HARMLESS_ISCSID]),
+	...readers('multipathd', 'system', [MULTIPATHD, HARMLESS_MULTIPATHD]),
+	...readers('zed', 'system', [ZED]),
+	...readers('glusterfs glusterfsd glustershd', 'system', [GLUSTER]),
+	...readers('upsmon apcupsd nut-monitor', 'system', [POWER]),
+	...readers('ceph-mon ceph-osd ceph', 'system', [CEPH, HARMLESS_CEPH]),
+	...readers('Keepalived_vrrp Keepalived', 'system', [KEEPALIVED, HARMLESS_KEEPALIVED]),
+	...TUNNEL_LOGS.flatMap(log => readers(log.program, 'system', [tunnelRules(log)])),
 ]);
 
 /** Finds a program's reader. Some tunnel daemons log under their instance's name, such as `ovpn-office` or `tinc.vpn`. */
@@ -128,12 +144,16 @@ export function signsOf(program: string, message: string): readonly LogEvent[] {
 }
 
 function firstFitting(rules: readonly Rule[], message: string): readonly LogEvent[] {
-	for (const {pattern, sign} of rules) {
-		const match = pattern.exec(message);
-		if (match !== null) {
-			const groups = match.slice(1).map(group => (group as string | undefined) ?? '');
-			const found = sign(groups, message) ?? NONE;
-			return 'kind' in found ? [found] : found;
+	for (const [pattern, sign, fields] of rules) {
+		const groups = pattern
+			.exec(message)
+			?.slice(1)
+			.map(group => (group as string | undefined) ?? '');
+		if (groups !== undefined) {
+			const what = groups.join('');
+			return typeof sign === 'string'
+				? [{kind: sign, ...(what !== '' && {what}), ...fields}]
+				: [sign(groups, message) ?? NONE].flat();
 		}
 	}
 	return NONE;
@@ -148,46 +168,34 @@ const ROUTINE =
 /** The cluster log's level of errors, an error number, or words that Ceph uses for a failure. */
 const CEPH_FAILURE = /\[ERR\]|\(\d+\) [A-Z]|\b(?:bad|missing|no|not|unexpected|wrong)\b/;
 
+const isOfCluster = (program: string): boolean =>
+	!['system', 'kernel'].includes(logSourceOf(program));
+
+const isCephProgram = (program: string): boolean => readerOf(program)?.rules === CEPH;
+
 const FENCE_AGENT = /^(?:fence_|stonith$)/;
 
 /** Whether a message that no rule knows is an error of a cluster daemon. */
 export function isClusterError(program: string, message: string): boolean {
-	if (program.startsWith('ceph') && isKnownProgram(program)) {
+	if (isCephProgram(program)) {
 		// Ceph also logs notices at the level of errors, so that they reach the terminal.
 		return (
 			isCephError(message) && [ERROR, TROUBLE, CEPH_FAILURE].some(words => words.test(message))
 		);
 	}
-	const source = FENCE_AGENT.test(program) ? 'cluster' : logSourceOf(program);
 	return (
-		source !== 'system' && source !== 'kernel' && ERROR.test(message) && !ROUTINE.test(message)
+		(FENCE_AGENT.test(program) || isOfCluster(program)) &&
+		ERROR.test(message) &&
+		!ROUTINE.test(message)
 	);
 }
-
-/** The harmless lines of each cluster or storage program, keyed by the program's rules. */
-const HARMLESS: ReadonlyMap<readonly Rule[] | undefined, RegExp> = new Map([
-	[COROSYNC, harmless.HARMLESS_COROSYNC],
-	[QDEVICE_LOG_RULES, harmless.HARMLESS_QDEVICE],
-	[PMXCFS, harmless.HARMLESS_PMXCFS],
-	[HA_MANAGER, harmless.HARMLESS_HA_MANAGER],
-	[WATCHDOG, harmless.HARMLESS_WATCHDOG],
-	[PACEMAKER, harmless.HARMLESS_PACEMAKER],
-	[SBD, harmless.HARMLESS_SBD],
-	[AGENTS, harmless.HARMLESS_AGENTS],
-	[KEEPALIVED, harmless.HARMLESS_KEEPALIVED],
-	[CEPH, harmless.HARMLESS_CEPH],
-	[ISCSID, harmless.HARMLESS_ISCSID],
-	[MULTIPATHD, harmless.HARMLESS_MULTIPATHD],
-]);
 
 /** Returns the pattern of a program's harmless lines, or `undefined` if the program or driver serves neither the cluster nor its storage. */
 function harmlessLinesOf(program: string, message: string): RegExp | undefined {
 	if (program === 'kernel') {
-		return STORAGE_DRIVER.test(message) ? harmless.HARMLESS_STORAGE_DRIVERS : undefined;
+		return STORAGE_DRIVER.test(message) ? HARMLESS_STORAGE_DRIVERS : undefined;
 	}
-	return program === 'pvestatd'
-		? harmless.HARMLESS_PVESTATD
-		: HARMLESS.get(READERS.get(program)?.rules);
+	return program === 'pvestatd' ? HARMLESS_PVESTATD : READERS.get(program)?.harmless;
 }
 
 /** Whether a message that was given no meaning is about the cluster or its storage, and not known to be harmless. */
@@ -198,7 +206,7 @@ export const isUnknownLine = (program: string, message: string): boolean =>
 export function isHarmlessLine(program: string, message: string): boolean {
 	const known =
 		harmlessLinesOf(program, message) ??
-		(READERS.get(program)?.rules === TASKS ? harmless.HARMLESS_TASKS : undefined);
+		(READERS.get(program)?.rules === TASKS ? HARMLESS_TASKS : undefined);
 	return known?.test(message.trim()) === true;
 }
 
@@ -214,11 +222,10 @@ const TROUBLE =
 
 /** Whether a message that was given no meaning looks like an error. */
 export function isUnreadError(program: string, message: string): boolean {
-	const source = logSourceOf(program);
 	// Errors of cluster daemons have already become events, and firewalls log through the kernel.
 	const isJudged =
-		(source !== 'system' && source !== 'kernel') ||
-		(program.startsWith('ceph') && isKnownProgram(program)) ||
+		isOfCluster(program) ||
+		isCephProgram(program) ||
 		harmlessLinesOf(program, message) !== undefined;
 	return (
 		!isJudged &&

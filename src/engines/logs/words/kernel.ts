@@ -4,7 +4,7 @@
  */
 import {DAMAGE_IN_KERNEL} from './data-damage.ts';
 import {guestKilled, GUESTS_IN_KERNEL, QEMU_NAMES} from './killed-guests.ts';
-import type {Rule, LogEvent, LogEventKind} from './sign.types.ts';
+import type {Rule, LogEvent, LogEventKind, ReadSigns} from './sign.types.ts';
 import {STORAGE_KERNEL} from './storage.ts';
 
 /** Matches the virtual interfaces that are created and removed with guests (pve-common, src/PVE/Network.pm). */
@@ -12,8 +12,14 @@ const OF_A_GUEST = /^(?:tap|veth|fwbr|fwpr|fwln|vnet|virbr|docker|br-|cali|lxc|c
 /** Disks and buses have links and transmit timeouts too. */
 const OF_A_BUS = /\b(?:ata\d|SATA|pciehp|pcieport|lpfc|qla2xxx|thunderbolt|Bluetooth|mpt\dsas|drm)/;
 
-export const portSign = (kind: LogEventKind, port: string): LogEvent | null =>
+const portSign = (kind: LogEventKind, port: string): LogEvent | null =>
 	OF_A_GUEST.test(port) ? null : {kind, what: port};
+
+/** An event about the port that the pattern captures. */
+export const aboutPort =
+	(kind: LogEventKind): ReadSigns =>
+	ports =>
+		portSign(kind, ports.join(''));
 
 /** Patterns for the interface's name, which every driver puts somewhere else. The first match is used. */
 const PORT_IN = [
@@ -54,136 +60,99 @@ function withSpeed(sign: LogEvent | null, message: string): LogEvent | null {
 }
 
 /** journald and ext4 report at a boot that their files were not closed (journal-file-util.c, fs/ext4/super.c). */
-export const UNCLEAN_BOOT: Rule = {
-	pattern:
-		/system\.journal corrupted or uncleanly shut down|INFO: recovery required on readonly filesystem/,
-	sign: () => ({kind: 'unclean-boot'}),
-};
+export const UNCLEAN_BOOT: Rule = [
+	/system\.journal corrupted or uncleanly shut down|INFO: recovery required on readonly filesystem/,
+	'unclean-boot',
+];
 
 export const KERNEL: readonly Rule[] = [
 	UNCLEAN_BOOT,
-	{pattern: /^Kernel logging \(proc\) stopped/, sign: () => ({kind: 'log-closed'})},
+	[/^Kernel logging \(proc\) stopped/, 'log-closed'],
 	...STORAGE_KERNEL,
 	...DAMAGE_IN_KERNEL,
 	...GUESTS_IN_KERNEL,
-	{
-		pattern: /^(?:Linux version \d|Command line: .*(?:BOOT_IMAGE|root)=)/,
-		sign: () => ({kind: 'boot'}),
-	},
-	{
-		// Since Linux 6.4 the line says how long the queue was stuck. 6.8 moved the interface to the front.
-		pattern: /NETDEV WATCHDOG: .*transmit (?:queue \d+ )?timed out(?: (\d+) ms)?/,
-		sign: ([ms = ''], message) => {
+	[/^(?:Linux version \d|Command line: .*(?:BOOT_IMAGE|root)=)/, 'boot'],
+	// Since Linux 6.4 the line says how long the queue was stuck. 6.8 moved the interface to the front.
+	[
+		/NETDEV WATCHDOG: .*transmit (?:queue \d+ )?timed out(?: (\d+) ms)?/,
+		([ms = ''], message) => {
 			const sign = nicSign('card-hangs', message);
 			return sign === null || ms === '' ? sign : {...sign, ms: Number(ms)};
 		},
-	},
-	{
-		// The messages of NIC drivers from Intel, Broadcom, Mellanox, Realtek, Aquantia, VMware and virtio.
-		pattern:
-			/Detected (?:Hardware|Tx) Unit Hang|Reset adapter|tx[ _]timeout|transmit timed out, resetting|tx hang|PCIe link lost|Fatal firmware error|Firmware fatal reset|health compromised|Malicious Driver Detection|TX driver issue detected|rtl_\w+_cond == |Tx status -71|\[bnx2x_panic_dump/i,
-		sign: (_, message) => {
+	],
+	// The messages of NIC drivers from Intel, Broadcom, Mellanox, Realtek, Aquantia, VMware and virtio.
+	[
+		/Detected (?:Hardware|Tx) Unit Hang|Reset adapter|tx[ _]timeout|transmit timed out, resetting|tx hang|PCIe link lost|Fatal firmware error|Firmware fatal reset|health compromised|Malicious Driver Detection|TX driver issue detected|rtl_\w+_cond == |Tx status -71|\[bnx2x_panic_dump/i,
+		(_, message) => {
 			const sign = nicSign('card-hangs', message);
 			const detail = NIC_FAULTS.find(([, words]) => words.test(message))?.[0];
 			return sign === null || detail === undefined ? sign : {...sign, detail};
 		},
-	},
-	{
-		pattern: /(?<!\S)(\S+): now running without any active interface/,
-		sign: ([bond = '']) => ({kind: 'port-down', what: bond}),
-	},
-	{
-		pattern: /(?<!\S)(\S+): (?:first )?active interface up/,
-		sign: ([bond = '']) => ({kind: 'port-up', what: bond}),
-	},
-	{
-		pattern: /(?:\(slave (\S+)\): )?making interface (?:(\S+) )?the new active one/,
-		sign: ports => ({kind: 'bond-failover', ...(ports.join('') !== '' && {what: ports.join('')})}),
-	},
-	{
-		pattern: /No 802\.3ad response from the link partner/,
-		sign: (_, message) => nicSign('lacp-lost', message),
-	},
-	{
-		// The bonding driver has two wordings (drivers/net/bonding/bond_main.c).
-		pattern: /\(slave (\S+)\): link status definitely (down|up)/,
-		sign: ([port = '', state], message) => withSpeed(portSign(upOrDown(state), port), message),
-	},
-	{
-		pattern: /link status definitely (down|up) for interface ([^\s,]+)/,
-		sign: ([state, port = '']) => portSign(upOrDown(state), port),
-	},
-	{
-		pattern:
-			/(?::|NIC|Copper|SerDes|\d) [Ll]ink (?:is )?([Dd]own|DOWN|[Uu]p|UP)\b|: carrier (?:off|(on))$/,
-		sign: ([state, on], message) =>
+	],
+	[/(?<!\S)(\S+): now running without any active interface/, 'port-down'],
+	[/(?<!\S)(\S+): (?:first )?active interface up/, 'port-up'],
+	[/(?:\(slave (\S+)\): )?making interface (?:(\S+) )?the new active one/, 'bond-failover'],
+	[/No 802\.3ad response from the link partner/, (_, message) => nicSign('lacp-lost', message)],
+	// The bonding driver has two wordings (drivers/net/bonding/bond_main.c).
+	[
+		/\(slave (\S+)\): link status definitely (down|up)/,
+		([port = '', state], message) => withSpeed(portSign(upOrDown(state), port), message),
+	],
+	[
+		/link status definitely (down|up) for interface ([^\s,]+)/,
+		([state, port = '']) => portSign(upOrDown(state), port),
+	],
+	[
+		/(?::|NIC|Copper|SerDes|\d) [Ll]ink (?:is )?([Dd]own|DOWN|[Uu]p|UP)\b|: carrier (?:off|(on))$/,
+		([state, on], message) =>
 			withSpeed(nicSign(on === 'on' ? 'port-up' : upOrDown(state), message), message),
-	},
-	{
-		pattern: /: port \d+\((\S+)\) enter(?:ed|ing) (disabled|forwarding) state/,
-		sign: ([port = '', state]) => portSign(upOrDown(state), port),
-	},
-	{
-		pattern: /received packet on (\S+) with own address as source address/,
-		sign: ([port = '']) => portSign('network-loop', port),
-	},
-	{
-		pattern: /(nf_conntrack): table full|(neighbou?r) table overflow/i,
-		sign: tables => ({kind: 'table-full', what: tables.join('')}),
-	},
-	{
-		// This is also logged during an orderly restart, where systemd leaves the device armed.
-		pattern: /watchdog\d: watchdog did not stop/,
-		sign: () => ({kind: 'watchdog-left'}),
-	},
-	{pattern: /softdog: Initiating system reboot/, sign: () => ({kind: 'watchdog-expired'})},
-	{
-		pattern: /critical temperature reached|HARDWARE PROTECTION shutdown/i,
-		sign: () => ({kind: 'overheated'}),
-	},
-	{pattern: /PM: (?:suspend|hibernation) entry/, sign: () => ({kind: 'suspended'})},
-	{
-		pattern: /(corosync|pmxcfs|pve-ha-\w+)\[\d+\]:? (?:segfault|general protection|trap )/,
-		sign: ([daemon = '']) => ({kind: 'daemon-died', what: daemon}),
-	},
-	{
-		pattern:
-			/Kernel panic - not syncing|BUG: (?:kernel NULL pointer|unable to handle)|kernel BUG at |^(?:Oops: )?general protection fault[,:]/,
-		sign: (_, message) => ({
+	],
+	[
+		/: port \d+\((\S+)\) enter(?:ed|ing) (disabled|forwarding) state/,
+		([port = '', state]) => portSign(upOrDown(state), port),
+	],
+	[/received packet on (\S+) with own address as source address/, aboutPort('network-loop')],
+	[/(nf_conntrack): table full|(neighbou?r) table overflow/i, 'table-full'],
+	// This is also logged during an orderly restart, where systemd leaves the device armed.
+	[/watchdog\d: watchdog did not stop/, 'watchdog-left'],
+	[/softdog: Initiating system reboot/, 'watchdog-expired'],
+	[/critical temperature reached|HARDWARE PROTECTION shutdown/i, 'overheated'],
+	[/PM: (?:suspend|hibernation) entry/, 'suspended'],
+	[/(corosync|pmxcfs|pve-ha-\w+)\[\d+\]:? (?:segfault|general protection|trap )/, 'daemon-died'],
+	[
+		/Kernel panic - not syncing|BUG: (?:kernel NULL pointer|unable to handle)|kernel BUG at |^(?:Oops: )?general protection fault[,:]/,
+		(_, message) => ({
 			kind: 'panic',
 			...(!message.includes('Kernel panic') && {detail: 'oops'}),
 		}),
-	},
-	{
-		pattern:
-			/BUG: soft lockup - CPU#\d+ stuck for (\d+)s|rcu_\w+ (?:self-)?detected stall|Watchdog detected hard LOCKUP/,
-		sign: ([stuck]) => ({kind: 'lockup', ...seconds(stuck)}),
-	},
-	{
-		// A container that hits its own limit logs `Memory cgroup out of memory`.
-		pattern: /Out of memory: Kill(?:ed)? process \d+ \(([^)]+)\)/,
-		sign: ([victim = '']) => [
+	],
+	[
+		/BUG: soft lockup - CPU#\d+ stuck for (\d+)s|rcu_\w+ (?:self-)?detected stall|Watchdog detected hard LOCKUP/,
+		([stuck]) => ({kind: 'lockup', ...seconds(stuck)}),
+	],
+	// A container that hits its own limit logs `Memory cgroup out of memory`.
+	[
+		/Out of memory: Kill(?:ed)? process \d+ \(([^)]+)\)/,
+		([victim = '']) => [
 			{kind: 'out-of-memory', what: victim},
 			...(isClusterDaemon(victim) ? [{kind: 'daemon-died', what: victim} as const] : []),
 			...(new RegExp(`^(?:${QEMU_NAMES})$`).test(victim) ? [guestKilled('memory')] : []),
 		],
-	},
-	{
-		pattern: /task (\S+):\d+ blocked for more than (\d+) seconds/,
-		sign: ([task = '', blocked]) => ({kind: 'task-hangs', what: task, ...seconds(blocked)}),
-	},
-	{
-		pattern:
-			/(?:I\/O|medium) error, dev (?!sr|fd|loop)([\w-]+)|Buffer I\/O error on dev(?:ice)? (?!sr|fd|loop)([\w-]+)|(nvme\d+): (?:controller is down|I\/O .*timeout)/,
-		sign: (disks, message) => ({
+	],
+	[
+		/task (\S+):\d+ blocked for more than (\d+) seconds/,
+		([task = '', blocked]) => ({kind: 'task-hangs', what: task, ...seconds(blocked)}),
+	],
+	[
+		/(?:I\/O|medium) error, dev (?!sr|fd|loop)([\w-]+)|Buffer I\/O error on dev(?:ice)? (?!sr|fd|loop)([\w-]+)|(nvme\d+): (?:controller is down|I\/O .*timeout)/,
+		(disks, message) => ({
 			kind: 'disk-error',
 			what: disks.join(''),
 			...(message.includes('medium error') && {detail: 'medium'}),
 		}),
-	},
-	{
-		pattern:
-			/\[Hardware Error\]: (?:Machine check|CPU \d+: Machine Check|event severity: fatal)|BERT: Error records from previous boot/i,
-		sign: () => ({kind: 'hardware-error'}),
-	},
+	],
+	[
+		/\[Hardware Error\]: (?:Machine check|CPU \d+: Machine Check|event severity: fatal)|BERT: Error records from previous boot/i,
+		'hardware-error',
+	],
 ];

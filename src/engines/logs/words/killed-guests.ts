@@ -2,7 +2,7 @@
  * What a host logs when a guest dies (Linux, mm/oom_kill.c and arch/x86/mm/fault.c; systemd; QEMU; qemu-server, qmeventd.c).
  * Proxmox VE runs each VM in the unit `ID.scope`, and each container in the cgroup `/lxc/ID`.
  */
-import type {LogEvent, Rule} from './sign.types.ts';
+import type {LogEvent, Rule, ReadSigns} from './sign.types.ts';
 
 /** The names of QEMU's process and of its processor threads. */
 export const QEMU_NAMES = String.raw`kvm|qemu-kvm|qemu-system-\w*|CPU \d+/KVM`;
@@ -15,40 +15,35 @@ export const guestKilled = (detail: 'memory' | 'crash', guest?: string): LogEven
 });
 
 /** The end of a VM is logged for an orderly stop too. It only tells which VM a crash belongs to. */
-const vmEnded: Rule['sign'] = ([id = '']) => ({kind: 'guest-ended', what: `VM ${id}`});
+const vmEnded: ReadSigns = ([id = '']) => ({kind: 'guest-ended', what: `VM ${id}`});
+
+const vmKilled: ReadSigns = ([id = '']) => guestKilled('memory', `VM ${id}`);
 
 export const GUESTS_IN_KERNEL: readonly Rule[] = [
-	{
-		pattern: new RegExp(String.raw`task_memcg=/qemu\.slice/(\d+)\.scope, ?task=(?:${QEMU_NAMES})`),
-		sign: ([id = '']) => guestKilled('memory', `VM ${id}`),
-	},
-	{
-		// A container survives the loss of any process but its first.
-		pattern: /task_memcg=\/lxc\/(\d+)\/ns(?:\/init\.scope)?, ?task=(?:systemd|init),/,
-		sign: ([id = '']) => guestKilled('memory', `container ${id}`),
-	},
-	{
-		pattern: new RegExp(
+	[new RegExp(String.raw`task_memcg=/qemu\.slice/(\d+)\.scope, ?task=(?:${QEMU_NAMES})`), vmKilled],
+	// A container survives the loss of any process but its first.
+	[
+		/task_memcg=\/lxc\/(\d+)\/ns(?:\/init\.scope)?, ?task=(?:systemd|init),/,
+		([id = '']) => guestKilled('memory', `container ${id}`),
+	],
+	[
+		new RegExp(
 			String.raw`(?:^|\s)(?:${QEMU_NAMES})\[\d+\]:? (?:segfault at|general protection|trap (?:invalid opcode|divide error|stack segment))|: segfault at .* in qemu-system-`,
 		),
-		sign: () => guestKilled('crash'),
-	},
+		() => guestKilled('crash'),
+	],
 ];
 
 export const GUEST_UNITS: readonly Rule[] = [
-	{
-		pattern:
-			/^(\d+)\.scope: (?:A process of this unit has been killed by the OOM killer|Failed with result 'oom-kill')/,
-		sign: ([id = '']) => guestKilled('memory', `VM ${id}`),
-	},
-	{pattern: /^(\d+)\.scope: (?:Deactivated successfully|Succeeded)/, sign: vmEnded},
+	[
+		/^(\d+)\.scope: (?:A process of this unit has been killed by the OOM killer|Failed with result 'oom-kill')/,
+		vmKilled,
+	],
+	[/^(\d+)\.scope: (?:Deactivated successfully|Succeeded)/, vmEnded],
 ];
 
-export const QMEVENTD: readonly Rule[] = [{pattern: /^Starting cleanup for (\d+)/, sign: vmEnded}];
+export const QMEVENTD: readonly Rule[] = [[/^Starting cleanup for (\d+)/, vmEnded]];
 
 export const QEMU: readonly Rule[] = [
-	{
-		pattern: /Assertion .* failed|^KVM(?:: entry failed| internal error)/,
-		sign: () => guestKilled('crash'),
-	},
+	[/Assertion .* failed|^KVM(?:: entry failed| internal error)/, () => guestKilled('crash')],
 ];

@@ -2,7 +2,8 @@
  * The log messages of Pacemaker 1.0 to 3 (daemons/fenced, daemons/controld, lib/pengine/unpack.c, lib/cluster/membership.c) and
  * sbd (src/sbd-inquisitor.c, sbd-md.c, sbd-common.c).
  */
-import {anyOfPatterns, ids, type Rule, type LogEvent} from './sign.types.ts';
+import {anyOfPatterns, ids, type Rule, type LogEvent, type ReadSigns} from './sign.types.ts';
+import {NO_SPACE, aboutName, failedStart} from './shared-signs.ts';
 
 /** Reasons that only repeat what corosync reported. */
 const WAS_LOST = /no longer part of the cluster|un-?expectedly down/;
@@ -32,183 +33,162 @@ function operationIn(message: string): {readonly detail?: string} {
 	return name === undefined ? {} : {detail: /timed out/i.test(message) ? `${name} timeout` : name};
 }
 
+const errorOfAgent: ReadSigns = ([agent = '', error = '']) => ({
+	kind: 'unknown-error',
+	what: `${agent}: ${error}`,
+});
+
+const peerName = (id: string, name: string): LogEvent => ({
+	kind: 'peer-name',
+	nodes: ids(id),
+	names: [name],
+});
+
 export const PACEMAKER: readonly Rule[] = [
-	{
-		pattern:
-			/(fence_\w+)(?:_\w+)?\[\d+\] (?:stderr:|error output) \[ (?:[\d:, -]+)?(?:ERROR: |(?=Failed|Unable|Connection))(.{1,200}?) ?\]/,
-		sign: ([agent = '', error = '']) => ({kind: 'unknown-error', what: `${agent}: ${error}`}),
-	},
-	{
-		// What a resource agent wrote to its standard error.
-		pattern:
-			/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] error output|:\d+:stderr) \[ (?:ocf-exit-reason:|[Ee]rror: |ERROR: )?(.{1,200}?) ?\]/,
-		sign: ([resource = '', error = '']) => ({kind: 'unknown-error', what: `${resource}: ${error}`}),
-	},
-	{
-		// The controller repeats why the agent gave up.
-		pattern: /([\w.:-]+)_[a-z]+_\d+\S* .{0,20}ocf-exit-reason:(.{1,200}?)(?:\\n| ?\]|$)/,
-		sign: ([resource = '', error = '']) => ({kind: 'unknown-error', what: `${resource}: ${error}`}),
-	},
-	{
-		pattern: /Too many failures (?:\(\d+\) )?to fence ([\w.-]+)/,
-		sign: ([node = '']) => ({
+	[
+		/(fence_\w+)(?:_\w+)?\[\d+\] (?:stderr:|error output) \[ (?:[\d:, -]+)?(?:ERROR: |(?=Failed|Unable|Connection))(.{1,200}?) ?\]/,
+		errorOfAgent,
+	],
+	// What a resource agent wrote to its standard error.
+	[
+		/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] error output|:\d+:stderr) \[ (?:ocf-exit-reason:|[Ee]rror: |ERROR: )?(.{1,200}?) ?\]/,
+		errorOfAgent,
+	],
+	// The controller repeats why the agent gave up.
+	[/([\w.:-]+)_[a-z]+_\d+\S* .{0,20}ocf-exit-reason:(.{1,200}?)(?:\\n| ?\]|$)/, errorOfAgent],
+	[
+		/Too many failures (?:\(\d+\) )?to fence ([\w.-]+)/,
+		([node = '']) => ({
 			kind: 'fence-failed',
 			names: [node],
 			what: 'too many failures',
 			detail: 'gave-up',
 		}),
-	},
-	{
-		pattern:
-			/Shutting down (?:and staying down after fatal error|cluster because \S+ had fatal failure)|can no longer be respawned/,
-		sign: () => ({kind: 'daemon-died', what: 'Pacemaker', detail: 'a fatal error'}),
-	},
-	{pattern: /[Nn]ode (\S+) will be fenced(?::| because| to)? ?(.*)/, sign: fencing},
-	{pattern: /\* Fence \(\w+\) (\S+)(?: '(.*)')?/, sign: fencing},
-	{pattern: /Scheduling [Nn]ode (\S+) for (?:STONITH|fencing)/, sign: fencing},
-	{
-		pattern:
-			/Requesting (?:peer )?fencing \(\w+\) (?:of|targeting)(?: node)? ([\w.-]+)|Executing \w+ fencing operation \(\d+\) on ([\w.-]+)/,
-		sign: names => fencing([names.join('')]),
-	},
-	{
-		pattern: /Client (stonith_admin)\S* wants to fence \(\w+\) '?([\w.-]+)/,
-		sign: ([client, node = '']) => fencing([node, `${client} requested it`]),
-	},
-	{
-		pattern:
-			/Peer (\S+) was terminated \(\w+\) by |Operation '\w+' .*(?:targeting|for host) '?([^\s']+)'? .*returned:? 0 \(OK\)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) \S+ for \S+: OK/,
-		sign: names => ({kind: 'fenced', names: [names.join('')]}),
-	},
-	{
-		pattern:
-			/Peer (\S+) was not terminated \(\w+\) by [^:]*: ([^|(]*)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) .*?: (?:Error occurred \((?=\w))?(No such device|No fence device|No route to host|Timer expired|Generic Pacemaker error|Error)/,
-		sign: ([peer = '', why = '', target = '', result = '']) => ({
+	],
+	[
+		/Shutting down (?:and staying down after fatal error|cluster because \S+ had fatal failure)|can no longer be respawned/,
+		'daemon-died',
+		{what: 'Pacemaker', detail: 'a fatal error'},
+	],
+	[/[Nn]ode (\S+) will be fenced(?::| because| to)? ?(.*)/, fencing],
+	[/\* Fence \(\w+\) (\S+)(?: '(.*)')?/, fencing],
+	[/Scheduling [Nn]ode (\S+) for (?:STONITH|fencing)/, fencing],
+	[
+		/Requesting (?:peer )?fencing \(\w+\) (?:of|targeting)(?: node)? ([\w.-]+)|Executing \w+ fencing operation \(\d+\) on ([\w.-]+)/,
+		names => fencing([names.join('')]),
+	],
+	[
+		/Client (stonith_admin)\S* wants to fence \(\w+\) '?([\w.-]+)/,
+		([client, node = '']) => fencing([node, `${client} requested it`]),
+	],
+	[
+		/Peer (\S+) was terminated \(\w+\) by |Operation '\w+' .*(?:targeting|for host) '?([^\s']+)'? .*returned:? 0 \(OK\)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) \S+ for \S+: OK/,
+		aboutName('fenced'),
+	],
+	[
+		/Peer (\S+) was not terminated \(\w+\) by [^:]*: ([^|(]*)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) .*?: (?:Error occurred \((?=\w))?(No such device|No fence device|No route to host|Timer expired|Generic Pacemaker error|Error)/,
+		([peer = '', why = '', target = '', result = '']) => ({
 			kind: 'fence-failed',
 			names: [peer || target],
 			what: (why || result).trim(),
 		}),
-	},
-	{
-		pattern:
-			/Unexpected result \(.*\) was recorded for (?:stop|monitor|start|probe|promote|demote) of (\S+) on (\S+)|Result of (?:stop|monitor|start) operation for (\S+) on (\S+): (?:Timed Out|[Ee]rror|[Nn]ot (?:installed|configured)|[Ii]nvalid param|[1-6] \()|Preventing (\S+) from re-?starting on ([^\s:]+)|Processing failed (?:op )?(?:stop|monitor|start|probe|promote|demote) (?:of|for) (\S+) on ([^\s:]+)/,
-		sign: (groups, message) => {
+	],
+	[
+		/Unexpected result \(.*\) was recorded for (?:stop|monitor|start|probe|promote|demote) of (\S+) on (\S+)|Result of (?:stop|monitor|start) operation for (\S+) on (\S+): (?:Timed Out|[Ee]rror|[Nn]ot (?:installed|configured)|[Ii]nvalid param|[1-6] \()|Preventing (\S+) from re-?starting on ([^\s:]+)|Processing failed (?:op )?(?:stop|monitor|start|probe|promote|demote) (?:of|for) (\S+) on ([^\s:]+)/,
+		(groups, message) => {
 			const [what = '', node = ''] = groups.filter(Boolean);
 			return {kind: 'resource-failed', names: [node], what, ...operationIn(message)};
 		},
-	},
-	{
-		// This is logged on the node that ran the resource. A probe (`monitor_0`) fails wherever it is not installed.
-		pattern:
-			/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] timed out|:\d+ - timed out| process \(PID \d+\) timed out|: Timed Out|(?: \(|: .*)call=\d+, rc=[1-6],)/,
-		sign: ([what = ''], message) => ({kind: 'resource-failed', what, ...operationIn(message)}),
-	},
-	{
-		// The scheduler logs these even without any resource, so every new cluster does (unpack_resources).
-		pattern: anyOfPatterns(
+	],
+	// This is logged on the node that ran the resource. A probe (`monitor_0`) fails wherever it is not installed.
+	[
+		/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] timed out|:\d+ - timed out| process \(PID \d+\) timed out|: Timed Out|(?: \(|: .*)call=\d+, rc=[1-6],)/,
+		([what = ''], message) => ({kind: 'resource-failed', what, ...operationIn(message)}),
+	],
+	// The scheduler logs these even without any resource, so every new cluster does (unpack_resources).
+	[
+		anyOfPatterns(
 			/Resource start-up disabled since no STONITH resources/,
 			/Either configure some or disable STONITH/,
 			/Clusters with shared data need STONITH/,
 		),
-		sign: () => ({kind: 'no-fence-device'}),
-	},
-	{
-		pattern: /Purged \d+ peers? with id=(\d+) and\/or uname=([\w.-]+)/,
-		sign: ([id, name = '']) => ({kind: 'peer-name', nodes: ids(id), names: [name]}),
-	},
-	{
-		pattern: /Node (\d+)\/([\w.-]+) was not seen/,
-		sign: ([id, name = '']) => ({kind: 'peer-name', nodes: ids(id), names: [name]}),
-	},
-	{
-		pattern: /Node ([\w.-]+)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
-		sign: ([name = '', early = '', state, late = '']) => [
-			{kind: 'peer-name', nodes: ids(early || late), names: [name]},
+		'no-fence-device',
+	],
+	[
+		/Purged \d+ peers? with id=(\d+) and\/or uname=([\w.-]+)/,
+		([id = '', name = '']) => peerName(id, name),
+	],
+	[/Node (\d+)\/([\w.-]+) was not seen/, ([id = '', name = '']) => peerName(id, name)],
+	[
+		/Node ([\w.-]+)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
+		([name = '', early = '', state, late = '']) => [
+			peerName(early || late, name),
 			{kind: state === 'lost' ? 'peer-lost' : 'peer-back', names: [name]},
 		],
-	},
-	{
-		// Just after its start, Pacemaker knows its peers only by their ids.
-		pattern: /Node \(null\)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
-		sign: ([early = '', state, late = '']) => ({
+	],
+	// Just after its start, Pacemaker knows its peers only by their ids.
+	[
+		/Node \(null\)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
+		([early = '', state, late = '']) => ({
 			kind: state === 'lost' ? 'peer-lost' : 'peer-back',
 			nodes: ids(early || late),
 		}),
-	},
-	{
-		pattern: /Shutting down Pacemaker|(?<!\w )Shutdown complete/,
-		sign: () => ({kind: 'pacemaker-stopped'}),
-	},
-	{
-		pattern: anyOfPatterns(
+	],
+	[/Shutting down Pacemaker|(?<!\w )Shutdown complete/, 'pacemaker-stopped'],
+	[
+		anyOfPatterns(
 			/Creating shutdown request for ([\w.-]+)/,
 			/Setting shutdown\[([\w.-]+)\][^:]*: \S+ -> [1-9]/,
 			/Scheduling [Nn]ode ([\w.-]+) for shutdown/,
 			/Scheduling shutdown of node ([\w.-]+)/,
 			/do_shutdown of (?:peer )?([\w.-]+) (?:\(op \d+\) )?is (?:complete|in progress)/,
 		),
-		sign: names => ({kind: 'peer-stopped', names: [names.join('')]}),
-	},
-	{
-		pattern: /Starting Pacemaker|Connecting to (?:\w+ )?cluster (?:infrastructure|layer)/,
-		sign: () => ({kind: 'pacemaker-started'}),
-	},
-	{pattern: /[Ww]e were (?:allegedly |alegedly )?just fenced/, sign: () => ({kind: 'was-fenced'})},
-	{pattern: /[Qq]uorum (?:still )?lost/, sign: () => ({kind: 'quorum-lost'})},
-	{pattern: /[Qq]uorum (?:re)?(?:acquired|gained)/, sign: () => ({kind: 'quorum'})},
-	{
-		pattern: /High CPU load detected: (\d+)/,
-		sign: () => ({kind: 'high-load'}),
-	},
-	{
-		pattern: /Connection to (?:the )?CPG API failed|Lost connection to (?:cluster layer|Corosync)/,
-		sign: () => ({kind: 'daemon-away', what: 'corosync'}),
-	},
-	{
-		pattern:
-			/(pacemaker-\w+)\[\d+\] terminated with signal|[Cc]hild process (\w+) terminated with signal/,
-		sign: daemons => ({kind: 'daemon-died', what: daemons.join('')}),
-	},
-	{pattern: /(No space left on device)/, sign: ([what = '']) => ({kind: 'disk-full', what})},
+		aboutName('peer-stopped'),
+	],
+	[
+		/Starting Pacemaker|Connecting to (?:\w+ )?cluster (?:infrastructure|layer)/,
+		'pacemaker-started',
+	],
+	[/[Ww]e were (?:allegedly |alegedly )?just fenced/, 'was-fenced'],
+	[/[Qq]uorum (?:still )?lost/, 'quorum-lost'],
+	[/[Qq]uorum (?:re)?(?:acquired|gained)/, 'quorum'],
+	[/High CPU load detected: \d/, 'high-load'],
+	[
+		/Connection to (?:the )?CPG API failed|Lost connection to (?:cluster layer|Corosync)/,
+		'daemon-away',
+		{what: 'corosync'},
+	],
+	[
+		/(pacemaker-\w+)\[\d+\] terminated with signal|[Cc]hild process (\w+) terminated with signal/,
+		'daemon-died',
+	],
+	NO_SPACE,
 ];
 
 /** The errors of resource agents, which follow the resource's name. Each agent words the reason for a failure differently. */
-export const AGENTS: readonly Rule[] = [
-	{
-		pattern: /^(\S+) ERROR: (.{1,200})/,
-		sign: ([resource = '', error = '']) => ({kind: 'unknown-error', what: `${resource}: ${error}`}),
-	},
-];
+export const AGENTS: readonly Rule[] = [[/^(\S+) ERROR: (.{1,200})/, errorOfAgent]];
 
 export const SBD: readonly Rule[] = [
-	{
-		pattern: /(Cannot open watchdog device.*)/,
-		sign: ([reason = '']) => ({kind: 'start-failed', what: `sbd: ${reason}`}),
-	},
-	{
-		pattern: /Servant (cluster|pcmk) is outdated|(cluster|pcmk) health check: UNHEALTHY/,
-		sign: watchers => ({
+	[/(Cannot open watchdog device.*)/, failedStart('sbd')],
+	[
+		/Servant (cluster|pcmk) is outdated|(cluster|pcmk) health check: UNHEALTHY/,
+		watchers => ({
 			kind: 'sbd-unhealthy',
 			what: watchers.includes('pcmk') ? 'Pacemaker' : 'corosync',
 		}),
-	},
-	{
-		pattern: /No liveness for (\d+) ?s exceeds/,
-		sign: ([seconds]) => ({kind: 'watchdog-warns', ms: Number(seconds) * 1000}),
-	},
-	{
-		pattern:
-			/Majority of devices lost|Servant (\/\S+) is outdated|Latency: \d+ ?s? exceeded .* on disk (\S+)|Opening device (\S+) failed|Failed to open (\/dev\/\S*\w)|(?:mbox|header) read failed/,
-		sign: disks => ({kind: 'fence-disk-lost', what: disks.join('')}),
-	},
-	{
-		pattern:
-			/Received command (?:reset|off|crashdump) from|requested a (?:reset|shutoff|crashdump)/,
-		sign: () => ({kind: 'was-fenced'}),
-	},
-	{pattern: /Lost connection to corosync/, sign: () => ({kind: 'daemon-away', what: 'corosync'})},
-	{
-		pattern: /(?:Rebooting|resetting) system|sbd is self-fencing/,
-		sign: () => ({kind: 'watchdog-expired'}),
-	},
+	],
+	[
+		/No liveness for (\d+) ?s exceeds/,
+		([seconds]) => ({kind: 'watchdog-warns', ms: Number(seconds) * 1000}),
+	],
+	[
+		/Majority of devices lost|Servant (\/\S+) is outdated|Latency: \d+ ?s? exceeded .* on disk (\S+)|Opening device (\S+) failed|Failed to open (\/dev\/\S*\w)|(?:mbox|header) read failed/,
+		'fence-disk-lost',
+	],
+	[
+		/Received command (?:reset|off|crashdump) from|requested a (?:reset|shutoff|crashdump)/,
+		'was-fenced',
+	],
+	[/Lost connection to corosync/, 'daemon-away', {what: 'corosync'}],
+	[/(?:Rebooting|resetting) system|sbd is self-fencing/, 'watchdog-expired'],
 ];

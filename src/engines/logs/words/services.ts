@@ -1,12 +1,12 @@
-/** Log rules for tunnel daemons and keepalived. A rule's `sign` turns the groups that its `pattern` captured into an event. */
+/** Log rules for tunnel daemons and keepalived.  */
 import type {TunnelLog} from '../../../model/overlays/_overlay.types.ts';
 import type {Rule} from './sign.types.ts';
 
 export const tunnelRules = ({title, up, down, started, stopped}: TunnelLog): readonly Rule[] => [
-	{pattern: started, sign: () => ({kind: 'tunnel-started', what: title})},
-	{pattern: stopped, sign: () => ({kind: 'tunnel-stopped', what: title})},
-	{pattern: down, sign: groups => ({kind: 'tunnel-down', what: title, ...peerIn(groups)})},
-	{pattern: up, sign: groups => ({kind: 'tunnel-up', what: title, ...peerIn(groups)})},
+	[started, 'tunnel-started', {what: title}],
+	[stopped, 'tunnel-stopped', {what: title}],
+	[down, groups => ({kind: 'tunnel-down', what: title, ...peerIn(groups)})],
+	[up, groups => ({kind: 'tunnel-up', what: title, ...peerIn(groups)})],
 ];
 
 function peerIn(groups: readonly string[]): {readonly names?: readonly string[]} {
@@ -15,9 +15,4 @@ function peerIn(groups: readonly string[]): {readonly names?: readonly string[]}
 }
 
 /** keepalived 1.x and 2.x (vrrp_scheduler.c, vrrp.c). */
-export const KEEPALIVED: readonly Rule[] = [
-	{
-		pattern: /\((\S+?)\) Entering MASTER STATE/,
-		sign: ([instance = '']) => ({kind: 'address-moved', what: instance}),
-	},
-];
+export const KEEPALIVED: readonly Rule[] = [[/\((\S+?)\) Entering MASTER STATE/, 'address-moved']];

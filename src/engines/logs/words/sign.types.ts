@@ -183,14 +183,19 @@ export type LogEvent = {
 	readonly count?: number;
 };
 
-/** A pattern for a daemon's message, and the events that it stands for. The first rule that matches is used. A group that did not match is `''`. */
-export type Rule = {
-	readonly pattern: RegExp;
-	readonly sign: (
-		groups: readonly string[],
-		message: string,
-	) => LogEvent | readonly LogEvent[] | null;
-};
+/** Turns the groups that a pattern captured into events. A group that did not match is `''`. */
+export type ReadSigns = (
+	groups: readonly string[],
+	message: string,
+) => LogEvent | readonly LogEvent[] | null;
+
+/**
+ * A pattern for a daemon's message, and what it stands for. The first rule that matches is used. A kind stands for one event with
+ * these fields, and whatever the pattern captures is that event's `what`.
+ */
+export type Rule =
+	| readonly [pattern: RegExp, kind: LogEventKind, fields?: Omit<LogEvent, 'kind'>]
+	| readonly [pattern: RegExp, read: ReadSigns];
 
 export const ids = (list = ''): readonly number[] => list.split(/\D+/).filter(Boolean).map(Number);
 
