@@ -15,3 +15,9 @@ export function groupBy<Item, Key>(
 	}
 	return groups;
 }
+
+/** Like `groupBy`, where the keys are not needed. */
+export const groupsOf = <Item>(
+	items: readonly Item[],
+	keyOf: (item: Item) => unknown,
+): [Item, ...Item[]][] => [...groupBy(items, keyOf).values()];

@@ -1,7 +1,11 @@
 /** Makes up a design for a cluster of which only the logs are known. It has the logs' members, and one switch for each corosync link. */
 import {maxOf} from '../../core/lists.ts';
 import {stableJson} from '../../core/stable-json.ts';
-import type {Nodelist, LoggedMember} from '../../operations/explain/reading/nodelist.ts';
+import {
+	type Nodelist,
+	type LoggedMember,
+	nodeidsIn,
+} from '../../operations/explain/reading/nodelist.ts';
 import {type Design, openDesign} from '../design/design.ts';
 
 /** Made-up private addresses, with one subnet for each link. */
@@ -12,11 +16,7 @@ const address = (link: number, index: number): string =>
 const UNKNOWN: LoggedMember = {name: 'another-node', nodeid: 0, hasLog: false, isWitness: false};
 
 export function makeDesignFromLogs({members: known, linkCount}: Nodelist): Design {
-	const nextId =
-		maxOf(
-			known.map(({nodeid}) => nodeid),
-			0,
-		) + 1;
+	const nextId = maxOf(nodeidsIn(known), 0) + 1;
 	const members = known.length === 1 ? [...known, {...UNKNOWN, nodeid: nextId}] : known;
 	// corosync has at most 8 links. The switches get another prefix if a node has the name that one of them would get.
 	const links = Array.from({length: Math.min(linkCount, 8)}, (_, link) => link);

@@ -14,10 +14,10 @@ import {
 } from '../../operations/explain/design/log-signatures.ts';
 import {
 	type Decider,
-	nodeidOfSignature,
 	rankSimulatedFailures,
 	type SimulatedFailure,
 	type Suspect,
+	ofNodes,
 } from '../../operations/explain/design/suspects.ts';
 import {findWrongSettings} from '../../operations/explain/design/settings.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -32,6 +32,8 @@ import {
 } from './try-failures.ts';
 import {findPreventingChanges} from './what-prevents.ts';
 import type {Design} from '../design/design.ts';
+import {memberNameOf} from '../../operations/explain/wording/describe.ts';
+import {nodeidsIn} from '../../operations/explain/reading/nodelist.ts';
 
 /** Pairs are tried only if no single failure reaches this likeness. */
 const SINGLE_LIKENESS_MIN = 0.8;
@@ -76,9 +78,7 @@ async function rankSuspects(
 	{firstMs, options}: {readonly firstMs: number | null; readonly options: TryOptions},
 ): Promise<{readonly suspects: readonly Suspect<SuspectFailure>[]; readonly triedCount: number}> {
 	const seen = withoutUnknownPorts(network, marksSeen(log, firstMs));
-	const nodesWithLog = new Set(
-		log.nodelist.members.filter(({hasLog}) => hasLog).map(({nodeid}) => nodeid),
-	);
+	const nodesWithLog = new Set(nodeidsIn(log.members.filter(({hasLog}) => hasLog)));
 	const singles =
 		SINGLE_FAILURES_CACHE.get(network) ??
 		(await tryFailures(network, listSuspectFailures(network), options));
@@ -115,13 +115,11 @@ function listLikelyPairs(
 	singles: readonly SimulatedFailure<SuspectFailure>[],
 	nodesWithLog: ReadonlySet<number>,
 ): readonly SuspectFailure[] {
-	const visible = (signatures: LogSignatures): LogSignatures =>
-		new Set([...signatures].filter(signature => nodesWithLog.has(nodeidOfSignature(signature))));
 	const similar = singles
 		.map(({failure, signatures}) => ({
 			failure,
 			signatures,
-			share: signatureSimilarity(seen, visible(signatures)),
+			share: signatureSimilarity(seen, ofNodes(signatures, nodesWithLog)),
 		}))
 		.filter(({share}) => share > 0)
 		.sort((a, b) => b.share - a.share);
@@ -151,12 +149,13 @@ const LOG_LINE_BY_SIGNATURE: readonly (readonly [pattern: RegExp, line: string])
 ];
 
 /** Asks for the log that would tell equally likely failures apart. The signature `abrupt` has no line: it means that the log just stops. */
-function describeDecider({nodeid, signature}: Decider, {nodelist}: ClusterLog): string {
-	const node = nodelist.members.find(member => member.nodeid === nodeid)?.name ?? String(nodeid);
+function describeDecider({nodeid, signature}: Decider, log: ClusterLog): string {
 	const [pattern, line] = LOG_LINE_BY_SIGNATURE.find(([candidate]) =>
 		candidate.test(signature),
 	) ?? [/.*/, signature];
-	return signature === 'abrupt'
-		? `The log of ${node} would tell some of them apart: does it stop without a shutdown?`
-		: `The log of ${node} would tell some of them apart: does it say \`${signature.replace(pattern, line)}\`?`;
+	const question =
+		signature === 'abrupt'
+			? 'stop without a shutdown'
+			: `say \`${signature.replace(pattern, line)}\``;
+	return `The log of ${memberNameOf(log, nodeid)} would tell some of them apart: does it ${question}?`;
 }

@@ -30,6 +30,7 @@ import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {planRuns} from '../../engines/scenario/plan.ts';
+import type {LogEventKind} from '../../engines/logs/words/sign.types.ts';
 
 /** What may have caused an outage: one fault, or several that strike at once. */
 export type SuspectFailure = {readonly title: string; readonly steps: readonly SingleStep[]};
@@ -147,7 +148,7 @@ export function marksSeen(log: ClusterLog, firstMs: number | null): LogSignature
 	return begin === null ? new Set() : collectLogSignatures(log, findNodeStops(log), begin);
 }
 
-const TROUBLE_KINDS: ReadonlySet<string> = new Set([
+const TROUBLE_KINDS: ReadonlySet<LogEventKind> = new Set([
 	'link-down',
 	'port-down',
 	'token-lost',

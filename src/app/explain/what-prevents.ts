@@ -6,22 +6,21 @@ import type {Network} from '../../model/network/network.types.ts';
 import {changeDesign, proposalsFor} from '../design/changed-design.ts';
 import {type SuspectFailure, runFailure} from './try-failures.ts';
 import type {Design} from '../design/design.ts';
+import {memoize} from '../../core/memoize.ts';
 
 /** A change prevents the outage if it leaves at most this share of the nodes' time without quorum. */
 const LEFT_MAX = 0.1;
 const SHOWN_MAX = 3;
 
 /** Caches the changes by the failure's title, since several outages of one cluster may have the same cause. */
-const PREVENTIONS_CACHE = new WeakMap<Network, Map<string, readonly PreventingChange[]>>();
+const preventionsIn = memoize<Network, Map<string, readonly PreventingChange[]>>(() => new Map());
 
 export async function findPreventingChanges(
 	design: Design,
 	failure: SuspectFailure,
 	signal: AbortSignal | undefined,
 ): Promise<readonly PreventingChange[]> {
-	const known =
-		PREVENTIONS_CACHE.get(design.network) ?? new Map<string, readonly PreventingChange[]>();
-	PREVENTIONS_CACHE.set(design.network, known);
+	const known = preventionsIn(design.network);
 	const changes = known.get(failure.title) ?? (await tryEachChange(design, failure, signal));
 	known.set(failure.title, changes);
 	return changes;

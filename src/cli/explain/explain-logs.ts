@@ -80,22 +80,14 @@ async function explainOutage(
 	});
 	const {explanation} = explained;
 	progress.end();
+	const write = (file: string, text: string, format: 'html' | 'scenario') =>
+		writeOutput(file, text, {command: 'explain', format, force, terminal});
 	if (html !== undefined) {
-		await writeOutput(html, await explanationPage(explained), {
-			command: 'explain',
-			format: 'html',
-			force,
-			terminal,
-		});
+		await write(html, await explanationPage(explained), 'html');
 	}
 	const scenarioText = explanation.cause?.scenario ?? null;
 	if (scenario !== undefined && scenarioText !== null) {
-		await writeOutput(scenario, scenarioText, {
-			command: 'explain',
-			format: 'scenario',
-			force,
-			terminal,
-		});
+		await write(scenario, scenarioText, 'scenario');
 	}
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(

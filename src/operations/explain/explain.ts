@@ -1,7 +1,5 @@
 /** Works out from the logs what happened. It explains the worst outage and lists the others. */
-import {uniq} from 'es-toolkit/array';
-import {maxOf, minOf} from '../../core/lists.ts';
-import {formatDurationMs} from '../../core/units.ts';
+import {lasting} from './wording/describe.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {formatNameList} from '../../engines/readings/words.ts';
 import {type Absence, findAbsences, isCovered} from './timeline/absences.ts';
@@ -17,7 +15,7 @@ import {buildRunFromLogs} from './timeline/as-run.ts';
 import type {MergedLog} from './reading/observation.types.ts';
 import {type LocalTime, openQuestions} from './wording/open-questions.ts';
 import {type Outage, groupIntoOutages} from './timeline/outages.ts';
-import {type ClusterLog, hasCorosyncLines, SHUTDOWN_MS} from './reading/cluster-log.ts';
+import {type ClusterLog, SHUTDOWN_MS, hasSource} from './reading/cluster-log.ts';
 import {plannedCephStops} from './wording/ceph-story.ts';
 import {type MainStory, mainStory} from './wording/main-story.ts';
 import {buildNodeTimelines} from './timeline/node-timelines.ts';
@@ -26,26 +24,22 @@ import type {ReconstructedCluster} from './timeline/onset.ts';
 import type {Suspicion} from './weighing/suspicion.types.ts';
 import {findSuspicions} from './weighing/suspicions.ts';
 import {unnoticedPortsIn} from './weighing/no-effect.ts';
+import {earliestMs, latestMs, nodesIn} from './reading/lines.ts';
 
 export function explainClusterLog(
 	log: ClusterLog,
 	{merged, clocks}: {readonly merged: MergedLog; readonly clocks: Clocks},
 ): {readonly explanation: Explanation; readonly run: ScenarioRun} {
-	const {nodelist, bootSpans} = log;
+	const {bootSpans} = log;
 	const ends = findNodeStops(log);
 	const timelines = buildNodeTimelines(log, ends);
 	const absences = findAbsences(log, timelines);
 	const state = {log, ends, timelines, absences};
 	const covered = {
-		fromMs: minOf(bootSpans.map(({fromMs}) => fromMs)),
-		toMs: maxOf(bootSpans.map(({toMs}) => toMs)),
+		fromMs: earliestMs(bootSpans),
+		toMs: latestMs(bootSpans),
 	};
-	const [worst, ...others] = groupIntoOutages(absences, {
-		timelines,
-		ends,
-		nodelist,
-		endMs: covered.toMs + 1000,
-	});
+	const [worst, ...others] = groupIntoOutages(state);
 	const suspicions = findSuspicions(state);
 	const main = mainStory(state, worst, suspicions);
 	const {story, isOutage, otherIncidents, warnings} = main;
@@ -57,7 +51,7 @@ export function explainClusterLog(
 		localTime: localTimeOf(merged),
 		unplaced: merged.unplaced,
 		ports: unblamedPorts(main, suspicions, log),
-		...(worst === undefined ? unfinishedStarts(state) : {uncovered: [], waiting: []}),
+		...(worst === undefined && unfinishedStarts(state)),
 	});
 	const explained = story && {...story, open: questions.open};
 	const explanation: Explanation = {
@@ -69,7 +63,7 @@ export function explainClusterLog(
 			unplacedFiles: merged.unplacedFiles,
 			programs: merged.programs,
 			zoneMinutes,
-			members: nodelist.members.map(({name, nodeid, hasLog}) => ({
+			members: log.members.map(({name, nodeid, hasLog}) => ({
 				name,
 				nodeid,
 				hasLog,
@@ -128,27 +122,26 @@ const localTimeOf = (merged: MergedLog): LocalTime =>
 				new Date(atMs + zoneAt(merged, atMs) * 60_000).toISOString().slice(0, 16).replace('T', ' ')
 		: null;
 
-const lasting = (durationMs: number, {isTimed}: ClusterLog): string =>
-	isTimed ? ` for ${formatDurationMs(durationMs)}` : '';
-
 function summarizeOutage({losses, nobodyMs, fromMs, toMs, ends}: Outage, log: ClusterLog): Period {
-	const nodes = uniq(losses.map(({node}) => node));
+	const nodes = nodesIn(losses);
 	const how = ends.some(end => end.how !== 'shutdown') ? 'down' : 'out of the cluster';
 	const until = losses.every(({isBack}) => isBack)
-		? lasting(toMs - fromMs, log)
+		? lasting(log, toMs - fromMs)
 		: ', not seen to return';
 	const text =
 		nodes.length === 0
 			? 'two parts had quorum at the same time'
 			: nobodyMs > 0
-				? `no quorum${lasting(nobodyMs, log)}`
+				? `no quorum${lasting(log, nobodyMs)}`
 				: `${formatNameList(nodes)} ${how}${until}`;
 	return {fromMs, toMs, text};
 }
 
 /** The planned stops of Pacemaker on nodes without corosync lines. On other nodes, those lines show the stop. */
 function plannedPacemakerStops(log: ClusterLog): readonly PlannedPeriod[] {
-	const stops = log.ofKind('pacemaker-stopped').filter(({node}) => !hasCorosyncLines(log, node));
+	const stops = log
+		.ofKind('pacemaker-stopped')
+		.filter(({node}) => !hasSource(log, node, 'corosync'));
 	return stops
 		.filter(
 			({node, atMs}, index) =>
@@ -166,7 +159,7 @@ function plannedPacemakerStops(log: ClusterLog): readonly PlannedPeriod[] {
 
 function planned(stop: Absence, log: ClusterLog): PlannedPeriod {
 	const {node, fromMs, toMs, isBack, endsWithStart = false} = stop;
-	const away = `, and away${lasting(toMs - fromMs, log)}`;
+	const away = `, and away${lasting(log, toMs - fromMs)}`;
 	const end = isBack ? away : '; the logs do not show it return';
 	return {
 		fromMs,

@@ -94,14 +94,8 @@ function storySections(
 ): Blocks {
 	const {logs} = explanation;
 	const {first, chain, nextTime, besides, runnersUp} = outage;
-	const steps = (
-		all: readonly Pick<ChainStep, 'atMs' | 'text' | 'quote'>[],
-		hasQuotes = true,
-	): Blocks =>
-		all.flatMap(step => [
-			facts([{label: formatLogTime(logs, step.atMs), text: step.text}]),
-			hasQuotes ? quoted(step.quote) : null,
-		]);
+	const steps = (all: readonly ChainStep[], hasQuotes = true): Blocks =>
+		all.flatMap(step => [timedFact(logs, step), hasQuotes ? quoted(step.quote) : null]);
 	return [
 		first && section(firstTitle(explanation, first), ...steps([first]), text(first.where)),
 		section(
@@ -118,11 +112,14 @@ const warningSection = ({warnings, logs}: Explanation): Block =>
 	section(
 		'Warnings, with no effect that these lines show',
 		...warnings.flatMap(warning => [
-			facts([{label: formatLogTime(logs, warning.atMs), text: warning.text}]),
+			timedFact(logs, warning),
 			quoted(warning.quote),
 			text(warning.remedy),
 		]),
 	);
+
+const timedFact = (logs: Logs, step: ChainStep): Block =>
+	facts([{label: formatLogTime(logs, step.atMs), text: step.text}]);
 
 export const quoted = (quote: Quote | null): Block | null =>
 	quote && {kind: 'quote', text: quote.text.trim(), source: `${quote.file}:${quote.line}`};

@@ -1,4 +1,5 @@
 /** When something happened, as far as the logs tell: a date, a time of day, the time since the node’s start, or a line. */
+import {compact} from 'es-toolkit/array';
 import type {Explanation} from '../../operations/explain/explanation.types.ts';
 import {wallClock} from '../words.ts';
 
@@ -39,9 +40,7 @@ export function periodText(
 export const onDay = (logs: Logs, atMs: number): string =>
 	logs.since === 'epoch' ? ` on ${wallClock(atMs, logs.zoneMinutes).slice(0, 10)}` : '';
 
-const NOTES: Readonly<Record<Logs['since'], string | null>> = {
-	epoch: null,
-	midnight: null,
+const NOTES: Partial<Record<Logs['since'], string>> = {
 	boot: 'Times are counted from the start of the node; `dmesg -T` and `journalctl` show the time of day.',
 	'first-line':
 		'These lines have no timestamps, so durations are unknown: `journalctl -o short-iso` prints them.',
@@ -49,13 +48,9 @@ const NOTES: Readonly<Record<Logs['since'], string | null>> = {
 
 /** Returns notes on how to read the times, and on files whose times could not be aligned. */
 export function timeNotes({since, unplacedFiles}: Explanation['logs']): readonly string[] {
-	const note = NOTES[since];
-	return [
-		...(note === null ? [] : [note]),
-		...(unplacedFiles.length === 0
-			? []
-			: [
-					`Left out, because their times cannot be compared with the others’: ${unplacedFiles.join(', ')}.`,
-				]),
-	];
+	return compact([
+		NOTES[since],
+		unplacedFiles.length > 0 &&
+			`Left out, because their times cannot be compared with the others’: ${unplacedFiles.join(', ')}.`,
+	]);
 }

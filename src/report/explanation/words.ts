@@ -1,4 +1,5 @@
 /** The sentences of an explanation that the studio uses too. */
+import {compact} from 'es-toolkit/array';
 import type {
 	Explanation,
 	FirstCause,
@@ -92,13 +93,11 @@ export function unreadParts({
 			text: `${name} logged ${errorCount === 1 ? 'a line that looks like an error' : `${errorCount} lines that look like errors, first this one`}:`,
 			quote: firstError,
 		})),
-		...(rest.length === 0 ? [] : [{text: `So did ${namesOf(rest)}.`, quote: null}]),
-		...(unread.length === 0
-			? []
-			: [{text: `Ringproof does not read the lines of ${namesOf(unread)}.`, quote: null}]),
-		...(partlyRead.length === 0
-			? []
-			: [{text: `Ringproof knows only some of the lines of ${namesOf(partlyRead)}.`, quote: null}]),
+		...compact([
+			rest.length > 0 && `So did ${namesOf(rest)}.`,
+			unread.length > 0 && `Ringproof does not read the lines of ${namesOf(unread)}.`,
+			partlyRead.length > 0 && `Ringproof knows only some of the lines of ${namesOf(partlyRead)}.`,
+		]).map(text => ({text, quote: null})),
 	];
 }
 

@@ -1,20 +1,20 @@
 /** The time stamps that logs begin with. Forms without a year or a zone are completed from what is known. */
 import type {Since} from './line.types.ts';
 
-/** Months as journalctl abbreviates them in the language of the node (glibc’s `abmon`). */
+/** The months that most logs have, and those that glibc’s `abmon` abbreviates in another way than the platform. */
 const MONTH_NAMES = [
-	'jan|ene|janv|gen|sty|led|янв',
-	'feb|févr|fev|lut|úno|фев',
-	'mar|mär|märz|mars|mrt|bře|мар',
-	'apr|avr|avril|abr|kwi|dub|апр',
-	'may|mai|mei|mag|maj|kvě|мая|май',
-	'jun|juin|giu|cze|čen|июн',
-	'jul|juil|lug|lip|čec|июл',
-	'aug|août|ago|sie|srp|авг',
-	'sep|sept|set|wrz|zář|сен',
-	'oct|okt|ott|out|paź|říj|окт',
-	'nov|lis|ноя',
-	'dec|dez|déc|dic|gru|pro|дек',
+	'jan',
+	'feb',
+	'mar',
+	'apr',
+	'may|мая',
+	'jun|čen',
+	'jul|čec',
+	'aug',
+	'sep',
+	'oct',
+	'nov',
+	'dec',
 ];
 
 const MONTH_INDEX: ReadonlyMap<string, number> = new Map(

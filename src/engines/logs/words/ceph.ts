@@ -7,6 +7,7 @@
 import {CEPH_HEALTH} from './ceph-health.ts';
 import {DAMAGE_IN_CEPH} from './data-damage.ts';
 import type {Rule, LogEvent, ReadSigns} from './sign.types.ts';
+import {captured} from './shared-signs.ts';
 
 /** Matches the thread id and the level that follow the timestamp in a daemon's own log. */
 const OWN_LINE = /(?:^|\d )[\da-f]{8,16} +(-?\d+) /;
@@ -33,19 +34,15 @@ export const isCephError = (message: string): boolean =>
 	!ROUTINE.test(message) &&
 	!OLD_START.test(message);
 
-/** The OSD on this node that wrote the line. */
-function writerOf(message: string): {readonly daemon?: string} {
+/** The OSD on this node that wrote the line, or `''` if the line does not say. */
+function writerOf(message: string): string {
 	const id = /(?:^| -?\d+ )osd\.(\d+) \d+ |\/ceph-(\d+)[/)]/.exec(message)?.slice(1).join('');
-	return id === undefined ? {} : {daemon: `osd.${id}`};
+	return id === undefined ? '' : `osd.${id}`;
 }
 
-const aboutWritingOsd = (kind: LogEvent['kind'], message: string, detail?: string): LogEvent => {
-	const {daemon} = writerOf(message);
-	return {
-		kind,
-		...(daemon !== undefined && {daemon, what: daemon}),
-		...(detail !== undefined && {detail}),
-	};
+const aboutWritingOsd = (kind: LogEvent['kind'], message: string, detail = ''): LogEvent => {
+	const osd = writerOf(message);
+	return captured(kind, 'daemon', 'what', 'detail')([osd, osd, detail]);
 };
 
 const fromOsd =
@@ -75,19 +72,22 @@ export const CEPH: readonly Rule[] = [
 			String.raw`heartbeat_check: no reply from (?:\S+ )?(osd\.\d+) (?:since back ${TIME} front ${TIME}|(ever on either))?`,
 		),
 		([what = '', back = '', front = '', never], message) => ({
-			kind: 'osd-no-reply',
+			...aboutWritingOsd(
+				'osd-no-reply',
+				message,
+				never === '' ? silentNetwork(back, front) : 'never',
+			),
 			what,
-			detail: never === '' ? silentNetwork(back, front) : 'never',
-			...writerOf(message),
 		}),
 	],
 	[
 		/(osd\.\d+) (?:\S+ )?failed (?:\((?:[^)]*host=([^,)]+))?[^)]*\) )?\((connection refused|\d+ report)/,
-		([what = '', host = '', how]) => ({
-			kind: how === 'connection refused' ? 'osd-refused' : 'osd-marked-down',
-			what,
-			...(host !== '' && {names: [host]}),
-		}),
+		groups =>
+			captured(
+				groups[2] === 'connection refused' ? 'osd-refused' : 'osd-marked-down',
+				'what',
+				'name',
+			)(groups),
 	],
 	[/(osd\.\d+) marked down after no (?:beacon|pg stats)/, 'osd-marked-down', {detail: 'beacon'}],
 	[
@@ -130,7 +130,7 @@ export const CEPH: readonly Rule[] = [
 	],
 	[
 		/(FAILED (?:ceph_)?assert\(.{1,120}|ceph_abort_msg\(.{1,120})|\*\*\* Caught signal \(([\w ]+)\)/,
-		reasons => ({kind: 'ceph-died', detail: reasons.join('')}),
+		captured('ceph-died', 'detail', 'detail'),
 	],
 	[
 		/ERROR: ((?:osd init failed|unable to open OSD superblock|error (?:opening mon data|creating empty)).{0,120})/,
@@ -159,7 +159,7 @@ export const CEPH: readonly Rule[] = [
 	// Requests pile up in a monitor that is outside a quorum.
 	[
 		/(mon\.[\w.-]+)@\S*\((probing|electing)\) e\d+ (?:get_health_metrics reporting|handle_auth_request failed)/,
-		([what = '', detail = '']) => ({kind: 'monitor-without-quorum', what, detail}),
+		captured('monitor-without-quorum', 'what', 'detail'),
 	],
 	[/is new leader, mons (\S+) in quorum/, 'monitors-quorum'],
 	[

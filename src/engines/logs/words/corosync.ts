@@ -11,18 +11,18 @@
  *   [MAIN  ] Completed service synchronization, …       until then nobody can use it
  */
 import {ids, type Rule, type LogEvent} from './sign.types.ts';
-import {NO_SPACE, aboutIds, aboutName} from './shared-signs.ts';
+import {NO_SPACE, aboutName, captured} from './shared-signs.ts';
 
 /** Exit codes with one meaning (exec/util.h). */
-const EXITS: ReadonlyMap<string, string> = new Map([
-	['7', 'its logging could not be set up'],
-	['8', 'corosync.conf or the key could not be read'],
-	['16', 'its state directory is missing'],
-	['17', 'it could not lock its pid file'],
-	['18', 'another corosync is already running'],
-	['20', 'a service such as votequorum did not load'],
-	['21', 'its ring id could not be stored'],
-]);
+const EXITS: Partial<Record<string, string>> = {
+	'7': 'its logging could not be set up',
+	'8': 'corosync.conf or the key could not be read',
+	'16': 'its state directory is missing',
+	'17': 'it could not lock its pid file',
+	'18': 'another corosync is already running',
+	'20': 'a service such as votequorum did not load',
+	'21': 'its ring id could not be stored',
+};
 
 /** kronosnet never goes below 576 bytes less its headers; a smaller number is the rest of a shortened line. */
 const KNET_MTU_MIN = 300;
@@ -31,7 +31,7 @@ const KNET_MTU_MIN = 300;
 const TOKEN_LATE_MS_MAX = 3_600_000;
 
 export function corosyncExit(status: string): readonly LogEvent[] {
-	const meaning = EXITS.get(status);
+	const meaning = EXITS[status];
 	const died: LogEvent = {kind: 'daemon-died', what: 'corosync'};
 	return meaning === undefined
 		? [died]
@@ -45,45 +45,21 @@ export function corosyncExit(status: string): readonly LogEvent[] {
 			];
 }
 
-const mtuDiffers = (
-	host = '',
-	link = '',
-	more: Pick<LogEvent, 'size' | 'detail'> = {},
-): LogEvent => ({
-	kind: 'mtu-differs',
-	nodes: ids(host),
-	...(link !== '' && {link: Number(link)}),
-	...more,
-});
+const mtuDiffers = captured('mtu-differs', 'nodes', 'link');
 
 export const COROSYNC: readonly Rule[] = [
-	[
-		/\b(?:link|rx): host: (\d+) link: (\d+) is (up|down)/,
-		([host, link, state]) => ({
-			kind: state === 'up' ? 'link-up' : 'link-down',
-			nodes: ids(host),
-			link: Number(link),
-		}),
-	],
+	[/\b(?:link|rx): host: (\d+) link: (\d+) is up/, captured('link-up', 'nodes', 'link')],
+	[/\b(?:link|rx): host: (\d+) link: (\d+) is down/, captured('link-down', 'nodes', 'link')],
 	// This is often the only line to show that there is a second link, or a peer that never answers.
 	[
 		/host: (\d+) \(passive\) best link: (\d)/,
-		([host = '', link = '']) => ({
-			kind: 'link-chosen',
-			nodes: ids(host),
-			link: Number(link),
-			what: `${host} ${link}`,
-		}),
+		groups => ({...captured('link-chosen', 'nodes', 'link')(groups), what: groups.join(' ')}),
 	],
 	[/host: \d+ has no active links/, 'no-links'],
 	// Version 3.1 logs the timeouts in milliseconds, and earlier versions do not.
 	[
 		/A processor failed, forming new configuration\.?(?:: token timed out \((\d+) ?ms\)(?:, waiting (\d+) ?ms)?)?/,
-		([token = '', consensus = '']) => ({
-			kind: 'token-lost',
-			...(token !== '' && {ms: Number(token)}),
-			...(consensus !== '' && {consensusMs: Number(consensus)}),
-		}),
+		captured('token-lost', 'ms', 'consensusMs'),
 	],
 	[/The token was lost in the (?:OPERATIONAL|COMMIT|RECOVERY) state/, 'token-lost'],
 	[
@@ -106,8 +82,8 @@ export const COROSYNC: readonly Rule[] = [
 		}),
 	],
 	// This line follows a membership and names the nodes that left without notice. Some posted excerpts contain nothing else.
-	[/Failed to receive the leave message\. failed:([ \d]+)/, aboutIds('went-silent')],
-	[/Sync left\[\d+\]:([ \d]+)$/, aboutIds('ring-left')],
+	[/Failed to receive the leave message\. failed:([ \d]+)/, captured('went-silent', 'nodes')],
+	[/Sync left\[\d+\]:([ \d]+)$/, captured('ring-left', 'nodes')],
 	// Pacemaker’s plugin of corosync 1.
 	[/pcmk_peer_update: lost: (\S+) \d+/, aboutName('peer-lost')],
 	[
@@ -127,18 +103,18 @@ export const COROSYNC: readonly Rule[] = [
 		}),
 	],
 	// What an orderly stop tells the others, from version 3 on (exec/cfg.c).
-	[/Node (\d+) was shut down by sysadmin/, aboutIds('peer-stopped')],
+	[/Node (\d+) was shut down by sysadmin/, captured('peer-stopped', 'nodes')],
 	[/FAILED TO RECEIVE/, 'messages-lost'],
 	[
 		/(?:Corosync main process was not scheduled|Process pause detected)(?:.*? for (\d+(?:\.\d+)?) ?ms)?/,
-		([ms = '']) => ({kind: 'stall', ...(ms !== '' && {ms: Number(ms)})}),
+		captured('stall', 'ms'),
 	],
 	// Redundant rings of version 2, before kronosnet.
 	[
 		/Marking (?:ringid|seqid \d+ ringid) (\d+) interface (\S+) FAULTY/,
-		([link, address = '']) => ({kind: 'ring-faulty', link: Number(link), what: address}),
+		captured('ring-faulty', 'link', 'what'),
 	],
-	[/Automatically recovered ring (\d+)/, ([link]) => ({kind: 'link-up', link: Number(link)})],
+	[/Automatically recovered ring (\d+)/, captured('link-up', 'link')],
 	[/The network interface \S+ is now up/, 'address-back'],
 	// The second line of kronosnet's warning about the MTU.
 	[/This can be caused by this node interface MTU too big/, 'mtu-differs', {detail: 'probe'}],
@@ -152,21 +128,18 @@ export const COROSYNC: readonly Rule[] = [
 		'cannot-send',
 	],
 	[/Packet rejected(?: from (\S+):\d+)?/, 'packets-rejected'],
-	[
-		/Aborting PMTUD process|Invalid MTU detected for host: (\d+) link: (\d+)/,
-		([host, link]) => mtuDiffers(host, link),
-	],
+	[/Aborting PMTUD process|Invalid MTU detected for host: (\d+) link: (\d+)/, mtuDiffers],
 	// Every link's MTU starts at the smallest size and grows, so only a decrease matters.
 	[
 		/PMTUD link change for host: (\d+) link: (\d+) from (\d+) to (\d+)/,
-		([host, link, from, to]) =>
+		([host = '', link = '', from, to]) =>
 			Number(to) < Number(from) && Number(to) >= KNET_MTU_MIN
-				? mtuDiffers(host, link, {size: Number(from), detail: 'shrunk'})
+				? {...mtuDiffers([host, link]), size: Number(from), detail: 'shrunk'}
 				: null,
 	],
 	[
 		/possible MTU misconfiguration detected\. kernel is reporting MTU: (\d+) bytes for host (\d+) link (\d+)/,
-		([mtu, host, link]) => mtuDiffers(host, link, {size: Number(mtu), detail: 'probe'}),
+		([mtu, ...ends]) => ({...mtuDiffers(ends), size: Number(mtu), detail: 'probe'}),
 	],
 	[
 		/(Received config version \(\d+\) is different .*?version \(\d+\))|pars(?:e error in config|er error): (.*)$|((?:configuration error: |Configuration is not valid|Can't read file |Could not open \S*authkey|Could only read \d+ (?:bits )?of|Cannot configure new interface definitions|[Nn]ew config has different (?:address|knet transport)|Nodeid \d+.* appears twice|Crypto configuration is not valid|Knet requires an explicit nodeid|No (?:valid name found for local host|interfaces defined|multicast (?:address|port) specified)|Nodelist is|Not all bind address|Can't find (?:local|this) node|failed to parse node address).*)$/,
@@ -188,7 +161,7 @@ export const COROSYNC: readonly Rule[] = [
 		/Killed by node \d+ ?: ?(.*)|cman killed by node \d+ because (.*)/,
 		reasons => ({kind: 'fence-reason', what: `told to exit by a peer: ${reasons.join('')}`}),
 	],
-	[/Config reload requested by node (\d+)/, aboutIds('settings-changed')],
+	[/Config reload requested by node (\d+)/, captured('settings-changed', 'nodes')],
 	[
 		/(?:Received message (?:has invalid digest|is too short|not encrypted)|Digest does not match|Invalid packet data|wrong auth key|packet too short|crypto: (?:Received )?(?:Incorrect packet size|Packet is too short)|Unable to decrypt(?:\/auth)? packet|Message received from \S+ has unsupported version|failed basic sanity checks|has bad magic number|using the same crypto configuration)/i,
 		'key-differs',

@@ -148,7 +148,7 @@ function firstFitting(rules: readonly Rule[], message: string): readonly LogEven
 		const groups = pattern
 			.exec(message)
 			?.slice(1)
-			.map(group => (group as string | undefined) ?? '');
+			.map((group: string | undefined) => group ?? '');
 		if (groups !== undefined) {
 			const what = groups.join('');
 			return typeof sign === 'string'

@@ -6,6 +6,7 @@ import {DAMAGE_IN_KERNEL} from './data-damage.ts';
 import {guestKilled, GUESTS_IN_KERNEL, QEMU_NAMES} from './killed-guests.ts';
 import type {Rule, LogEvent, LogEventKind, ReadSigns} from './sign.types.ts';
 import {STORAGE_KERNEL} from './storage.ts';
+import {captured} from './shared-signs.ts';
 
 /** Matches the virtual interfaces that are created and removed with guests (pve-common, src/PVE/Network.pm). */
 const OF_A_GUEST = /^(?:tap|veth|fwbr|fwpr|fwln|vnet|virbr|docker|br-|cali|lxc|cni|vif|wl)/;
@@ -41,8 +42,6 @@ export const isClusterDaemon = (name: string): boolean =>
 
 const upOrDown = (state = ''): LogEventKind =>
 	/up|forwarding/i.test(state) ? 'port-up' : 'port-down';
-const seconds = (text = ''): {readonly ms?: number} =>
-	text === '' ? {} : {ms: Number(text) * 1000};
 
 /** A NIC that stops for one of these reasons needs another remedy than one whose queue hangs. */
 const NIC_FAULTS: readonly (readonly [detail: string, words: RegExp])[] = [
@@ -128,7 +127,7 @@ export const KERNEL: readonly Rule[] = [
 	],
 	[
 		/BUG: soft lockup - CPU#\d+ stuck for (\d+)s|rcu_\w+ (?:self-)?detected stall|Watchdog detected hard LOCKUP/,
-		([stuck]) => ({kind: 'lockup', ...seconds(stuck)}),
+		captured('lockup', 'seconds'),
 	],
 	// A container that hits its own limit logs `Memory cgroup out of memory`.
 	[
@@ -139,10 +138,7 @@ export const KERNEL: readonly Rule[] = [
 			...(new RegExp(`^(?:${QEMU_NAMES})$`).test(victim) ? [guestKilled('memory')] : []),
 		],
 	],
-	[
-		/task (\S+):\d+ blocked for more than (\d+) seconds/,
-		([task = '', blocked]) => ({kind: 'task-hangs', what: task, ...seconds(blocked)}),
-	],
+	[/task (\S+):\d+ blocked for more than (\d+) seconds/, captured('task-hangs', 'what', 'seconds')],
 	[
 		/(?:I\/O|medium) error, dev (?!sr|fd|loop)([\w-]+)|Buffer I\/O error on dev(?:ice)? (?!sr|fd|loop)([\w-]+)|(nvme\d+): (?:controller is down|I\/O .*timeout)/,
 		(disks, message) => ({

@@ -3,7 +3,7 @@
  * sbd (src/sbd-inquisitor.c, sbd-md.c, sbd-common.c).
  */
 import {anyOfPatterns, ids, type Rule, type LogEvent, type ReadSigns} from './sign.types.ts';
-import {NO_SPACE, aboutName, failedStart} from './shared-signs.ts';
+import {NO_SPACE, aboutName, failedStart, captured} from './shared-signs.ts';
 
 /** Reasons that only repeat what corosync reported. */
 const WAS_LOST = /no longer part of the cluster|un-?expectedly down/;
@@ -38,11 +38,7 @@ const errorOfAgent: ReadSigns = ([agent = '', error = '']) => ({
 	what: `${agent}: ${error}`,
 });
 
-const peerName = (id: string, name: string): LogEvent => ({
-	kind: 'peer-name',
-	nodes: ids(id),
-	names: [name],
-});
+const peerName = captured('peer-name', 'nodes', 'name');
 
 export const PACEMAKER: readonly Rule[] = [
 	[
@@ -87,11 +83,8 @@ export const PACEMAKER: readonly Rule[] = [
 	],
 	[
 		/Peer (\S+) was not terminated \(\w+\) by [^:]*: ([^|(]*)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) .*?: (?:Error occurred \((?=\w))?(No such device|No fence device|No route to host|Timer expired|Generic Pacemaker error|Error)/,
-		([peer = '', why = '', target = '', result = '']) => ({
-			kind: 'fence-failed',
-			names: [peer || target],
-			what: (why || result).trim(),
-		}),
+		groups =>
+			captured('fence-failed', 'name', 'what', 'name', 'what')(groups.map(text => text.trim())),
 	],
 	[
 		/Unexpected result \(.*\) was recorded for (?:stop|monitor|start|probe|promote|demote) of (\S+) on (\S+)|Result of (?:stop|monitor|start) operation for (\S+) on (\S+): (?:Timed Out|[Ee]rror|[Nn]ot (?:installed|configured)|[Ii]nvalid param|[1-6] \()|Preventing (\S+) from re-?starting on ([^\s:]+)|Processing failed (?:op )?(?:stop|monitor|start|probe|promote|demote) (?:of|for) (\S+) on ([^\s:]+)/,
@@ -114,15 +107,12 @@ export const PACEMAKER: readonly Rule[] = [
 		),
 		'no-fence-device',
 	],
-	[
-		/Purged \d+ peers? with id=(\d+) and\/or uname=([\w.-]+)/,
-		([id = '', name = '']) => peerName(id, name),
-	],
-	[/Node (\d+)\/([\w.-]+) was not seen/, ([id = '', name = '']) => peerName(id, name)],
+	[/Purged \d+ peers? with id=(\d+) and\/or uname=([\w.-]+)/, peerName],
+	[/Node (\d+)\/([\w.-]+) was not seen/, peerName],
 	[
 		/Node ([\w.-]+)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
 		([name = '', early = '', state, late = '']) => [
-			peerName(early || late, name),
+			peerName([early || late, name]),
 			{kind: state === 'lost' ? 'peer-lost' : 'peer-back', names: [name]},
 		],
 	],
@@ -177,10 +167,7 @@ export const SBD: readonly Rule[] = [
 			what: watchers.includes('pcmk') ? 'Pacemaker' : 'corosync',
 		}),
 	],
-	[
-		/No liveness for (\d+) ?s exceeds/,
-		([seconds]) => ({kind: 'watchdog-warns', ms: Number(seconds) * 1000}),
-	],
+	[/No liveness for (\d+) ?s exceeds/, captured('watchdog-warns', 'seconds')],
 	[
 		/Majority of devices lost|Servant (\/\S+) is outdated|Latency: \d+ ?s? exceeded .* on disk (\S+)|Opening device (\S+) failed|Failed to open (\/dev\/\S*\w)|(?:mbox|header) read failed/,
 		'fence-disk-lost',

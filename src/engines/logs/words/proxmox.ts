@@ -4,7 +4,7 @@
  */
 import type {Rule} from './sign.types.ts';
 import {PROXMOX_STORAGE} from './storage.ts';
-import {aboutName, failedStart} from './shared-signs.ts';
+import {aboutName, failedStart, captured} from './shared-signs.ts';
 
 export const PMXCFS: readonly Rule[] = [
 	[/node lost quorum/, 'quorum-lost'],
@@ -38,10 +38,7 @@ export const HA_MANAGER: readonly Rule[] = [
 			...(message.includes('lost lock') ? [{kind: 'lock-lost'} as const] : []),
 		],
 	],
-	[
-		/loop took too long \((\d+) seconds\)|loop take too long \((\d+) seconds\)/,
-		seconds => ({kind: 'loop-slow', ms: Number(seconds.join('')) * 1000}),
-	],
+	[/loop (?:took|take) too long \((\d+) seconds\)/, captured('loop-slow', 'seconds')],
 	[
 		/node '([^']+)': state changed from '(?:online' => '(unknown)|\w+' => 'online)'/,
 		([node = '', lost]) => ({kind: lost === '' ? 'peer-back' : 'peer-lost', names: [node]}),
@@ -59,11 +56,7 @@ export const HA_MANAGER: readonly Rule[] = [
 	[/fencing: acknowledged - got agent lock for node '([^']+)'/, aboutName('fenced')],
 	[
 		/recover service '([^']+)' from fenced node '([^']+)' to node '([^']+)'/,
-		([guest = '', from = '', to = '']) => ({
-			kind: 'recovered',
-			what: guest,
-			names: [from, to],
-		}),
+		([what = '', ...names]) => ({kind: 'recovered', what, names}),
 	],
 	[
 		/service '([^']+)': state changed from '(?:\w+' to 'fence|(?:fence|recovery)' to '(?:recovery|started|stopped))'/,

@@ -13,6 +13,7 @@ import {
 	type LogEventKind,
 	type ReadSigns,
 } from './sign.types.ts';
+import {captured} from './shared-signs.ts';
 
 /** The `detail` of an event about a path. Multipath names a path by its device (`sdb`), and the device mapper by its number (`8:16`). */
 export type PathProtocol = 'iscsi' | 'nvme' | 'fc' | 'multipath' | 'device-mapper';
@@ -56,12 +57,7 @@ const ISCSI_KERNEL: readonly Rule[] = [
 	[/\bconnection(\d+):\d+: detected conn error/, about('path-down', 'iscsi')],
 	[
 		/\bsession(\d+): session recovery timed out after (\d+) secs/,
-		([what = '', seconds]) => ({
-			kind: 'path-given-up',
-			what,
-			detail: 'iscsi',
-			ms: Number(seconds) * 1000,
-		}),
+		groups => ({...captured('path-given-up', 'what', 'seconds')(groups), detail: 'iscsi'}),
 	],
 ];
 
@@ -96,11 +92,7 @@ const DRBD_KERNEL: readonly Rule[] = [
 	// A peer that disconnects on purpose leads to `TearDown` instead. DRBD 8 has only one peer, and does not name it.
 	[
 		/\b(?:drbd ([\w.-]+)(?:(?:\/\d+ drbd\d+)? ([\w.-]+)(?=:))?|(drbd\d+):).{0,120}(?:conn\( (?:Connected|Sync\w+) -> (?:NetworkFailure|Timeout|BrokenPipe) \)|PingAck did not arrive in time)/,
-		([resource = '', peer = '', device = '']) => ({
-			kind: 'replica-lost',
-			what: resource + device,
-			...(peer !== '' && {names: [peer]}),
-		}),
+		captured('replica-lost', 'what', 'name', 'what'),
 	],
 	[
 		/\bdrbd ([\w.-]+).{0,100}(?:conn\( Connected -> Disconnecting|disk\( \w+ -> Detaching) \)/,

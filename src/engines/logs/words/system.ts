@@ -5,6 +5,11 @@ import type {Rule, LogEvent} from './sign.types.ts';
 
 const daemonOf = (unit: string): string => (unit === 'pve-cluster' ? 'pmxcfs' : unit);
 
+const daemonDied = ([unit = '']: readonly string[]): LogEvent => ({
+	kind: 'daemon-died',
+	what: daemonOf(unit),
+});
+
 /** The messages of process 1, logind and journald. A user’s own systemd reaches a shutdown target at every logout. */
 export const SYSTEMD: readonly Rule[] = [
 	// This matches both the journal and the output of `systemctl status`.
@@ -35,13 +40,13 @@ export const SYSTEMD: readonly Rule[] = [
 	],
 	[
 		/(corosync|pve-cluster|pve-ha-\w+|watchdog-mux|pacemaker|sbd)\.service: (?:[Mm]ain process exited, code=(?:killed|dumped|exited, status=[1-9])|Watchdog timeout|A process of this unit has been killed by the OOM)/,
-		([unit = '']) => ({kind: 'daemon-died', what: daemonOf(unit)}),
+		daemonDied,
 	],
 	// A stop that takes too long ends with the result `timeout`.
 	[
 		/(corosync|pve-cluster|pacemaker)\.service: Failed with result '(exit-code|signal|core-dump|oom-kill)'/,
 		([unit = '', result]) => {
-			const died: LogEvent = {kind: 'daemon-died', what: daemonOf(unit)};
+			const died = daemonDied([unit]);
 			return result === 'oom-kill' ? [{...died, kind: 'out-of-memory'}, died] : died;
 		},
 	],
@@ -56,7 +61,7 @@ export const SYSTEMD: readonly Rule[] = [
 		/(corosync|pve-cluster)\.service: [Ss]tart operation timed out/,
 		([unit = '']) => [
 			{kind: 'start-failed', what: `${daemonOf(unit)}: its start timed out`},
-			{kind: 'daemon-died', what: daemonOf(unit)},
+			daemonDied([unit]),
 		],
 	],
 	[

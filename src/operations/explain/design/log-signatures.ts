@@ -2,11 +2,13 @@
  * Reduces logs to log signatures, which are short strings that can be compared: which node lost which on which link, the remaining memberships,
  * NICs that lost their link, and nodes that fell silent. Times and durations are left out, since they differ between outages.
  */
+import {compact} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import type {NodeStop} from '../timeline/node-stops.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, linesOfNode} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
+import {lineCountOf, onlyKind} from '../reading/lines.ts';
 
 /**
  * A set of log signatures. Each begins with the id of the node that logged it: `1 link 2/0` means that node 1 lost node 2 on link 0,
@@ -21,18 +23,16 @@ const BEFORE_MS = 3000;
 
 /** Returns the signatures of the nodes that have a log, each prefixed with the node's id. */
 export function collectLogSignatures(
-	{nodelist, observations}: ClusterLog,
+	log: ClusterLog,
 	stops: readonly NodeStop[],
 	firstMs: number,
 ): LogSignatures {
 	const signatures = new Set<string>();
-	for (const {name, nodeid, hasLog} of nodelist.members) {
+	for (const {name, nodeid, hasLog} of log.members) {
 		if (!hasLog) {
 			continue;
 		}
-		const nodeLines = observations.filter(
-			({node, atMs}) => node === name && atMs >= firstMs - BEFORE_MS && atMs <= firstMs + WINDOW_MS,
-		);
+		const nodeLines = linesOfNode(log, name)(firstMs - BEFORE_MS, firstMs + WINDOW_MS);
 		const stop = stops.find(
 			({node, atMs}) => node === name && Math.abs(atMs - firstMs) <= WINDOW_MS / 2,
 		);
@@ -78,15 +78,14 @@ const SIGNATURE_KINDS: ReadonlySet<LogEventKind> = new Set<LogEventKind>([
 
 /** Returns the signatures that depend on how often something happened, such as flapping links. */
 function frequencySignatures(nodeLines: readonly Observation[]): readonly string[] {
-	const timesOf = (wanted: LogEventKind): number =>
-		sum(nodeLines.filter(({kind}) => kind === wanted).map(({count}) => count));
-	const downs = nodeLines.filter(({kind}) => kind === 'link-down');
+	const timesOf = (wanted: LogEventKind): number => lineCountOf(onlyKind(nodeLines, wanted));
+	const downs = onlyKind(nodeLines, 'link-down');
 	const links = new Set(downs.map(({nodes = [], link}) => `${nodes.join()}/${link}`));
-	return [
-		...(downs.length > links.size ? ['links-flap'] : []),
-		...(timesOf('retransmit') >= 3 ? ['retransmits'] : []),
-		...(timesOf('membership') >= 4 ? ['flaps'] : []),
-	];
+	return compact([
+		downs.length > links.size && 'links-flap',
+		timesOf('retransmit') >= 3 && 'retransmits',
+		timesOf('membership') >= 4 && 'flaps',
+	]);
 }
 
 /** Whether a failure leaves different signatures each time, as when a spanning tree is recomputed or links flap. */
@@ -107,21 +106,21 @@ export function signatureSimilarity(first: LogSignatures, second: LogSignatures)
 /** Returns a signature's weight. One that is specific to a kind of failure weighs more than one that all failures leave. */
 export function signatureWeight(signature: string): number {
 	const [, kind = ''] = signature.split(' ');
-	return WEIGHTS.get(kind) ?? 1;
+	return WEIGHTS[kind] ?? 1;
 }
 
-const WEIGHTS: ReadonlyMap<string, number> = new Map([
-	['link', 2],
-	['without', 2],
-	['nic', 2],
-	['port', 0.5],
-	['abrupt', 4],
-	['shutdown', 4],
-	['stall', 4],
-	['daemon-died', 4],
-	['daemon-stopped', 4],
-	['token-lost', 0.5],
-	['flaps', 2],
-	['links-flap', 2],
-	['retransmits', 2],
-]);
+const WEIGHTS: Partial<Record<string, number>> = {
+	link: 2,
+	without: 2,
+	nic: 2,
+	port: 0.5,
+	abrupt: 4,
+	shutdown: 4,
+	stall: 4,
+	'daemon-died': 4,
+	'daemon-stopped': 4,
+	'token-lost': 0.5,
+	flaps: 2,
+	'links-flap': 2,
+	retransmits: 2,
+};

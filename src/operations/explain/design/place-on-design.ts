@@ -1,19 +1,18 @@
 /** Matches the nodes in the logs to those of a design, by name, or by node id if the names differ. */
+import {difference} from 'es-toolkit/array';
 import {invalid} from '../../../core/errors.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatNameList} from '../../../engines/readings/words.ts';
-import {inferNodelist} from '../reading/nodelist.ts';
+import {inferNodelist, nodeidsIn} from '../reading/nodelist.ts';
 import type {MergedLog} from '../reading/observation.types.ts';
 import {type NamedLog, renameLoggedNodes} from '../reading/rename.ts';
+import {namesIn, nodesIn} from '../reading/lines.ts';
 
 /** @throws RingproofError (65) when the logs speak of nodes that the design does not have */
 export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): NamedLog {
 	const members = cluster?.members ?? [];
-	const loggedNames = new Set([
-		...merged.bootSpans.map(({node}) => node),
-		...merged.observations.flatMap(({names = []}) => names),
-	]);
+	const loggedNames = new Set([...nodesIn(merged.bootSpans), ...namesIn(merged.observations)]);
 	const nodelist = inferNodelist(
 		merged,
 		new Map(
@@ -22,13 +21,11 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 				.map(({device, nodeid}) => [device, nodeid]),
 		),
 	);
-	const notInDesign = nodelist.members.filter(
-		({nodeid}) => !members.some(member => member.nodeid === nodeid),
-	);
+	const notInDesign = difference(nodeidsIn(nodelist.members), nodeidsIn(members));
 	if (notInDesign.length > 0) {
 		throw invalid(
 			'other-cluster',
-			`The logs speak of ${formatNameList(notInDesign.map(({nodeid}) => `node ${nodeid}`))}, which the design \`${name}\` does not have.`,
+			`The logs speak of ${formatNameList(notInDesign.map(nodeid => `node ${nodeid}`))}, which the design \`${name}\` does not have.`,
 			'Give the design of the cluster that wrote the logs; `ringproof import` makes one of its reports.',
 		);
 	}
@@ -43,7 +40,7 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 		{nameOf: loggedName => names.get(loggedName) ?? loggedName},
 	);
 	const notInLogs = members
-		.filter(({nodeid}) => !nodelist.members.some(member => member.nodeid === nodeid))
+		.filter(({nodeid}) => !nodeidsIn(nodelist.members).includes(nodeid))
 		.map(({device, nodeid}) => ({name: device, nodeid, hasLog: false, isWitness: false}));
 	const all = [...placed.nodelist.members, ...notInLogs].toSorted((a, b) => a.nodeid - b.nodeid);
 	const linkCount = Math.max(nodelist.linkCount, cluster?.rings.length ?? 1);

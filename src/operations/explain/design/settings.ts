@@ -1,5 +1,5 @@
 /** Finds the settings that the logs show to be wrong or different from the design. */
-import {uniq} from 'es-toolkit/array';
+import {uniq, compact} from 'es-toolkit/array';
 import {memberVotes} from '../../../model/network/queries/votes.ts';
 import {quorumFor} from '../../../model/cluster/votequorum/forecast.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
@@ -9,6 +9,7 @@ import {formatNameList} from '../../../engines/readings/words.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
+import {isKind} from '../reading/lines.ts';
 
 export function findWrongSettings(
 	{cluster}: Network,
@@ -16,34 +17,25 @@ export function findWrongSettings(
 ): readonly string[] {
 	const nodesWith = (kind: LogEventKind): readonly string[] =>
 		uniq(observations.filter(line => line.kind === kind).map(({node}) => node));
-	const refused = observations.find(({kind}) => kind === 'settings-refused');
+	const refused = observations.find(isKind('settings-refused'));
 	const nodesWithKeyErrors = nodesWith('key-differs');
 	const mtuError = observations.find(
 		({kind, size}) => kind === 'mtu-differs' && size !== undefined,
 	);
-	return [
-		...(refused === undefined
-			? []
-			: [
-					`corosync on ${refused.node} refused its settings (${refused.what ?? 'see the line'}): compare /etc/corosync/corosync.conf on all nodes.`,
-				]),
-		...(nodesWithKeyErrors.length === 0
-			? []
-			: [
-					`${formatNameList(nodesWithKeyErrors)} received packets of another key: compare /etc/corosync/authkey.`,
-				]),
-		...(mtuError === undefined
-			? []
-			: [
-					`Packets of ${mtuError.size} bytes did not get through on link ${mtuError.link}: a port on the way has a smaller MTU, or set totem.knet_mtu.`,
-				]),
+	return compact([
+		refused !== undefined &&
+			`corosync on ${refused.node} refused its settings (${refused.what ?? 'see the line'}): compare /etc/corosync/corosync.conf on all nodes.`,
+		nodesWithKeyErrors.length > 0 &&
+			`${formatNameList(nodesWithKeyErrors)} received packets of another key: compare /etc/corosync/authkey.`,
+		mtuError !== undefined &&
+			`Packets of ${mtuError.size} bytes did not get through on link ${mtuError.link}: a port on the way has a smaller MTU, or set totem.knet_mtu.`,
 		...(cluster === null
 			? []
 			: [
 					...tokenLine(cluster.totem.effectiveTokenMs, observations),
 					...votesLine(cluster, observations),
 				]),
-	];
+	]);
 }
 
 function tokenLine(designMs: number, observations: readonly Observation[]): readonly string[] {
@@ -100,6 +92,6 @@ function quorumAfter(observations: readonly Observation[], index: number): boole
 	const nodeLines = observations
 		.slice(index + 1)
 		.filter(line => line.node === node && line.atMs - atMs <= COUNTED_WITHIN_MS);
-	const quorumLine = nodeLines.find(({kind}) => kind === 'quorum' || kind === 'quorum-lost');
+	const quorumLine = nodeLines.find(isKind('quorum', 'quorum-lost'));
 	return quorumLine === undefined ? null : quorumLine.kind === 'quorum';
 }

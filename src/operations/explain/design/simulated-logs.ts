@@ -10,6 +10,7 @@ import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {aroundPhase} from '../../../engines/interface/timeline.ts';
+import {nodeidsIn} from '../reading/nodelist.ts';
 
 type WriteLine = (node: DeviceId, atMs: number, words: string) => void;
 type Node = {
@@ -39,7 +40,7 @@ export function simulateLogs(
 	zeroUnixMs: number,
 ): ReadonlyMap<DeviceId, readonly string[]> {
 	const members = network.cluster?.members ?? [];
-	const everybody = members.map(({nodeid}) => nodeid);
+	const everybody = nodeidsIn(members);
 	const logs = new Map(members.map(({device}) => [device, new Array<string>()]));
 	const {before, during} = aroundPhase(run.events, 'faults');
 	const events = during.length === 0 ? run.events : run.events.slice(before.length);

@@ -1,5 +1,6 @@
 /** Ranks the failures that were simulated on the design by how well they explain the logs. */
-import {groupBy} from '../../../core/group-by.ts';
+import {countBy} from 'es-toolkit/array';
+import {groupsOf} from '../../../core/group-by.ts';
 import {signatureSimilarity, type LogSignatures, signatureWeight} from './log-signatures.ts';
 
 export type SimulatedFailure<Failure> = {
@@ -32,12 +33,12 @@ export function rankSimulatedFailures<Failure extends {readonly title: string}>(
 	tried: readonly SimulatedFailure<Failure>[],
 	nodesWithLog: ReadonlySet<number>,
 ): readonly Suspect<Failure>[] {
-	const groups = groupBy(tried, ({signatures}) =>
+	const groups = groupsOf(tried, ({signatures}) =>
 		[...ofNodes(signatures, nodesWithLog)].sort().join('\n'),
 	);
 	const named = new Set<string>();
 	return (
-		[...groups.values()]
+		groups
 			.map(group => ({
 				failures: group.map(({failure}) => failure),
 				likeness: signatureSimilarity(seen, ofNodes(group[0].signatures, nodesWithLog)),
@@ -58,18 +59,19 @@ export function rankSimulatedFailures<Failure extends {readonly title: string}>(
 const isNew = (known: Set<string>, title: string): boolean =>
 	!known.has(title) && known.add(title).size > 0;
 
-export const nodeidOfSignature = (signature: string): number => Number(signature.split(' ', 1)[0]);
+const nodeidOfSignature = (signature: string): number => Number(signature.split(' ', 1)[0]);
 
-const ofNodes = (signatures: LogSignatures, nodes: ReadonlySet<number>): LogSignatures =>
+export const ofNodes = (signatures: LogSignatures, nodes: ReadonlySet<number>): LogSignatures =>
 	new Set([...signatures].filter(signature => nodes.has(nodeidOfSignature(signature))));
 
 /** Finds a signature that only some of these failures leave in a missing log. It prefers the heaviest, then the one that splits them most evenly. */
 function findDecider(group: readonly SimulatedFailure<unknown>[]): Decider | null {
-	const counts = new Map<string, number>();
-	for (const {signatures} of group) {
-		signatures.forEach(signature => counts.set(signature, (counts.get(signature) ?? 0) + 1));
-	}
-	const [best] = [...counts]
+	const [best] = Object.entries(
+		countBy(
+			group.flatMap(({signatures}) => [...signatures]),
+			signature => signature,
+		),
+	)
 		.filter(([, count]) => count < group.length)
 		.sort(
 			([signatureA, a], [signatureB, b]) =>

@@ -4,7 +4,8 @@
  */
 import type {Quote} from '../explanation.types.ts';
 import type {FileLine} from './file-reader.ts';
-import type {Timed} from './summer-time.ts';
+import {type Timed, shiftTime} from './summer-time.ts';
+import {hasKind} from './lines.ts';
 
 /** systemd, journald, resolved, timesyncd and chrony report the step. Without such a line, files may just be joined out of order. */
 const CLOCK_SET =
@@ -24,7 +25,7 @@ export function bootClock(): BootClock {
 	let lastBootMs = -Infinity;
 	return {
 		read({logged, number, signs}, stepMs) {
-			if (signs.some(({kind}) => kind === 'boot')) {
+			if (hasKind(signs, 'boot')) {
 				lastBootMs = logged.unixMs;
 			} else if (stepMs < 0 && logged.unixMs < lastBootMs && CLOCK_SET.test(logged.message)) {
 				steps.push({bootMs: lastBootMs, number, stepMs});
@@ -36,10 +37,7 @@ export function bootClock(): BootClock {
 				const early = lines.filter(
 					({atMs, quote}) => quote.line < number && atMs >= bootMs - EARLY_MS,
 				);
-				for (const line of early) {
-					line.atMs += stepMs;
-					line.lastMs &&= line.lastMs + stepMs;
-				}
+				early.forEach(line => shiftTime(line, stepMs));
 			}
 		},
 	};

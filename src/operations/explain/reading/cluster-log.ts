@@ -9,9 +9,10 @@ import {withMembers} from './memberships.ts';
 import type {MergedLog, Observation, BootSpan} from './observation.types.ts';
 import {itemsBetween} from './time-search.ts';
 import {type LoggedStack, detectLoggedStack} from './programs.ts';
+import type {Source} from '../../../engines/logs/words/index.ts';
+import {byTime, latestMs, onlyOfNode, nodeGroupsOf} from './lines.ts';
 
-export type ClusterLog = {
-	readonly nodelist: Nodelist;
+export type ClusterLog = Nodelist & {
 	/** The observations of all nodes, sorted by the common clock. */
 	readonly observations: readonly Observation[];
 	/** The boots of each node, in time order. */
@@ -38,16 +39,16 @@ export function clusterLogOf(merged: MergedLog, nodelist: Nodelist, {correct}: C
 		return byMs === 0 ? observation : {...observation, atMs: atMs + byMs, lastMs: lastMs + byMs};
 	};
 	// Lines of one second keep the order in which they were logged.
-	const observations = [...groupBy(merged.observations, ({node}) => node).values()]
-		.map(nodeLines => nodeLines.map(corrected).sort((a, b) => a.atMs - b.atMs))
+	const observations = nodeGroupsOf(merged.observations)
+		.map(nodeLines => nodeLines.map(corrected).sort(byTime))
 		.flatMap(nodeLines => withMembers(withoutKills(withoutSecondInstances(nodeLines))))
-		.sort((a, b) => a.atMs - b.atMs);
+		.sort(byTime);
 	const byKind = groupBy(observations, ({kind}) => kind);
 	const ofKind = (kind: LogEventKind): readonly Observation[] => byKind.get(kind) ?? [];
 	const isTimed = merged.since !== 'first-line';
 	const detectionMs = isTimed ? detectionMsOf(ofKind, nodelist) : UNTIMED_DETECTION_LINES * 1000;
 	return {
-		nodelist,
+		...nodelist,
 		observations,
 		isTimed,
 		ofKind,
@@ -67,8 +68,27 @@ export function clusterLogOf(merged: MergedLog, nodelist: Nodelist, {correct}: C
 	};
 }
 
-export const hasCorosyncLines = ({bootSpans}: ClusterLog, name: string): boolean =>
-	bootSpans.some(({node, sources}) => node === name && sources.has('corosync'));
+export const bootsOf = ({bootSpans}: ClusterLog, node: string): readonly BootSpan[] =>
+	onlyOfNode(bootSpans, node);
+
+/** Whether any of the node's files has lines of this source. */
+export const hasSource = (log: ClusterLog, node: string, source: Source): boolean =>
+	bootsOf(log, node).some(({sources}) => sources.has(source));
+
+/** The time of the node's last line, or `-Infinity` if it has no log. */
+export const lastLineMs = (log: ClusterLog, node: string): number => latestMs(bootsOf(log, node));
+
+/** The node's boot whose log has lines from before this period to after it. */
+export const bootCovering = (
+	log: ClusterLog,
+	node: string,
+	[beginMs, endMs]: readonly [number, number],
+): BootSpan | undefined =>
+	bootsOf(log, node).find(({fromMs, toMs}) => fromMs <= beginMs && toMs >= endMs);
+
+/** The node's id, or -1 if it is no member. */
+export const nodeidOf = ({members}: ClusterLog, node: string): number =>
+	members.find(({name}) => name === node)?.nodeid ?? -1;
 
 /** The longest time for an orderly shutdown, which has to wait for the guests. */
 export const SHUTDOWN_MS = 900_000;
@@ -117,7 +137,7 @@ function detectionMsOf(ofKind: ClusterLog['ofKind'], {members}: Nodelist): numbe
 	const formed = ofKind('membership').find(
 		({node, atMs}) => node === lost?.node && atMs >= lost.atMs && atMs - lost.atMs < 60_000,
 	);
-	const waitedMs = (formed?.atMs ?? 0) - (formed === undefined ? 0 : (lost?.atMs ?? 0));
+	const waitedMs = formed && lost ? formed.atMs - lost.atMs : 0;
 	const defaultMs = totemTimers({tokenMs: DEFAULT_TOKEN_MS}, members.length).tokenMs;
 	return (
 		(1 + CONSENSUS_FACTOR) *
@@ -133,10 +153,16 @@ function detectionMsOf(ofKind: ClusterLog['ofKind'], {members}: Nodelist): numbe
 export const linesBy =
 	({ofKind}: ClusterLog, node: string) =>
 	(kind: LogEventKind, fromMs: number, toMs: number): readonly Observation[] =>
-		itemsBetween(ofKind(kind), fromMs, toMs).filter(line => line.node === node);
+		onlyOfNode(itemsBetween(ofKind(kind), fromMs, toMs), node);
 
 /** Like `linesBy`, but the function only says whether there is such an observation. */
 export const loggedBy =
 	(log: ClusterLog, node: string) =>
 	(kind: LogEventKind, fromMs: number, toMs: number): boolean =>
-		itemsBetween(log.ofKind(kind), fromMs, toMs).some(line => line.node === node);
+		linesBy(log, node)(kind, fromMs, toMs).length > 0;
+
+/** Returns a function that finds all of one node's observations between two times. */
+export const linesOfNode =
+	({between}: ClusterLog, node: string) =>
+	(fromMs: number, toMs: number): readonly Observation[] =>
+		onlyOfNode(between(fromMs, toMs), node);

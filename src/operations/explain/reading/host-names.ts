@@ -1,5 +1,5 @@
 /** Finds a node's name in its log lines, or else in the file's path. */
-import {groupBy} from '../../../core/group-by.ts';
+import {groupsOf} from '../../../core/group-by.ts';
 import {KNOWN_PROGRAMS, TASK} from '../../../engines/logs/words/index.ts';
 
 /** The host's name without its domain, in the form that a design’s nodes have. */
@@ -80,7 +80,7 @@ export function namesOfLocalhosts(files: readonly string[]): ReadonlyMap<string,
 		folder: folderOf(file),
 	}));
 	const differ = (names: readonly string[]): boolean => new Set(names).size > 1;
-	const byFolder = [...groupBy(paths, ({folder}) => folder).values()];
+	const byFolder = groupsOf(paths, ({folder}) => folder);
 	const isByBase = byFolder.some(folderFiles =>
 		differ(folderFiles.map(({base}) => base).filter(Boolean)),
 	);

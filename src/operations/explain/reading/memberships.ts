@@ -9,6 +9,7 @@
 import {difference, uniq} from 'es-toolkit/array';
 import type {Observation} from './observation.types.ts';
 import type {LogEvent, LogEventKind} from '../../../engines/logs/words/sign.types.ts';
+import {hasKind, isKind} from './lines.ts';
 
 /** Lines of one change are this close to each other. */
 const TOGETHER_MS = 2500;
@@ -20,9 +21,9 @@ type Members = readonly number[];
 /** Completes one node's observations, given in time order: adds the members to each membership, and inserts missing memberships. */
 export function withMembers(nodeLines: readonly Observation[]): readonly Observation[] {
 	let members: Members | null = null;
-	const logsSync = nodeLines.some(({kind}) => kind === 'synced');
+	const logsSync = hasKind(nodeLines, 'synced');
 	return nodeLines.flatMap((observation, index) => {
-		members = STARTS.has(observation.kind) ? null : members;
+		members = isStart(observation) ? null : members;
 		if (observation.kind === 'membership') {
 			const complete: Observation = {
 				...completed(observation, loggedMembersOf(nodeLines, index), members),
@@ -138,7 +139,7 @@ function loggedMembersOf(
 	return behind[0]?.nodes ?? null;
 }
 
-const STARTS: ReadonlySet<LogEventKind> = new Set(['boot', 'daemon-started']);
+const isStart = isKind('boot', 'daemon-started');
 const LISTS: ReadonlySet<LogEventKind> = new Set(['members', 'ring-members']);
 const ENDS: ReadonlySet<LogEventKind> = new Set(['membership', 'ring-members', 'boot']);
 

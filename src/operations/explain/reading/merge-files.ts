@@ -9,10 +9,11 @@ import {ids} from '../../../engines/logs/words/sign.types.ts';
 import {type FileLine, fileReader} from './file-reader.ts';
 import {hostOfFile, nodeNameOfHost, namesOfLocalhosts, UNNAMED} from './host-names.ts';
 import type {MergedLog, Observation, BootSpan} from './observation.types.ts';
-import {type Timed, undoClockChanges} from './summer-time.ts';
+import {type Timed, undoClockChanges, shiftTime} from './summer-time.ts';
 import {type Pulse, type LogTrack, trackWriter, type TrackWriter} from './tracks.ts';
 import {nameReader} from './posted-node-names.ts';
 import {type ProgramCounter, programCounter} from './programs.ts';
+import {byTime, isKind, namesIn, onlyKind} from './lines.ts';
 
 export type LogMerger = {
 	/** A reader for one file’s lines, in their order. */
@@ -144,11 +145,8 @@ function mergeTracks(
 	const local = tracks.filter(({isLocal}) => isLocal && since === 'epoch');
 	const clockChanges = undoClockChanges(local.map(inOrderOfLogging));
 	// Local times are taken to be in the zone that other files name.
-	for (const timed of zoneMinutes === null ? [] : local.flatMap(inOrderOfLogging)) {
-		timed.atMs -= (zoneMinutes ?? 0) * 60_000;
-		if (timed.lastMs !== undefined) {
-			timed.lastMs -= (zoneMinutes ?? 0) * 60_000;
-		}
+	if (zoneMinutes !== null) {
+		local.flatMap(inOrderOfLogging).forEach(timed => shiftTime(timed, -zoneMinutes * 60_000));
 	}
 	const byNode = [...groupBy(tracks, nodeOf)].map(([node, nodeTracks]) =>
 		nodeLogOf(node, nodeTracks),
@@ -198,7 +196,7 @@ function nodeNamer(
 ): (track: LogTrack) => string {
 	const inAll = uniq(all.flatMap(({host, file}) => localhosts.get(file) ?? host ?? []));
 	const allFiles = uniq(all.map(({file}) => file));
-	const named = all.flatMap(({observations}) => observations.flatMap(({names = []}) => names));
+	const named = all.flatMap(({observations}) => namesIn(observations));
 	const mentioned = [...known, ...uniq(named).map(nodeNameOfHost)];
 	return ({host, file, program = ''}) => {
 		const alike = all.flatMap(other =>
@@ -226,16 +224,12 @@ function nodeLogOf(
 	// Of lines that two files hold, those of the fuller file are kept, whichever was given first.
 	const fullestFirst = tracks.toSorted((a, b) => b.observations.length - a.observations.length);
 	const observations = withoutCopies(
-		withEachBootOnce(fullestFirst).sort((a, b) => a.atMs - b.atMs),
+		withEachBootOnce(fullestFirst).sort(byTime),
 		tracks.length > 1,
 	);
-	const pulses = [...observations, ...tracks.flatMap(track => track.pulses)].sort(
-		(a, b) => a.atMs - b.atMs,
-	);
+	const pulses = [...observations, ...tracks.flatMap(track => track.pulses)].sort(byTime);
 	const sources = new Set(tracks.flatMap(track => [...track.sources]));
-	const bootsMs = observations
-		.filter(({kind}) => kind === 'boot')
-		.map(boot => beginOfBoot(boot, observations));
+	const bootsMs = onlyKind(observations, 'boot').map(boot => beginOfBoot(boot, observations));
 	return {
 		observations,
 		bootSpans: bootSpansOf(pulses, bootsMs).map(bootSpan => ({...bootSpan, node, sources})),
@@ -254,7 +248,7 @@ function withEachBootOnce(fullestFirst: readonly LogTrack[]): Observation[] {
 		);
 		pushAll(
 			known,
-			keptLines.filter(({kind}) => kind === 'boot').map(({atMs}) => atMs),
+			onlyKind(keptLines, 'boot').map(({atMs}) => atMs),
 		);
 		return keptLines;
 	});
@@ -296,7 +290,7 @@ const EARLY_MS = 5000;
 /** The earliest time that belongs to a boot. A VM can restart within seconds, and its shutdown still belongs to the boot before. */
 function beginOfBoot({atMs}: Observation, observations: readonly Observation[]): number {
 	const stop = itemsBetween(observations, atMs - EARLY_MS, atMs - 1).findLast(
-		({kind}) => kind === 'shutdown' || kind === 'daemon-stopped',
+		isKind('shutdown', 'daemon-stopped'),
 	);
 	return stop === undefined ? atMs - EARLY_MS : stop.atMs + 1;
 }

@@ -3,7 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import {maxOf} from '../../../core/lists.ts';
 import type {QuorumConfig} from '../../../model/cluster/votequorum/config.types.ts';
 import type {MergedLog, Observation} from './observation.types.ts';
-import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
+import {isKind, namesIn, nodesIn, onlyKind} from './lines.ts';
 
 export type LoggedMember = {
 	readonly name: string;
@@ -32,7 +32,7 @@ type Clues = {
 
 export function inferNodelist(merged: MergedLog, given = new Map<string, number>()): Nodelist {
 	const {observations, bootSpans, peerNames} = merged;
-	const nodesWithLog = new Set([...observations, ...bootSpans].map(({node}) => node));
+	const nodesWithLog = new Set(nodesIn([...observations, ...bootSpans]));
 	const nodeids = new Map([
 		...[...peerNames].flatMap(([id, name]) =>
 			nodesWithLog.has(name) ? [[name, id] as const] : [],
@@ -51,7 +51,7 @@ export function inferNodelist(merged: MergedLog, given = new Map<string, number>
 			takeClue(known, observation);
 		}
 	}
-	const ids = assign(clues, {known: new Map([...nodeids, ...given]), everybody: allIds});
+	const ids = assign(clues, new Map([...nodeids, ...given]), allIds);
 	const members = [...withSilent(ids, allIds, merged)].map(([name, nodeid]) => ({
 		name,
 		nodeid,
@@ -67,7 +67,7 @@ function withSilent(
 	allIds: ReadonlySet<number>,
 	{observations, bootSpans, peerNames}: MergedLog,
 ): ReadonlyMap<string, number> {
-	const nodesWithLog = new Set(bootSpans.map(({node}) => node));
+	const nodesWithLog = new Set(nodesIn(bootSpans));
 	const taken = new Set(ids.values());
 	const silentIds = [...allIds].filter(id => !taken.has(id));
 	const candidateNames = uniq([...nodesWithLog, ...namesOf(observations)]);
@@ -92,29 +92,26 @@ function withSilent(
 	);
 	const rest =
 		daemons.length + all.size === 0
-			? [
-					...nodesWithLog,
-					...observations.flatMap(({kind, names = []}) => (kind === 'replica-lost' ? names : [])),
-				]
-			: [...daemons.map(({node}) => node), ...namesOf(observations)];
+			? [...nodesWithLog, ...namesIn(onlyKind(observations, 'replica-lost'))]
+			: [...nodesIn(daemons), ...namesOf(observations)];
 	for (const name of isAllNamed ? rest : []) {
 		all.set(name, all.get(name) ?? maxOf(all.values(), 0) + 1);
 	}
 	return all;
 }
 
-const NAMING: ReadonlySet<LogEventKind> = new Set([
+const isNaming = isKind(
 	'fencing',
 	'fenced',
 	'recovered',
 	'peer-lost',
 	'peer-back',
 	'resource-failed',
-]);
+);
 
 /** Collects the node names in lines about fencing or moving guests, since a log may have no corosync lines. */
 const namesOf = (observations: readonly Observation[]): readonly string[] =>
-	uniq(observations.filter(({kind}) => NAMING.has(kind)).flatMap(({names = []}) => names));
+	namesIn(observations.filter(isNaming));
 
 const leftSilently = ({kind, nodes = []}: Observation): readonly number[] =>
 	kind === 'went-silent' ? nodes : [];
@@ -138,12 +135,8 @@ const idsIn = ({nodes = [], joined = [], left = []}: Observation): readonly numb
 	...left,
 ];
 
-/** Whether a line shows that its writer is a node. The files may include other logs, such as a switch's. */
-function isOfMember({kind}: Observation): boolean {
-	return MEMBERS_KINDS.has(kind);
-}
-
-const MEMBERS_KINDS: ReadonlySet<LogEventKind> = new Set([
+/** These lines show that their writer is a node. The files may include other logs, such as a switch's. */
+const isOfMember = isKind(
 	'membership',
 	'members',
 	'ring-members',
@@ -155,15 +148,11 @@ const MEMBERS_KINDS: ReadonlySet<LogEventKind> = new Set([
 	'retransmit',
 	'quorum',
 	'quorum-lost',
-]);
+);
 
 function takeClue(clues: Clues, {kind, nodes = [], left = []}: Observation): void {
-	if (kind === 'link-down' || kind === 'link-up') {
-		nodes.forEach(id => clues.others.add(id));
-	} else if (kind === 'membership') {
-		left.forEach(id => clues.others.add(id));
-	} else if (kind === 'went-silent' || kind === 'ring-left') {
-		nodes.forEach(id => clues.others.add(id));
+	if (['link-down', 'link-up', 'went-silent', 'membership'].includes(kind)) {
+		(kind === 'membership' ? left : nodes).forEach(id => clues.others.add(id));
 	} else if ((kind === 'members' || kind === 'ring-members') && nodes.length > 0) {
 		const {ownIds} = clues;
 		const common = nodes.filter(id => ownIds?.has(id) ?? true);
@@ -175,10 +164,8 @@ function takeClue(clues: Clues, {kind, nodes = [], left = []}: Observation): voi
 /** Gives each node that has clues an id: the known one, else the only possible one, the number in its name, any possible one, or a new one. */
 function assign(
 	clues: ReadonlyMap<string, Clues>,
-	{
-		known,
-		everybody: allIds,
-	}: {readonly known: ReadonlyMap<string, number>; readonly everybody: Set<number>},
+	known: ReadonlyMap<string, number>,
+	allIds: ReadonlySet<number>,
 ): ReadonlyMap<string, number> {
 	// A node that was renamed or replaced leaves two names with one id: the later one keeps it.
 	const ids = new Map(
@@ -209,3 +196,9 @@ function assign(
 	settle(() => maxOf([...allIds, ...ids.values()], 0) + 1);
 	return ids;
 }
+
+export const nodeidsIn = (members: readonly {readonly nodeid: number}[]): readonly number[] =>
+	members.map(({nodeid}) => nodeid);
+
+export const memberNamesOf = (members: readonly {readonly name: string}[]): string[] =>
+	members.map(({name}) => name);

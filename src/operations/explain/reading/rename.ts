@@ -2,6 +2,7 @@
 import type {Nodelist} from './nodelist.ts';
 import type {MergedLog, Observation} from './observation.types.ts';
 import type {Quote} from '../explanation.types.ts';
+import type {LogEvent} from '../../../engines/logs/words/sign.types.ts';
 
 export type Renaming = {
 	readonly nameOf: (name: string) => string;
@@ -17,12 +18,9 @@ export function renameLoggedNodes(
 	{nameOf, textOf = text => text, quoteOf = quote => quote}: Renaming,
 ): NamedLog {
 	const rename = (observation: Observation): Observation => ({
-		...observation,
+		...withTexts(observation, textOf, nameOf),
 		node: nameOf(observation.node),
 		quote: quoteOf(observation.quote),
-		...(observation.names !== undefined && {names: observation.names.map(nameOf)}),
-		...(observation.detail !== undefined && {detail: textOf(observation.detail)}),
-		...(observation.what !== undefined && {what: textOf(observation.what)}),
 	});
 	return {
 		nodelist: {
@@ -49,5 +47,20 @@ export function renameLoggedNodes(
 			observations: merged.observations.map(rename),
 			unplaced: merged.unplaced.map(rename),
 		},
+	};
+}
+
+/** Rewrites an event's free texts, and the names of its nodes. */
+export function withTexts<Event extends LogEvent>(
+	event: Event,
+	textOf: (text: string) => string,
+	nameOf: (name: string) => string,
+): Event {
+	const {what, detail, names} = event;
+	return {
+		...event,
+		...(detail !== undefined && {detail: textOf(detail)}),
+		...(what !== undefined && {what: textOf(what)}),
+		...(names !== undefined && {names: names.map(nameOf)}),
 	};
 }

@@ -83,15 +83,16 @@ const hasNoLineInHour = (lists: readonly (readonly Timed[])[], hourMs: number): 
 function undoChange(list: readonly Timed[], hourMs: number, minutes: number): void {
 	let [beforeMs, isRepeating] = [-Infinity, false];
 	for (const timed of list) {
-		const {atMs, lastMs} = timed;
+		const {atMs} = timed;
 		const isInHour = hourOf(atMs) === hourMs;
 		isRepeating ||= isInHour && isSetBack(beforeMs, atMs);
 		beforeMs = atMs;
 		const isAfter = atMs >= hourMs + HOUR_MS || (isRepeating && isInHour);
-		const byMs = isAfter ? minutes * 60_000 : 0;
-		timed.atMs -= byMs;
-		if (lastMs !== undefined) {
-			timed.lastMs = lastMs - byMs;
-		}
+		shiftTime(timed, isAfter ? -minutes * 60_000 : 0);
 	}
+}
+
+export function shiftTime(timed: Timed, byMs: number): void {
+	timed.atMs += byMs;
+	if (timed.lastMs !== undefined) timed.lastMs += byMs;
 }

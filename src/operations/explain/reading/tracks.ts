@@ -13,6 +13,7 @@ import {otherZones} from './other-zones.ts';
 import type {Quote} from '../explanation.types.ts';
 import {AT_A_JOIN} from '../timeline/retransmits.ts';
 import {isNearClockChange} from './summer-time.ts';
+import {withTexts} from './rename.ts';
 
 /** An observation that can still be changed, as when repeats of its line are counted into it. */
 export type Growing = {-readonly [Key in keyof Observation]: Observation[Key]};
@@ -127,7 +128,7 @@ export type TrackWriter = {
 export function trackWriter(file: string, host: string | null, first: FileLine): TrackWriter {
 	const writers: Writers = {sources: new Set(), program: undefined};
 	const observations: Growing[] = [];
-	const latest = new Map<string, Growing>();
+	const collected: Collected = {file, observations, latest: new Map()};
 	const kept = new Set<FileLine>();
 	const bootSeparators: (readonly [FileLine, FileLine])[] = [];
 	let [previous, earliest, last] = [first, first, first];
@@ -162,7 +163,7 @@ export function trackWriter(file: string, host: string | null, first: FileLine):
 			}
 			joinMs = (sign.joined?.length ?? 0) > 0 ? timeOf(line) : joinMs;
 			const isOfJoin = sign.kind === 'retransmit' && Math.abs(timeOf(line) - joinMs) <= JOIN_MS;
-			observe(isOfJoin ? {...sign, what: AT_A_JOIN} : sign, {file, line}, {observations, latest});
+			observe(isOfJoin ? {...sign, what: AT_A_JOIN} : sign, line, collected);
 		}
 		earliest = timeOf(line) < timeOf(earliest) ? line : earliest;
 		last = timeOf(line) >= timeOf(last) ? line : last;
@@ -171,7 +172,7 @@ export function trackWriter(file: string, host: string | null, first: FileLine):
 	const finish = (): LogTrack => {
 		const isBackwards = backwards > forwards && backwards > 1;
 		for (const [above, below] of bootSeparators) {
-			observe({kind: 'boot'}, {file, line: isBackwards ? above : below}, {observations, latest});
+			observe({kind: 'boot'}, isBackwards ? above : below, collected);
 		}
 		// A boot sorts before any other event from the same line.
 		const order = ({quote, kind}: Growing): number =>
@@ -222,11 +223,13 @@ const pulseOf = (file: string, line: FileLine): Pulse => ({
 
 const NAMING: ReadonlySet<LogEventKind> = new Set<LogEventKind>(['own-id', 'peer-name']);
 
-function observe(
-	sign: LogEvent,
-	{file, line}: {readonly file: string; readonly line: FileLine},
-	{observations, latest}: {readonly observations: Growing[]; readonly latest: Map<string, Growing>},
-): void {
+type Collected = {
+	readonly file: string;
+	readonly observations: Growing[];
+	readonly latest: Map<string, Growing>;
+};
+
+function observe(sign: LogEvent, line: FileLine, {file, observations, latest}: Collected): void {
 	const {kind, count = 1} = sign;
 	const atMs = timeOf(line);
 	if (NAMING.has(kind)) {
@@ -243,8 +246,15 @@ function observe(
 		return;
 	}
 	const quote = quoteOf(file, line);
-	const observation: Growing = {node: '', atMs, lastMs: atMs, quote, ...sign, count};
-	Object.assign(observation, detachedTexts(sign));
+	const observation: Growing = {
+		node: '',
+		atMs,
+		lastMs: atMs,
+		quote,
+		...withTexts(sign, detached, name => nodeNameOfHost(detached(name))),
+		...(sign.ring !== undefined && {ring: detached(sign.ring)}),
+		count,
+	};
 	observations.push(observation);
 	if (key !== null) {
 		latest.set(key, observation);
@@ -280,13 +290,6 @@ const variantOf = ({kind, daemon = '', detail = ''}: LogEvent): string =>
 
 const isNear = (run: Growing, atMs: number): boolean =>
 	atMs >= run.atMs - REPEATS_WITHIN_MS && atMs <= run.lastMs + REPEATS_WITHIN_MS;
-
-const detachedTexts = ({what, detail, ring, names}: LogEvent): Partial<LogEvent> => ({
-	...(detail !== undefined && {detail: detached(detail)}),
-	...(what !== undefined && {what: detached(what)}),
-	...(ring !== undefined && {ring: detached(ring)}),
-	...(names !== undefined && {names: names.map(name => nodeNameOfHost(detached(name)))}),
-});
 
 function extend(
 	run: Growing,

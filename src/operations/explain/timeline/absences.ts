@@ -1,12 +1,18 @@
 /** The periods in which a node was not part of a quorate cluster, and whether they were planned. */
-import {maxOf} from '../../../core/lists.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {
+	type ClusterLog,
+	bootsOf,
+	lastLineMs,
+	linesBy,
+	linesOfNode,
+} from '../reading/cluster-log.ts';
 import {isSameRingAgain} from '../reading/memberships.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import {isAway, type LoggedState, type NodeStatus} from './node-states.ts';
 import type {Timelines} from './node-timelines.ts';
+import {byStart, byTime, earliestMs, hasKind, latestMs} from '../reading/lines.ts';
 
 export type Absence = Span & {
 	readonly node: string;
@@ -33,11 +39,11 @@ const FUTILE_RINGS_MIN = 2;
 
 export function findAbsences(log: ClusterLog, timelines: Timelines): readonly Absence[] {
 	// The state after the last line is given a second, since it would otherwise have no duration.
-	const endMs = maxOf(log.bootSpans.map(({toMs}) => toMs)) + 1000;
+	const endMs = latestMs(log.bootSpans) + 1000;
 	const all = [...timelines].flatMap(([node, states]) =>
 		awayPeriodsOf(states, endMs).flatMap(period => absencesOf({...period, node}, log)),
 	);
-	return all.sort((a, b) => a.fromMs - b.fromMs);
+	return all.sort(byStart);
 }
 
 type AwayPeriod = Span & {readonly states: readonly LoggedState[]; readonly isBack: boolean};
@@ -105,26 +111,21 @@ function absencesOf(
 
 function isEmergency(
 	{node, fromMs}: AwayPeriod & {readonly node: string},
-	{ofKind}: ClusterLog,
+	log: ClusterLog,
 ): boolean {
-	const lastLineOf = (kind: LogEventKind) =>
-		itemsBetween(ofKind(kind), fromMs - 3_600_000, fromMs + 5000).findLast(
-			line => line.node === node,
-		);
-	return EMERGENCIES.some(
-		kind => (lastLineOf(kind)?.atMs ?? -Infinity) > (lastLineOf('power-back')?.atMs ?? -Infinity),
-	);
+	const lastMsOf = (kind: LogEventKind): number =>
+		linesBy(log, node)(kind, fromMs - 3_600_000, fromMs + 5000).at(-1)?.atMs ?? -Infinity;
+	return EMERGENCIES.some(kind => lastMsOf(kind) > lastMsOf('power-back'));
 }
 
 /** Whether the logs show how a stop ended: with a start that failed, or with a return in the node’s own log, which would show such a start. */
-export function isCovered(stop: Absence, {bootSpans}: ClusterLog): boolean {
+export function isCovered(stop: Absence, log: ClusterLog): boolean {
 	const {node, fromMs, toMs, isBack, endsWithStart = false} = stop;
-	if (endsWithStart) return true;
-	const nodeSpans = bootSpans.filter(bootSpan => bootSpan.node === node);
 	return (
-		isBack &&
-		nodeSpans.some(bootSpan => bootSpan.fromMs <= fromMs + NOTICEABLE_MS) &&
-		nodeSpans.some(bootSpan => bootSpan.toMs >= toMs - NOTICEABLE_MS)
+		endsWithStart ||
+		(isBack &&
+			earliestMs(bootsOf(log, node)) <= fromMs + NOTICEABLE_MS &&
+			lastLineMs(log, node) >= toMs - NOTICEABLE_MS)
 	);
 }
 
@@ -134,36 +135,36 @@ export function failedReturnMs(
 	log: ClusterLog,
 ): number | null {
 	const linesOf = (kinds: readonly LogEventKind[], sinceMs: number) =>
-		kinds
-			.flatMap(kind => itemsBetween(log.ofKind(kind), sinceMs, toMs))
-			.sort((a, b) => a.atMs - b.atMs);
-	const isOfNode = ({node: who}: {readonly node: string}): boolean => who === node;
+		kinds.flatMap(kind => itemsBetween(log.ofKind(kind), sinceMs, toMs)).sort(byTime);
+	const ownLines = linesBy(log, node);
 	const starts = linesOf(['boot', 'daemon-started', 'membership', 'quorum-lost'], fromMs).filter(
 		line =>
-			isOfNode(line) &&
+			line.node === node &&
 			(line.kind === 'boot' ||
 				line.kind === 'daemon-started' ||
 				(line.atMs === fromMs && (line.kind === 'membership' || status === 'starting'))),
 	);
 	// The fault that began the absence does not count as an obstacle, but a start can fail within the same second.
 	const obstacle = linesOf(OBSTACLES, fromMs + Number(status !== 'starting')).find(
-		line => isOfNode(line) || line.kind === 'key-differs' || line.kind === 'packets-rejected',
+		line => line.node === node || line.kind === 'key-differs' || line.kind === 'packets-rejected',
 	);
 	if (obstacle !== undefined) {
 		return starts.findLast(({atMs}) => atMs <= obstacle.atMs)?.atMs ?? obstacle.atMs;
 	}
 	const last = starts.at(-1);
-	const isStoppedAgain = linesOf(['daemon-stopped', 'shutdown'], last?.atMs ?? toMs).some(isOfNode);
-	const logEndMs = maxOf(log.bootSpans.filter(isOfNode).map(bootSpan => bootSpan.toMs));
-	if (last === undefined || isStoppedAgain) {
+
+	const logEndMs = lastLineMs(log, node);
+	if (
+		last === undefined ||
+		hasKind(linesOfNode(log, node)(last.atMs, toMs), 'daemon-stopped', 'shutdown')
+	) {
 		return null;
 	}
-	const isRefused = linesOf(['not-quorate'], last.atMs).some(
-		line => isOfNode(line) && line.lastMs - last.atMs >= REFUSED_MS,
+	const isRefused = ownLines('not-quorate', last.atMs, toMs).some(
+		line => line.lastMs - last.atMs >= REFUSED_MS,
 	);
 	const isLate = Math.min(toMs, logEndMs) - last.atMs > JOINS_WITHIN_MS;
 	const isCircling =
-		linesOf(['membership'], last.atMs).filter(line => isOfNode(line) && isSameRingAgain(line))
-			.length >= FUTILE_RINGS_MIN;
+		ownLines('membership', last.atMs, toMs).filter(isSameRingAgain).length >= FUTILE_RINGS_MIN;
 	return isLate || ((isRefused || isCircling) && toMs > logEndMs) ? last.atMs : null;
 }

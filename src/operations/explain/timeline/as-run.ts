@@ -9,8 +9,10 @@ import type {ClusterLog} from '../reading/cluster-log.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import type {LoggedState} from './node-states.ts';
 import type {Timelines} from './node-timelines.ts';
+import {byTime} from '../reading/lines.ts';
+import {nodeidsIn} from '../reading/nodelist.ts';
 
-type TimedHappening = {readonly atMs: number; readonly happening: Happening};
+type TimedHappening = Happening & {readonly atMs: number};
 
 /** The time shown before the first fault and after the recovery. */
 const MARGIN_MS = 30_000;
@@ -26,7 +28,7 @@ export function buildRunFromLogs(
 ): ScenarioRun {
 	const firstMs = Math.min(outage?.first?.atMs ?? Infinity, outage?.fromMs ?? logs.fromMs);
 	const [beginMs, endMs] = [firstMs - MARGIN_MS, (outage ?? logs).toMs + MARGIN_MS];
-	const everybody = log.nodelist.members.map(({nodeid}) => nodeid);
+	const everybody = nodeidsIn(log.members);
 	const title = outage?.first?.text.replace(/\.$/, '') ?? 'The outage';
 	const fault = {
 		kind: 'fault',
@@ -36,8 +38,8 @@ export function buildRunFromLogs(
 		effects: [],
 	} as const;
 	const happenings: readonly TimedHappening[] = [
-		{atMs: beginMs, happening: {kind: 'scenario', scenario: 'logs', state: 'begin'}},
-		...log.nodelist.members.flatMap(({name, nodeid}) => {
+		{atMs: beginMs, kind: 'scenario', scenario: 'logs', state: 'begin'},
+		...log.members.flatMap(({name, nodeid}) => {
 			const states = timelines.get(name) ?? [];
 			const before = states[indexAt(states, beginMs) - 1] ?? supposedBefore(states[0]);
 			return [{...before, atMs: beginMs}, ...itemsBetween(states, beginMs, endMs)].flatMap(
@@ -46,21 +48,21 @@ export function buildRunFromLogs(
 						name,
 						seq,
 						members: state.members ?? (state.status === 'quorate' ? everybody : [nodeid]),
-					}).map(happening => ({atMs: state.atMs, happening})),
+					}).map(happening => ({atMs: state.atMs, ...happening})),
 			);
 		}),
 		...log
 			.between(beginMs, endMs)
 			.slice(0, LINES_MAX)
 			.filter(({node}) => timelines.has(node))
-			.flatMap(line => plainHappenings(line).map(happening => ({atMs: line.atMs, happening}))),
+			.flatMap(line => plainHappenings(line).map(happening => ({atMs: line.atMs, ...happening}))),
 		...(outage === null
 			? []
 			: ([
-					{atMs: firstMs, happening: {...fault, action: 'start'}},
-					{atMs: outage.toMs, happening: {...fault, action: 'heal'}},
+					{atMs: firstMs, ...fault, action: 'start'},
+					{atMs: outage.toMs, ...fault, action: 'heal'},
 				] as const)),
-		{atMs: endMs, happening: {kind: 'scenario', scenario: 'logs', state: 'end'}},
+		{atMs: endMs, kind: 'scenario', scenario: 'logs', state: 'end'},
 	];
 	return {
 		id: 'logs',
@@ -71,9 +73,7 @@ export function buildRunFromLogs(
 		status: 'completed',
 		reason: null,
 		durationMs: endMs - beginMs,
-		events: happenings
-			.toSorted((a, b) => a.atMs - b.atMs)
-			.map(({atMs, happening}, seq) => ({seq, atMs, ...happening})),
+		events: happenings.toSorted(byTime).map((happening, seq) => ({seq, ...happening})),
 	};
 }
 

@@ -1,7 +1,9 @@
 /** Classifies which nodes lost contact with which. That shows where a network broke, without any knowledge of its cables. */
-import {difference} from 'es-toolkit/array';
-import type {LoggedMember} from '../reading/nodelist.ts';
-import type {Witness, Witnesses} from './witnesses.ts';
+import {difference, uniqBy} from 'es-toolkit/array';
+import {type LoggedMember, memberNamesOf} from '../reading/nodelist.ts';
+import {type Witness, findWitnesses} from './witnesses.ts';
+import type {ClusterLog} from '../reading/cluster-log.ts';
+import type {Observation} from '../reading/observation.types.ts';
 
 export type BreakExtent =
 	/** The other nodes lost this node, and still reached each other. */
@@ -25,8 +27,10 @@ export type BreakExtent =
 /** Classifies the break, or returns `null` if no log shows that a node lost a peer. */
 export function findBreakExtent(
 	members: readonly LoggedMember[],
-	{byLinks, byMemberships}: Witnesses,
+	observations: readonly Observation[],
+	log: ClusterLog,
 ): BreakExtent | null {
+	const {byLinks, byMemberships} = findWitnesses(members, observations, log);
 	const links = classifyLosses(members, byLinks);
 	// Links show who could not hear whom; memberships only whom corosync then left out.
 	return links?.kind === 'pair' || links?.kind === 'one-way'
@@ -47,18 +51,13 @@ function classifyLosses(
 	}
 	const peerCount = members.length - 1;
 	const alone = witnesses.filter(({lost}) => lost.length === peerCount && peerCount > 1);
+	const [only, ...others] = alone;
 	if (
-		alone.length > 1 &&
+		only !== undefined &&
 		witnesses.every(witness => alone.includes(witness) || !witness.isComplete)
 	) {
-		return {kind: 'everybody'};
-	}
-	// The other logs are incomplete, so they fit a fault at this node as well as a fault that hit all nodes.
-	if (
-		alone.length === 1 &&
-		witnesses.every(witness => alone.includes(witness) || !witness.isComplete)
-	) {
-		return {kind: 'one-log', node: alone[0]?.member.name ?? ''};
+		// If the other logs are incomplete, they fit a fault at this node as well as a fault that hit all nodes.
+		return others.length > 0 ? {kind: 'everybody'} : {kind: 'one-log', node: only.member.name};
 	}
 	const complete = witnesses.filter(({isComplete}) => isComplete);
 	return (
@@ -115,7 +114,7 @@ function onePair(
 		withCompleteLog.includes(from) && withCompleteLog.includes(to) ? members : withCompleteLog
 	).filter(member => member !== from && member !== to);
 	return members.length > 2 && between.length > 0
-		? {kind: 'pair', nodes: [from.name, to.name], between: between.map(({name}) => name)}
+		? {kind: 'pair', nodes: [from.name, to.name], between: memberNamesOf(between)}
 		: null;
 }
 
@@ -125,13 +124,13 @@ function sidesOf(
 	losses: readonly Loss[],
 	complete: readonly Witness[],
 ): BreakExtent | null {
-	const sides = complete.map(({lost}) => difference(members, lost).map(({name}) => name));
+	const sides = complete.map(({lost}) => memberNamesOf(difference(members, lost)));
 	// The nodes that no complete log has on its side form one more side, if each of them logged the loss of a peer.
 	const rest = members.filter(({name}) => !sides.some(side => side.includes(name)));
 	if (rest.length > 0 && rest.every(member => losses.some(({from}) => from === member))) {
-		sides.push(rest.map(({name}) => name));
+		sides.push(memberNamesOf(rest));
 	}
-	const distinct = [...new Map(sides.map(side => [side.join(' '), side])).values()];
+	const distinct = uniqBy(sides, side => side.join(' '));
 	const isCleanSplit =
 		distinct.length > 1 &&
 		distinct.flat().length === new Set(distinct.flat()).size &&

@@ -4,6 +4,7 @@ import type {ClusterLog} from '../reading/cluster-log.ts';
 import {UNNAMED} from '../reading/host-names.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';
+import {earliestMs, groupNearby, isKind, latestMs} from '../reading/lines.ts';
 
 export type CephIncident = {
 	readonly fromMs: number;
@@ -14,7 +15,7 @@ export type CephIncident = {
 	readonly blocksIo: boolean;
 };
 
-const TROUBLE: ReadonlySet<LogEventKind> = new Set([
+const isTrouble = isKind(
 	'osd-no-reply',
 	'osd-marked-down',
 	'osd-refused',
@@ -30,7 +31,7 @@ const TROUBLE: ReadonlySet<LogEventKind> = new Set([
 	'monitors-down',
 	'monitor-out',
 	'monitor-without-quorum',
-]);
+);
 
 const BLOCKING: ReadonlySet<LogEventKind> = new Set([
 	'osd-no-reply',
@@ -59,30 +60,20 @@ const REMINDER_MS = 3_900_000;
 
 /** Groups Ceph's trouble into incidents, the worst first. */
 export function findCephIncidents(log: ClusterLog): readonly CephIncident[] {
-	const groups: {readonly lines: Observation[]; toMs: number}[] = [];
-	let untilMs = -Infinity;
-	for (const {line, toMs} of troubleOf(log)) {
-		if (line.atMs > untilMs) {
-			groups.push({lines: [], toMs});
-		}
-		const group = groups.at(-1);
-		if (group !== undefined) {
-			group.lines.push(line);
-			group.toMs = Math.max(group.toMs, toMs);
-		}
-		untilMs = Math.max(untilMs, toMs + PAUSE_MS);
-	}
-	return groups
-		.map(({lines, toMs}) => ({
-			lines,
-			fromMs: lines[0]?.atMs ?? 0,
-			toMs,
-			blocksIo: lines.some(blocksIo),
-		}))
+	return groupNearby(troubleOf(log), ({toMs}) => toMs + PAUSE_MS)
+		.map(troubles => {
+			const lines = troubles.map(({line}) => line);
+			return {
+				lines,
+				fromMs: earliestMs(troubles),
+				toMs: latestMs(troubles),
+				blocksIo: lines.some(blocksIo),
+			};
+		})
 		.sort((a, b) => Number(b.blocksIo) - Number(a.blocksIo) || b.lines.length - a.lines.length);
 }
 
-type Trouble = {readonly line: Observation; toMs: number};
+type Trouble = {readonly line: Observation; readonly fromMs: number; toMs: number};
 
 /** A health check from its first line to its latest. */
 type RaisedCheck = {
@@ -105,8 +96,8 @@ function troubleOf(log: ClusterLog): readonly Trouble[] {
 	for (const line of log.observations) {
 		if (line.kind === 'ceph-cleared') {
 			clear(raised, line);
-		} else if (TROUBLE.has(line.kind) && !isBriefElection(line)) {
-			const latest = {line, toMs: line.lastMs};
+		} else if (isTrouble(line) && !isBriefElection(line)) {
+			const latest = {line, fromMs: line.atMs, toMs: line.lastMs};
 			const before = raised.get(healthCheckOf(line));
 			const isPlanned = continuesPlanned(before, line) || followsOrderlyStop(line, log);
 			extend(before, line);

@@ -8,9 +8,10 @@ import {
 	type TrackedNode,
 	UNKNOWN,
 } from './node-states.ts';
-import {type ClusterLog, hasCorosyncLines, SHUTDOWN_MS} from '../reading/cluster-log.ts';
+import {type ClusterLog, SHUTDOWN_MS, hasSource, loggedBy} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';
+import {namesIn} from '../reading/lines.ts';
 
 /** Updates a peer's state from a line of Pacemaker or the HA manager. They refer to nodes by name, and report a change later than corosync. */
 export const followNamed: Follow = (node, observation, {nodes, log}) => {
@@ -56,16 +57,11 @@ const wasStopped = ({name}: TrackedNode, atMs: number, log: ClusterLog): boolean
 		stop.names === undefined
 			? stop.atMs >= atMs - 30_000
 			: stop.names.includes(name) &&
-				!itemsBetween(log.ofKind('peer-back'), stop.atMs, atMs).some(
-					back => back.names?.includes(name) === true,
-				),
-	) ||
-	itemsBetween(log.ofKind('pacemaker-stopped'), atMs - 30_000, atMs).some(
-		({node}) => node === name,
-	);
+				!namesIn(itemsBetween(log.ofKind('peer-back'), stop.atMs, atMs)).includes(name),
+	) || loggedBy(log, name)('pacemaker-stopped', atMs - 30_000, atMs);
 
 export const followPacemakerStop: Follow = (node, {atMs}, sweep) => {
-	if (!hasCorosyncLines(sweep.log, node.name)) {
+	if (!hasSource(sweep.log, node.name, 'corosync')) {
 		setNodeState(node, atMs, UNKNOWN);
 		forgetUnwitnessed(node, atMs, sweep);
 	}
@@ -99,9 +95,7 @@ export const followFencing: Follow = (node, observation, sweep) => {
 
 /** A node of which nothing else is known counts as without quorum for as long as its commands fail for that reason. */
 export const followRefusal: Follow = (node, {atMs, lastMs}, {log}) => {
-	const isBrief = itemsBetween(log.ofKind('quorum'), atMs, atMs + BOOT_WAIT_MS).some(
-		quorumLine => quorumLine.node === node.name,
-	);
+	const isBrief = loggedBy(log, node.name)('quorum', atMs, atMs + BOOT_WAIT_MS);
 	if (latestNodeState(node).status === 'unknown' && !isBrief) {
 		setNodeState(node, atMs, {status: 'no-quorum'});
 		if (

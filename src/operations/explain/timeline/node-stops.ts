@@ -1,11 +1,17 @@
 /** How and when nodes went down. The last line of a quiet journal may be long before the stop, so the peers' logs narrow the time down. */
-import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import type {Observation, BootSpan} from '../reading/observation.types.ts';
 import type {Quote} from '../explanation.types.ts';
-import {type ClusterLog, loggedBy, SHUTDOWN_MS} from '../reading/cluster-log.ts';
+import {
+	type ClusterLog,
+	loggedBy,
+	SHUTDOWN_MS,
+	linesOfNode,
+	nodeidOf,
+} from '../reading/cluster-log.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
+import {byTime, hasKind, isKind, nodeGroupsOf} from '../reading/lines.ts';
 
 /**
  * How a node went down. `watchdog` means that its own watchdog logged it. `silence-after-quorum` means that its log breaks off
@@ -43,12 +49,15 @@ const SILENCE_MS_MAX = 600_000;
 const ROOT_MOUNTED_MS = 30_000;
 const INITRAMFS_MS = 15_000;
 
+export const isByWatchdog = ({how}: NodeStop): boolean =>
+	how === 'watchdog' || how === 'silence-after-quorum';
+
 export function findNodeStops(log: ClusterLog): readonly NodeStop[] {
-	const ends = [...groupBy(log.bootSpans, ({node}) => node).values()].flatMap(nodeSpans =>
+	const ends = nodeGroupsOf(log.bootSpans).flatMap(nodeSpans =>
 		nodeSpans.flatMap((bootSpan, index) => endOf(log, bootSpan, nodeSpans[index + 1]) ?? []),
 	);
 	const unseen = ends.filter(({silentMs}) => silentMs !== undefined);
-	return ends.map(end => alignSharedStop(end, unseen)).sort((a, b) => a.atMs - b.atMs);
+	return ends.map(end => alignSharedStop(end, unseen)).sort(byTime);
 }
 
 /** A stop, with the time of the node's last line in `silentMs` if neither the node nor a peer logged the stop. */
@@ -68,24 +77,27 @@ function alignSharedStop({silentMs, ...end}: Found, unseen: readonly Found[]): N
 function endOf(log: ClusterLog, bootSpan: BootSpan, next: BootSpan | undefined): Found | null {
 	const {node, toMs, last} = bootSpan;
 	const bootMs = next?.fromMs ?? null;
-	const nodeLines = log
-		.between(Math.max(bootSpan.fromMs, toMs - SHUTDOWN_MS), toMs)
-		.filter(observation => observation.node === node);
+	const nodeLines = linesOfNode(log, node)(Math.max(bootSpan.fromMs, toMs - SHUTDOWN_MS), toMs);
+	const stopAt = (atMs: number, how: StopKind): NodeStop => ({
+		node,
+		atMs,
+		isDated: true,
+		bootMs,
+		how,
+		last,
+	});
 	// The kernel may survive an oops, so a log that ends with one shows a stop only if a boot follows.
 	const loggedKind = loggedStopKind(
 		nodeLines.filter(({detail}) => detail !== 'oops' || bootMs !== null),
 		toMs,
 	);
 	if (loggedKind !== null || bootMs === null) {
-		return loggedKind === null
-			? null
-			: {node, atMs: toMs, isDated: true, bootMs, how: loggedKind, last};
+		return loggedKind && stopAt(toMs, loggedKind);
 	}
 	const dueMs = watchdogDueMs(nodeLines, bootSpan, bootMs);
-	if (dueMs !== null) {
-		return {node, atMs: dueMs, isDated: true, bootMs, how: 'silence-after-quorum', last};
-	}
-	return endBeforeBoot(log, bootSpan, {nodeLines, bootMs});
+	return dueMs === null
+		? endBeforeBoot(log, bootSpan, {nodeLines, bootMs})
+		: stopAt(dueMs, 'silence-after-quorum');
 }
 
 function endBeforeBoot(
@@ -101,15 +113,7 @@ function endBeforeBoot(
 	const isAsleep = nodeLines.some(({kind, atMs}) => kind === 'suspended' && toMs - atMs <= 1000);
 	const isDated =
 		seen.length > 0 || how === 'shutdown' || isAsleep || bootMs - toMs <= SILENCE_MS_MAX;
-	const atMs = Math.min(
-		bootMs - 1,
-		isDated
-			? maxOf(
-					seen.slice(0, 1).map(line => line.atMs),
-					toMs,
-				)
-			: bootMs,
-	);
+	const atMs = Math.min(bootMs - 1, isDated ? Math.max(seen[0]?.atMs ?? toMs, toMs) : bootMs);
 	return {
 		node,
 		atMs,
@@ -144,15 +148,13 @@ function watchdogDueMs(
 	{toMs, sources}: BootSpan,
 	bootMs: number,
 ): number | null {
-	const recent = nodeLines.slice(
-		nodeLines.findLastIndex(({kind}) => AVERTS_WATCHDOG.has(kind)) + 1,
-	);
-	const warning = recent.findLast(({kind}) => kind === 'watchdog-warns');
+	const recent = nodeLines.slice(nodeLines.findLastIndex(avertsWatchdog) + 1);
+	const warning = recent.findLast(isKind('watchdog-warns'));
 	if (warning !== undefined && toMs - warning.atMs <= 30_000) {
 		return toMs;
 	}
-	const lost = recent.find(({kind}) => kind === 'quorum-lost' || kind === 'lock-lost');
-	const stuck = recent.findLast(({kind}) => kind === 'writes-stuck');
+	const lost = recent.find(isKind('quorum-lost', 'lock-lost'));
+	const stuck = recent.findLast(isKind('writes-stuck'));
 	const sinceMs = (lost ?? stuck)?.atMs ?? -Infinity;
 	const isArmed = sources.has('ha') || toMs - sinceMs >= WATCHDOG_RESET_MS.min;
 	return isArmed &&
@@ -162,7 +164,7 @@ function watchdogDueMs(
 		: null;
 }
 
-const AVERTS_WATCHDOG: ReadonlySet<LogEventKind> = new Set(['quorum', 'daemon-stopped']);
+const avertsWatchdog = isKind('quorum', 'daemon-stopped');
 
 /** What the others logged about losing the node, after its last line and before it was back. */
 function seenByPeers(
@@ -170,7 +172,7 @@ function seenByPeers(
 	{node, toMs}: BootSpan,
 	bootMs: number,
 ): readonly Observation[] {
-	const id = log.nodelist.members.find(({name}) => name === node)?.nodeid ?? -1;
+	const id = nodeidOf(log, node);
 	const about = log
 		.between(toMs - 2000, bootMs + log.detectionMs)
 		.filter(
@@ -210,11 +212,7 @@ function inferStopKind(
 			(kind === 'daemon-stopped' || (kind === 'log-closed' && atMs >= bootedMs)) &&
 			toMs - atMs <= 10_000,
 	);
-	if (
-		wasStopping ||
-		stop?.kind === 'daemon-stopped' ||
-		seen.some(({kind}) => kind === 'peer-stopped')
-	) {
+	if (wasStopping || stop?.kind === 'daemon-stopped' || hasKind(seen, 'peer-stopped')) {
 		return 'shutdown';
 	}
 	// The HA manager of Proxmox VE only waits for a node to fence itself. Pacemaker, whose lines have a `what`, resets it.
@@ -223,7 +221,7 @@ function inferStopKind(
 		toMs - WATCHDOG_RESET_MS.max,
 		seen[0]?.atMs ?? toMs + 30_000,
 	).some(({names = [], what}) => what !== undefined && names.includes(node));
-	if (isFenced || nodeLines.some(({kind}) => kind === 'was-fenced')) {
+	if (isFenced || hasKind(nodeLines, 'was-fenced')) {
 		return 'fenced';
 	}
 	return wouldShowShutdown(sources, seen) && !mayBeFiltered(stop, {seen, toMs})

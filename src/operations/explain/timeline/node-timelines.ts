@@ -3,8 +3,6 @@
  * state that no node logged stays unknown, and never counts as a loss.
  */
 import {difference, uniq} from 'es-toolkit/array';
-import {groupBy} from '../../../core/group-by.ts';
-import {maxOf} from '../../../core/lists.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {NodeStop} from './node-stops.ts';
 import {
@@ -15,7 +13,7 @@ import {
 	forgetUnwitnessed,
 } from './manager-lines.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
+import {type ClusterLog, loggedBy, lastLineMs, linesOfNode} from '../reading/cluster-log.ts';
 import {
 	type StateChange,
 	type Follow,
@@ -30,6 +28,8 @@ import {
 } from './node-states.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import {QDEVICE_MS, wouldHaveQuorum} from './votes.ts';
+import {byTime, groupByNode, hasKind, isKind, onlyKind, onlyOfNode} from '../reading/lines.ts';
+import {nodeidsIn} from '../reading/nodelist.ts';
 
 /** The states of each node, in time order. */
 export type Timelines = ReadonlyMap<string, readonly LoggedState[]>;
@@ -37,30 +37,33 @@ export type Timelines = ReadonlyMap<string, readonly LoggedState[]>;
 /** All members log one change within this time. */
 const TOGETHER_MS = 3000;
 
+const formedWith = (formed: readonly Observation[], atMs: number): readonly Observation[] =>
+	itemsBetween(formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS);
+
 export function buildNodeTimelines(log: ClusterLog, ends: readonly NodeStop[]): Timelines {
-	const formed = groupBy(log.ofKind('membership'), ({node}) => node);
-	const trackedNodes = log.nodelist.members.map(member => ({
+	const formed = groupByNode(log.ofKind('membership'));
+	const trackedNodes = log.members.map(member => ({
 		...member,
 		states: new Array<LoggedState>(),
 		formed: formed.get(member.name) ?? [],
-		untilMs: maxOf(log.bootSpans.filter(({node}) => node === member.name).map(({toMs}) => toMs)),
+		untilMs: lastLineMs(log, member.name),
 	}));
 	const sweep = {log, nodes: new Map(trackedNodes.map(node => [node.name, node]))};
 	// At equal times, log lines come before the ends of logs.
 	const steps = [
-		...log.observations.filter(({kind}) => FOLLOW.has(kind)),
+		...log.observations.filter(({kind}) => kind in FOLLOW),
 		...ends,
 		...trackedNodes
 			.filter(({hasLog}) => hasLog)
 			.map(({name, untilMs}) => ({node: name, atMs: untilMs + 1000})),
-	].sort((a, b) => a.atMs - b.atMs);
+	].sort(byTime);
 	for (const step of steps) {
 		const node = sweep.nodes.get(step.node);
 		if (node === undefined) {
 			continue;
 		}
 		if ('kind' in step) {
-			FOLLOW.get(step.kind)?.(node, step, sweep);
+			FOLLOW[step.kind]?.(node, step, sweep);
 		} else if ('how' in step) {
 			followEnd(node, step);
 		} else {
@@ -95,7 +98,7 @@ function followEndOfLog(node: TrackedNode, atMs: number, {nodes}: Sweep): void {
 const followMembership: Follow = (node, observation, sweep) => {
 	const {atMs, nodes, joined = [], left = []} = observation;
 	const before = latestNodeState(node);
-	const everybody = sweep.log.nodelist.members.map(({nodeid}) => nodeid);
+	const everybody = nodeidsIn(sweep.log.members);
 	const members =
 		nodes ?? difference(uniq([node.nodeid, ...(before.members ?? everybody), ...joined]), left);
 	const isStart = joined.includes(node.nodeid) && members.length === 1;
@@ -123,14 +126,14 @@ function statusOf(
 /** Whether the node has quorum after a membership change. votequorum logs only changes, and if its lines were left out, the votes are counted. */
 function quorumAfter(node: TrackedNode, observation: Observation, {log}: Sweep): boolean | null {
 	const {atMs, nodes: members = [], left = []} = observation;
-	const near = log.between(atMs - 1000, atMs + 1500).filter(line => line.node === node.name);
-	const quorumLine = near.findLast(({kind}) => kind === 'quorum' || kind === 'quorum-lost');
-	const isOnlyChange = near.filter(({kind}) => kind === 'membership').length === 1;
+	const near = linesOfNode(log, node.name)(atMs - 1000, atMs + 1500);
+	const quorumLine = near.findLast(isKind('quorum', 'quorum-lost'));
+	const isOnlyChange = onlyKind(near, 'membership').length === 1;
 	if (quorumLine !== undefined && isOnlyChange) {
 		return quorumLine.kind === 'quorum';
 	}
 	const {status} = latestNodeState(node);
-	const isCounted = near.some(({kind}) => kind === 'members');
+	const isCounted = hasKind(near, 'members');
 	const isKnown =
 		!['unknown', 'out'].includes(status) &&
 		!hasJumped(node, observation) &&
@@ -140,20 +143,15 @@ function quorumAfter(node: TrackedNode, observation: Observation, {log}: Sweep):
 	}
 	const hasKeptQuorum = (): boolean => isCounted || keptQuorumAfterWait(node, atMs, log);
 	// Half of the nodes keep quorum with two_node, a tie-breaker or a quorum device.
-	return (
-		wouldHaveQuorum(members, log.nodelist) ?? (left.length > 0 && hasKeptQuorum() ? true : null)
-	);
+	return wouldHaveQuorum(members, log) ?? (left.length > 0 && hasKeptQuorum() ? true : null);
 }
 
 /** Whether the node counted its votes after waiting for the QDevice, and logged no loss of quorum. */
 const keptQuorumAfterWait = (node: TrackedNode, atMs: number, log: ClusterLog): boolean =>
 	!isAway(latestNodeState(node).status) &&
-	log
-		.between(atMs + 1, atMs + QDEVICE_MS)
-		.find(
-			line =>
-				line.node === node.name && ['members', 'membership', 'quorum-lost'].includes(line.kind),
-		)?.kind === 'members';
+	linesOfNode(log, node.name)(atMs + 1, atMs + QDEVICE_MS).find(
+		isKind('members', 'membership', 'quorum-lost'),
+	)?.kind === 'members';
 
 /** Whether the node's lack of quorum was only inferred from its members. That guess does not outlast a join. */
 function isGuessedLoss(
@@ -180,7 +178,7 @@ function tellPeers(node: TrackedNode, observation: Observation, sweep: Sweep): v
 	// With short timeouts, a peer can die within moments of the last membership that both logged.
 	const previous = itemsBetween(node.formed, atMs - TOGETHER_MS, atMs - 1).at(-1)?.ring;
 	const isSilent = ({formed}: TrackedNode): boolean => {
-		const latest = itemsBetween(formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).at(-1);
+		const latest = formedWith(formed, atMs).at(-1);
 		return latest === undefined || (previous !== undefined && latest.ring === previous);
 	};
 	const silent = [...sweep.nodes.values()].filter(peer => peer !== node && isSilent(peer));
@@ -207,16 +205,12 @@ function lostBy(
 	const {atMs} = observation;
 	const isOrderly = leftOrderly(peer, observation, log);
 	// The others may hold quorum among themselves, or with a quorum device, unless they lost this peer too.
-	const others = [...nodes.values()]
-		.filter(
-			({formed}) =>
-				!itemsBetween(formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).some(({left = []}) =>
-					left.includes(peer.nodeid),
-				),
-		)
-		.map(({nodeid}) => nodeid)
-		.filter(id => !(members ?? [node.nodeid]).includes(id));
-	const mayBeQuorate = isAway(status) && wouldHaveQuorum(others, log.nodelist) === true;
+	const others = nodeidsIn(
+		[...nodes.values()].filter(
+			({formed}) => !formedWith(formed, atMs).some(({left = []}) => left.includes(peer.nodeid)),
+		),
+	).filter(id => !(members ?? [node.nodeid]).includes(id));
+	const mayBeQuorate = isAway(status) && wouldHaveQuorum(others, log) === true;
 	return mayBeQuorate && !isOrderly ? UNKNOWN : {status: 'out', members: null, isOrderly};
 }
 
@@ -227,8 +221,8 @@ function leftOrderly(
 	log: ClusterLog,
 ): boolean {
 	const all = log.between(atMs - 30_000, atMs + 1500);
-	const near = all.filter(line => line.node === node);
-	if (all.some(line => line.node === name && FORCED.has(line.kind))) {
+	const near = onlyOfNode(all, node);
+	if (all.some(line => line.node === name && isForced(line))) {
 		return false;
 	}
 	if (near.some(({kind, nodes = []}) => kind === 'peer-stopped' && nodes.includes(nodeid))) {
@@ -261,7 +255,7 @@ const followQuorum: Follow = (node, {kind, atMs}, {nodes, log}) => {
 	const status = kind === 'quorum' ? 'quorate' : 'no-quorum';
 	setNodeState(node, atMs, {status, ...(before === 'down' && {members: null})});
 	// A quorum device changes the answer for all members without a new membership.
-	const isOfRing = itemsBetween(node.formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).length > 0;
+	const isOfRing = formedWith(node.formed, atMs).length > 0;
 	for (const peer of isOfRing ? [] : nodes.values()) {
 		if (!peer.isWitness && members?.includes(peer.nodeid) === true) {
 			setNodeState(peer, atMs, {status});
@@ -281,7 +275,7 @@ const hasJustStarted = (node: TrackedNode, atMs: number, log: ClusterLog): boole
 const followStart: Follow = (node, {atMs}, {log}) => {
 	const isFiltered =
 		node.untilMs > atMs + START_MS &&
-		!log.between(atMs, atMs + START_MS).some(line => line.node === node.name && showsStart(line));
+		!linesOfNode(log, node.name)(atMs, atMs + START_MS).some(showsStart);
 	setNodeState(node, atMs, isFiltered ? UNKNOWN : {status: 'starting', members: []});
 };
 
@@ -315,43 +309,36 @@ const followBoot: Follow = (node, {atMs}, {nodes}) => {
 const followStop: Follow = (node, {kind, atMs, what}, sweep) => {
 	const {log} = sweep;
 	if (what === 'corosync') {
-		const near = log.between(atMs - 5000, atMs + 5000).filter(line => line.node === node.name);
-		const isOrderly =
-			(kind === 'daemon-stopped' || near.some(line => STOPS.has(line.kind))) &&
-			!near.some(line => FORCED.has(line.kind));
+		const near = linesOfNode(log, node.name)(atMs - 5000, atMs + 5000);
+		const isOrderly = (kind === 'daemon-stopped' || near.some(isStop)) && !near.some(isForced);
 		setNodeState(node, atMs, {status: 'down', members: [], isOrderly});
 		forgetUnwitnessed(node, atMs, sweep);
 	}
 };
 
-const STOPS: ReadonlySet<LogEventKind> = new Set(['daemon-stopped', 'shutdown']);
+const isStop = isKind('daemon-stopped', 'shutdown');
 /** These events show that a stop was forced. corosync logs the same shutdown lines then as for a planned stop. */
-const FORCED: ReadonlySet<LogEventKind> = new Set([
-	'settings-refused',
-	'daemon-died',
-	'fence-reason',
-	'start-failed',
-]);
+const isForced = isKind('settings-refused', 'daemon-died', 'fence-reason', 'start-failed');
 
 const followReset: Follow = (node, {atMs}) => {
 	setNodeState(node, atMs, {status: 'down', members: []});
 };
 
-const FOLLOW: ReadonlyMap<LogEventKind, Follow> = new Map<LogEventKind, Follow>([
-	['membership', followMembership],
-	['quorum', followQuorum],
-	['quorum-lost', followQuorum],
-	['not-quorate', followRefusal],
-	['boot', followBoot],
-	['daemon-started', followStart],
-	['daemon-stopped', followStop],
-	['daemon-died', followStop],
-	['daemon-away', followStop],
-	['watchdog-expired', followReset],
-	['was-fenced', followReset],
-	['pacemaker-stopped', followPacemakerStop],
-	['peer-lost', followNamed],
-	['peer-back', followNamed],
-	['fencing', followFencing],
-	['fenced', followNamed],
-]);
+const FOLLOW: Partial<Record<LogEventKind, Follow>> = {
+	membership: followMembership,
+	quorum: followQuorum,
+	'quorum-lost': followQuorum,
+	'not-quorate': followRefusal,
+	boot: followBoot,
+	'daemon-started': followStart,
+	'daemon-stopped': followStop,
+	'daemon-died': followStop,
+	'daemon-away': followStop,
+	'watchdog-expired': followReset,
+	'was-fenced': followReset,
+	'pacemaker-stopped': followPacemakerStop,
+	'peer-lost': followNamed,
+	'peer-back': followNamed,
+	fencing: followFencing,
+	fenced: followNamed,
+};

@@ -5,14 +5,14 @@ import type {LossKind} from '../weighing/causes.ts';
 import {type NodeStop, WATCHDOG_RESET_MS} from './node-stops.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {type BreakExtent, findBreakExtent} from './break-extent.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, bootsOf, hasSource, linesOfNode} from '../reading/cluster-log.ts';
 import {isSameRingAgain} from '../reading/memberships.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import {isAway} from './node-states.ts';
 import type {Timelines} from './node-timelines.ts';
 import {QDEVICE_MS} from './votes.ts';
-import {findWitnesses} from './witnesses.ts';
 import type {LogEvent, LogEventKind} from '../../../engines/logs/words/sign.types.ts';
+import {hasKind, isKind} from '../reading/lines.ts';
 
 export type Onset = {
 	/** When the loss began. */
@@ -44,7 +44,7 @@ export function findOnset(loss: Absence, state: ReconstructedCluster): Onset {
 		const suspects = new Map([[loss.node, ['return'] as const]]);
 		return {atMs, breakMs: atMs, symptoms: [], suspects, reach: null};
 	}
-	const {detectionMs, nodelist} = log;
+	const {detectionMs, members} = log;
 	// A node that dies is down before its peers form a new membership, and a node that is stopped can take quorum with it.
 	const lost = absences
 		.map(absence => (absence === loss ? {...absence, fromMs: atMs} : absence))
@@ -52,7 +52,7 @@ export function findOnset(loss: Absence, state: ReconstructedCluster): Onset {
 			({fromMs, toMs}) =>
 				toMs >= atMs && fromMs >= atMs - 5000 && fromMs <= atMs + detectionMs + 2000,
 		);
-	const present = nodelist.members.filter(({name}) => {
+	const present = members.filter(({name}) => {
 		const states = timelines.get(name) ?? [];
 		return (
 			!isAway(states[indexAt(states, atMs - 5000) - 1]?.status ?? 'unknown') ||
@@ -64,9 +64,7 @@ export function findOnset(loss: Absence, state: ReconstructedCluster): Onset {
 		absences.findLast(stop => stop.isPlanned && stop.isBack && stop.toMs < atMs)?.toMs ?? -Infinity;
 	const formedMs = loss.status === 'down' ? atMs + detectionMs : atMs;
 	const near = log.between(Math.max(atMs - 2 * detectionMs - 5000, returnMs), formedMs + 2000);
-	const reach =
-		reachByQDevice(present, atMs, log) ??
-		findBreakExtent(present, findWitnesses(present, near, log));
+	const reach = reachByQDevice(present, atMs, log) ?? findBreakExtent(present, near, log);
 	const suspects = new Map(lost.map(absence => [absence.node, lossKindsOf(absence, state)]));
 	// Either of two nodes may have lost the other.
 	if (present.length === 2 && suspects.get(loss.node)?.includes('cut') === true) {
@@ -96,19 +94,15 @@ export function findOnset(loss: Absence, state: ReconstructedCluster): Onset {
 
 /** corosync counts the votes of a new membership only when the QDevice has answered or timed out. The loss began with that membership. */
 function beginOf({node, status, fromMs}: Absence, log: ClusterLog): number {
-	const last = log
-		.between(fromMs - QDEVICE_MS - 2000, fromMs)
-		.findLast(
-			line =>
-				line.node === node &&
-				(line.kind === 'membership' || (line.kind === 'synced' && line.atMs < fromMs)),
-		);
+	const last = linesOfNode(log, node)(fromMs - QDEVICE_MS - 2000, fromMs).findLast(
+		({kind, atMs}) => kind === 'membership' || (kind === 'synced' && atMs < fromMs),
+	);
 	return status === 'no-quorum' && last?.left?.[0] !== undefined ? last.atMs : fromMs;
 }
 
 /** Finds which of two nodes that lost each other is at fault. That node also loses the QDevice, whose vote the other one keeps. */
 function reachByQDevice(
-	present: ClusterLog['nodelist']['members'],
+	present: ClusterLog['members'],
 	atMs: number,
 	log: ClusterLog,
 ): BreakExtent | null {
@@ -133,22 +127,22 @@ function lossKindsOf(
 	{node, fromMs, status}: Absence,
 	{log, ends}: ReconstructedCluster,
 ): readonly LossKind[] {
-	const near = log.between(fromMs - log.detectionMs - 2000, fromMs + 2000);
-	const has = (...kinds: readonly string[]): boolean =>
-		near.some(line => line.node === node && kinds.includes(line.kind));
+	const near = linesOfNode(log, node)(fromMs - log.detectionMs - 2000, fromMs + 2000);
 	const end = itemsBetween(ends, fromMs - 2000, fromMs + 2000).find(stop => stop.node === node);
 	if (wasFencedFirst(node, fromMs, log)) {
 		return ['reset', 'fenced'];
 	}
-	const wasCut = status === 'down' && has('link-down', 'token-lost');
-	if (has('watchdog-expired', 'was-fenced')) {
+	const wasCut = status === 'down' && hasKind(near, 'link-down', 'token-lost');
+	if (hasKind(near, 'watchdog-expired', 'was-fenced')) {
 		return wasCut ? ['reset', 'cut'] : ['reset', 'fenced'];
 	}
 	if (status === 'no-quorum') {
-		return has('membership', 'token-lost', 'link-down') ? ['cut'] : ['votes', 'cut'];
+		return hasKind(near, 'membership', 'token-lost', 'link-down') ? ['cut'] : ['votes', 'cut'];
 	}
 	if (status === 'down') {
-		return has('daemon-stopped', 'daemon-died') ? ['stopped'] : lossKindsOfStop(end, wasCut);
+		return hasKind(near, 'daemon-stopped', 'daemon-died')
+			? ['stopped']
+			: lossKindsOfStop(end, wasCut);
 	}
 	return hasNoticedNothing(node, fromMs, log)
 		? ['paused', 'dead', 'stopped', 'reset']
@@ -156,34 +150,25 @@ function lossKindsOf(
 }
 
 /** Whether a node's log continues without the lines that corosync writes when it is cut off. */
-const hasNoticedNothing = (
-	node: string,
-	atMs: number,
-	{bootSpans, between, detectionMs}: ClusterLog,
-): boolean =>
-	bootSpans.some(
-		bootSpan =>
-			bootSpan.node === node &&
-			bootSpan.sources.has('corosync') &&
-			bootSpan.fromMs < atMs - detectionMs &&
-			bootSpan.toMs > atMs + detectionMs,
+const hasNoticedNothing = (node: string, atMs: number, log: ClusterLog): boolean =>
+	hasSource(log, node, 'corosync') &&
+	bootsOf(log, node).some(
+		({fromMs, toMs}) => fromMs < atMs - log.detectionMs && toMs > atMs + log.detectionMs,
 	) &&
-	!between(atMs - 2 * detectionMs, atMs).some(
-		line => line.node === node && (line.kind === 'link-down' || line.kind === 'token-lost'),
-	);
+	!hasKind(linesOfNode(log, node)(atMs - 2 * log.detectionMs, atMs), 'link-down', 'token-lost');
 
 const lossKindsOfStop = (end: NodeStop | undefined, wasCut: boolean): readonly LossKind[] =>
 	end === undefined
 		? ['stopped']
-		: [...(LOSS_KINDS_BY_STOP.get(end.how) ?? ['reset']), ...(wasCut ? ['cut' as const] : [])];
+		: [...(LOSS_KINDS_BY_STOP[end.how] ?? ['reset']), ...(wasCut ? ['cut' as const] : [])];
 
-const LOSS_KINDS_BY_STOP: ReadonlyMap<NodeStop['how'], readonly LossKind[]> = new Map([
-	['shutdown', ['stopped']],
-	['panic', ['dead']],
+const LOSS_KINDS_BY_STOP: Partial<Record<NodeStop['how'], readonly LossKind[]>> = {
+	shutdown: ['stopped'],
+	panic: ['dead'],
 	// The last lines before a reset by the watchdog are often lost.
-	['abrupt', ['dead', 'reset']],
-	['unknown', ['dead', 'stopped', 'reset']],
-]);
+	abrupt: ['dead', 'reset'],
+	unknown: ['dead', 'stopped', 'reset'],
+};
 
 /** Whether Pacemaker had its own reason to fence the node before corosync lost it. */
 const wasFencedFirst = (node: string, atMs: number, {between}: ClusterLog): boolean =>
@@ -191,11 +176,10 @@ const wasFencedFirst = (node: string, atMs: number, {between}: ClusterLog): bool
 		({kind, node: writer, names = kind === 'resource-failed' ? [writer] : []}) =>
 			(kind === 'resource-failed' || kind === 'fence-reason') && names.includes(node),
 	) &&
-	between(atMs - WATCHDOG_RESET_MS.max, atMs).find(
-		({kind}) => kind === 'fencing' || kind === 'token-lost' || kind === 'peer-lost',
-	)?.kind === 'fencing';
+	between(atMs - WATCHDOG_RESET_MS.max, atMs).find(isKind('fencing', 'token-lost', 'peer-lost'))
+		?.kind === 'fencing';
 
-const RING_SYMPTOMS: ReadonlySet<LogEventKind> = new Set([
+const isComplaint = isKind(
 	'link-down',
 	'ring-faulty',
 	'retransmit',
@@ -203,15 +187,13 @@ const RING_SYMPTOMS: ReadonlySet<LogEventKind> = new Set([
 	'messages-lost',
 	'token-lost',
 	'sync-stuck',
-]);
-const WATCHDOG_SYMPTOMS: ReadonlySet<LogEventKind> = new Set([
+	// These come from pmxcfs, the HA manager and the watchdog.
 	'writes-stuck',
 	'lock-lost',
 	'watchdog-warns',
-]);
+);
 
-export const isSymptom = (sign: LogEvent): boolean =>
-	RING_SYMPTOMS.has(sign.kind) || WATCHDOG_SYMPTOMS.has(sign.kind) || isSameRingAgain(sign);
+export const isSymptom = (sign: LogEvent): boolean => isComplaint(sign) || isSameRingAgain(sign);
 
 function symptomsBefore(
 	{between, detectionMs}: ClusterLog,

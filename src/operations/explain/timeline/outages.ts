@@ -1,4 +1,5 @@
 /** Groups the unplanned absences of nodes into outages, and ranks those by severity. */
+import {lengthOf} from '../../../engines/interface/spans.ts';
 import {uniq} from 'es-toolkit/array';
 import {maxOf} from '../../../core/lists.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
@@ -6,9 +7,10 @@ import {type Absence, NOTICEABLE_MS} from './absences.ts';
 import {type NodeStop, WATCHDOG_RESET_MS} from './node-stops.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import {isAway, type LoggedState} from './node-states.ts';
-import type {Timelines} from './node-timelines.ts';
-import type {Nodelist} from '../reading/nodelist.ts';
+import {nodeidsIn} from '../reading/nodelist.ts';
 import {wouldHaveQuorum} from './votes.ts';
+import {earliestMs, groupNearby, latestMs} from '../reading/lines.ts';
+import type {ReconstructedCluster} from './onset.ts';
 
 export type Outage = Span & {
 	/** The absences of nodes, in the order in which they began. */
@@ -26,20 +28,10 @@ export type Outage = Span & {
 /** A loss within this time after a repair belongs to the same outage. */
 const PAUSE_MS = 30_000;
 
-type Context = {
-	readonly timelines: Timelines;
-	readonly ends: readonly NodeStop[];
-	readonly nodelist: Nodelist;
-	readonly endMs: number;
-};
-
 /** Groups the unplanned absences into outages, the worst first. */
-export function groupIntoOutages(
-	absences: readonly Absence[],
-	context: Context,
-): readonly Outage[] {
-	const {dark, split} = clusterSpans(context);
-	const groups = grouped(absences.filter(absence => !isIntended(absence, {absences, ...context})));
+export function groupIntoOutages(state: ReconstructedCluster): readonly Outage[] {
+	const {dark, split} = clusterSpans(state);
+	const groups = grouped(state.absences.filter(absence => !isIntended(absence, state)));
 	// Both sides of a two-node cluster may keep quorum. No node is then absent, but the split brain is worse.
 	const touches = (a: Span, b: Span): boolean => overlap(a, b) >= 0;
 	const alone = split.filter(span => !groups.some(group => touches(span, group)));
@@ -57,7 +49,7 @@ export function groupIntoOutages(
 			fromMs,
 			toMs,
 			losses,
-			ends: itemsBetween(context.ends, fromMs - PAUSE_MS, toMs).filter(({node}) =>
+			ends: itemsBetween(state.ends, fromMs - PAUSE_MS, toMs).filter(({node}) =>
 				losses.some(loss => loss.node === node && !loss.isFailedReturn),
 			),
 			nobodyMs: nobody === undefined ? 0 : overlap(nobody, group),
@@ -71,15 +63,13 @@ export function groupIntoOutages(
 		.map(({outage}) => outage);
 }
 
-const lengthOf = ({fromMs, toMs}: Span): number => toMs - fromMs;
-
 const overlap = (a: Span, b: Span): number =>
 	Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs);
 
 /** Whether an absence was intended. When a whole cluster is shut down, the last nodes lose quorum before they stop. */
 function isIntended(
 	{isPlanned, node, status, fromMs, toMs}: Absence,
-	{absences, timelines}: Context & {readonly absences: readonly Absence[]},
+	{absences, timelines}: ReconstructedCluster,
 ): boolean {
 	if (isPlanned || status !== 'no-quorum') {
 		return isPlanned;
@@ -91,60 +81,40 @@ function isIntended(
 	);
 }
 
-type Group = {fromMs: number; toMs: number; readonly losses: Absence[]};
-
 /** Groups losses that are close in time. A long absence does not absorb later, separate outages. */
-function grouped(losses: readonly Absence[]): readonly Group[] {
-	const groups: Group[] = [];
-	let openUntilMs = -Infinity;
-	for (const loss of losses) {
-		const {fromMs, toMs} = loss;
-		if (fromMs > openUntilMs) {
-			groups.push({fromMs, toMs, losses: []});
-		}
-		const group = groups.at(-1);
-		if (group !== undefined) {
-			group.losses.push(loss);
-			group.toMs = Math.max(group.toMs, toMs);
-		}
-		openUntilMs = Math.max(openUntilMs, Math.min(toMs + PAUSE_MS, fromMs + WATCHDOG_RESET_MS.max));
-	}
-	return groups;
-}
+const grouped = (all: readonly Absence[]) =>
+	groupNearby(all, ({fromMs, toMs}) =>
+		Math.min(toMs + PAUSE_MS, fromMs + WATCHDOG_RESET_MS.max),
+	).map(losses => ({fromMs: earliestMs(losses), toMs: latestMs(losses), losses}));
 
 type Timed = Span & {readonly atMs: number};
 
 /** Finds the periods in which no node had quorum (`dark`), and those in which two partitions had it (`split`). */
-function clusterSpans({timelines, nodelist, endMs}: Context): {
+function clusterSpans({timelines, log}: ReconstructedCluster): {
 	readonly dark: Timed[];
 	readonly split: Timed[];
 } {
-	const lists = nodelist.members.map(({name}) => timelines.get(name) ?? []);
+	const endMs = latestMs(log.bootSpans) + 1000;
+	const lists = log.members.map(({name}) => timelines.get(name) ?? []);
 	const edges = uniq(lists.flatMap(states => states.map(({atMs}) => atMs))).sort((a, b) => a - b);
 	const [dark, split] = [new Array<Timed>(), new Array<Timed>()];
 	edges.forEach((fromMs, index) => {
 		const toMs = edges[index + 1] ?? maxOf([endMs, fromMs]);
 		const states = lists.map(timeline => timeline[indexAt(timeline, fromMs + 0.01) - 1]);
 		// Nodes in an unknown state cannot have quorum if they are a minority. One node's log is no evidence about the whole cluster.
-		const rest = nodelist.members.filter((_, at) => !isAway(states[at]?.status ?? 'unknown'));
+		const rest = log.members.filter((_, at) => !isAway(states[at]?.status ?? 'unknown'));
 		const hasNoQuorum =
 			states.length > 1 &&
 			states.every(state => state?.status !== 'quorate') &&
-			wouldHaveQuorum(
-				rest.map(({nodeid}) => nodeid),
-				nodelist,
-			) === false;
+			wouldHaveQuorum(nodeidsIn(rest), log) === false;
 		// The state of a node without a log is only the last that a peer reported, and may be long out of date.
-		const logged = states.filter((_, at) => nodelist.members[at]?.hasLog === true);
+		const logged = states.filter((_, at) => log.members[at]?.hasLog === true);
 		const spans = hasNoQuorum ? dark : areSplit(logged) ? split : [];
 		const last = spans.at(-1)?.toMs === fromMs ? spans.pop() : undefined;
 		spans.push({atMs: last?.fromMs ?? fromMs, fromMs: last?.fromMs ?? fromMs, toMs});
 	});
-	const lasts = ({fromMs, toMs}: Span): boolean => toMs - fromMs > NOTICEABLE_MS;
-	return {
-		dark: dark.filter(span => lasts(span) || span.toMs >= endMs),
-		split: split.filter(span => lasts(span) || span.toMs >= endMs),
-	};
+	const lasts = ({fromMs, toMs}: Span): boolean => toMs - fromMs > NOTICEABLE_MS || toMs >= endMs;
+	return {dark: dark.filter(lasts), split: split.filter(lasts)};
 }
 
 function areSplit(states: readonly (LoggedState | undefined)[]): boolean {

@@ -1,8 +1,8 @@
 /** How many messages corosync asked for again because the network lost them. */
-import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import type {Observation} from '../reading/observation.types.ts';
+import {nodeGroupsOf} from '../reading/lines.ts';
 
 /** The `what` of retransmits that were logged while a node joined. They say nothing about the network. */
 export const AT_A_JOIN = 'join';
@@ -13,7 +13,7 @@ export const RETRANSMITS_MIN = 5;
 /** Counts the retransmits in a period. Every node that the token passes logs the same list, so it takes the highest count of any one node. */
 export function countRetransmits(observations: readonly Observation[], span: Span): number {
 	const lines = observations.filter(({kind, what}) => kind === 'retransmit' && what !== AT_A_JOIN);
-	const counts = [...groupBy(lines, ({node}) => node).values()].map(nodeLines =>
+	const counts = nodeGroupsOf(lines).map(nodeLines =>
 		nodeLines.reduce((sum, line) => sum + countWithin(line, span), 0),
 	);
 	return maxOf(counts, 0);

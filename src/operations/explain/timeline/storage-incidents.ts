@@ -1,6 +1,6 @@
 /** Finds the periods in which a node had lost a storage or a path to one. corosync notices neither. */
 import {groupBy} from '../../../core/group-by.ts';
-import {maxOf, minOf} from '../../../core/lists.ts';
+import {maxOf} from '../../../core/lists.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
@@ -11,6 +11,8 @@ import {
 	findStorageInterruptions,
 	isOfPath,
 } from './storage-interruptions.ts';
+import {lengthOf} from '../../../engines/interface/spans.ts';
+import {byStart, earliestMs, groupNearby, isKind, onlyOfNode} from '../reading/lines.ts';
 
 export type StorageIncident = Span & {
 	/** The interruptions, in the order in which they began. */
@@ -30,19 +32,11 @@ const OPEN_MS_MAX = 900_000;
 
 /** Groups the storage interruptions into incidents, the worst first. */
 export function findStorageIncidents(log: ClusterLog): readonly StorageIncident[] {
-	const groups: StorageInterruption[][] = [];
-	let openUntilMs = -Infinity;
-	for (const interruption of findStorageInterruptions(log)) {
-		const {fromMs, toMs} = interruption;
-		if (fromMs > openUntilMs) {
-			groups.push([]);
-		}
-		groups.at(-1)?.push(interruption);
-		openUntilMs = Math.max(openUntilMs, Math.min(toMs + PAUSE_MS, fromMs + OPEN_MS_MAX));
-	}
-	return groups
+	return groupNearby(findStorageInterruptions(log), ({fromMs, toMs}) =>
+		Math.min(toMs + PAUSE_MS, fromMs + OPEN_MS_MAX),
+	)
 		.map(group => incidentOf(group, log))
-		.sort((a, b) => severityOf(b) - severityOf(a) || b.toMs - b.fromMs - (a.toMs - a.fromMs));
+		.sort((a, b) => severityOf(b) - severityOf(a) || lengthOf(b) - lengthOf(a));
 }
 
 /** Ranks an incident. It ranks lower if only Proxmox VE's probes missed the storage, which may hold no running guest. */
@@ -69,23 +63,19 @@ function incidentOf(
 	log: ClusterLog,
 ): StorageIncident {
 	const nodes = new Set(interruptions.map(({first}) => first.node));
-	const beginMs = minOf(interruptions.map(({fromMs}) => fromMs));
+	const beginMs = earliestMs(interruptions);
 	const endMs = maxOf(interruptions.map(({toMs, isBack}) => toMs + (isBack ? 0 : PAUSE_MS)));
 	const lines = ABOUT_STORAGE.flatMap(kind => itemsBetween(log.ofKind(kind), beginMs, endMs))
 		.filter(({node}) => nodes.has(node))
 		.sort((a, b) => a.atMs - b.atMs || a.quote.line - b.quote.line);
 	const byNode = [...groupBy(interruptions, ({first}) => first.node)].map(
-		([node, nodeInterruptions]) =>
-			effectsOn(
-				nodeInterruptions,
-				lines.filter(line => line.node === node),
-			),
+		([node, nodeInterruptions]) => effectsOn(nodeInterruptions, onlyOfNode(lines, node)),
 	);
-	const losses = byNode.flatMap(effects => effects.losses).sort((a, b) => a.fromMs - b.fromMs);
+	const losses = byNode.flatMap(effects => effects.losses).sort(byStart);
 	const failures = byNode.flatMap(effects => effects.failures);
 	const worst = losses.length > 0 ? losses : interruptions;
 	return {
-		fromMs: minOf(worst.map(({fromMs}) => fromMs)),
+		fromMs: earliestMs(worst),
 		toMs: maxOf([...worst.map(({toMs}) => toMs), ...failures.map(({lastMs}) => lastMs)]),
 		interruptions,
 		losses,
@@ -175,7 +165,7 @@ function isLateStorage(
 	{first, count, toMs}: StorageInterruption,
 	lines: readonly Observation[],
 ): boolean {
-	const connectedMs = lines.find(({kind}) => kind === 'path-up')?.atMs ?? -Infinity;
+	const connectedMs = lines.find(isKind('path-up'))?.atMs ?? -Infinity;
 	return first.kind === 'connect-failed' && count > 2 && connectedMs >= toMs;
 }
 

@@ -1,8 +1,8 @@
 /** Pairs each line that reports a lost storage or path with the line that reports its return. */
 import type {Span} from '../../../engines/interface/timeline.ts';
-import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
-import {type ClusterLog, linesBy, SHUTDOWN_MS} from '../reading/cluster-log.ts';
+import {type ClusterLog, linesBy, SHUTDOWN_MS, lastLineMs} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
+import {byStart, isKind} from '../reading/lines.ts';
 
 /** One node's time without one storage or path. Where no line shows the return, it ends with the last complaint. */
 export type StorageInterruption = Span & {
@@ -16,13 +16,8 @@ export type StorageInterruption = Span & {
 
 type OpenInterruption = {-readonly [Key in keyof StorageInterruption]: StorageInterruption[Key]};
 
-const BEGINS: ReadonlySet<LogEventKind> = new Set([
-	'storage-away',
-	'path-down',
-	'path-given-up',
-	'connect-failed',
-]);
-const ENDS: ReadonlySet<LogEventKind> = new Set(['storage-back', 'path-up', 'path-closed', 'boot']);
+const beginsInterruption = isKind('storage-away', 'path-down', 'path-given-up', 'connect-failed');
+const endsInterruption = isKind('storage-back', 'path-up', 'path-closed', 'boot');
 
 export const isOfPath = ({first}: StorageInterruption): boolean =>
 	first.kind === 'path-down' || first.kind === 'path-given-up';
@@ -47,7 +42,7 @@ export function findStorageInterruptions(log: ClusterLog): readonly StorageInter
 	const all: OpenInterruption[] = [];
 	const open = new Map<string, OpenInterruption>();
 	for (const line of log.observations) {
-		if (BEGINS.has(line.kind)) {
+		if (beginsInterruption(line)) {
 			const key = `${line.node} ${line.kind === 'storage-away' ? 'storage' : 'path'} ${line.what ?? ''}`;
 			let interruption = open.get(key);
 			if (interruption === undefined || hasLapsed(interruption, line)) {
@@ -65,13 +60,11 @@ export function findStorageInterruptions(log: ClusterLog): readonly StorageInter
 			interruption.toMs = Math.max(interruption.toMs, line.lastMs);
 			interruption.count += line.count;
 			interruption.isGivenUp ||= line.kind === 'path-given-up';
-		} else if (ENDS.has(line.kind)) {
+		} else if (endsInterruption(line)) {
 			close(open, line);
 		}
 	}
-	return all
-		.filter(interruption => !isRoutine(interruption, log))
-		.sort((a, b) => a.fromMs - b.fromMs);
+	return all.filter(interruption => !isRoutine(interruption, log)).sort(byStart);
 }
 
 /** Returns when the loss began. A session that is given up was lost one timeout earlier. */
@@ -128,6 +121,6 @@ function isRoutine(interruption: StorageInterruption, log: ClusterLog): boolean 
 	const isEarly =
 		isProbed(interruption) &&
 		bootMs !== undefined &&
-		log.bootSpans.some(span => span.node === first.node && span.toMs >= toMs + TEARDOWN_MS);
+		lastLineMs(log, first.node) >= toMs + TEARDOWN_MS;
 	return isEarly || ((isLogout || isTeardown) && toMs - fromMs <= TEARDOWN_MS);
 }

@@ -1,10 +1,9 @@
 /** Finds the peers that each node lost, from its own log. A log that begins late or ends early does not show that the node kept the rest. */
-import {groupBy} from '../../../core/group-by.ts';
-import {maxOf, minOf} from '../../../core/lists.ts';
 import type {LoggedMember} from '../reading/nodelist.ts';
 import type {Observation, BootSpan} from '../reading/observation.types.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, bootsOf} from '../reading/cluster-log.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
+import {earliestMs, groupByNode, isKind, latestMs, onlyKind} from '../reading/lines.ts';
 
 export type Witness = {
 	readonly member: LoggedMember;
@@ -14,12 +13,12 @@ export type Witness = {
 };
 
 /** A witness is a node whose log has corosync's lines. `byLinks` uses only its lost links, and `byMemberships` its memberships if it logged any. */
-export type Witnesses = {
+type Witnesses = {
 	readonly byLinks: readonly Witness[];
 	readonly byMemberships: readonly Witness[];
 };
 
-const OF_COROSYNC: ReadonlySet<LogEventKind> = new Set(['membership', 'link-down']);
+const isOfCorosync = isKind('membership', 'link-down');
 /** kronosnet has given up on the links of one break before corosync misses the token. */
 const AFTER_THE_LINKS: ReadonlySet<LogEventKind> = new Set([
 	'token-late',
@@ -32,25 +31,25 @@ const LINKS_APART_MS = 1000;
 export function findWitnesses(
 	members: readonly LoggedMember[],
 	observations: readonly Observation[],
-	{bootSpans}: ClusterLog,
+	log: ClusterLog,
 ): Witnesses {
-	const down = observations.filter(({kind}) => kind === 'link-down');
+	const down = onlyKind(observations, 'link-down');
 	const linkCount = new Set(down.map(({link}) => link)).size;
-	const byNode = groupBy(observations, ({node}) => node);
+	const byNode = groupByNode(observations);
 	const isFormed = observations.some(({left = []}) => left.length > 0);
 	const [byLinks, byMemberships] = [new Array<Witness>(), new Array<Witness>()];
 	for (const member of members) {
 		const nodeLines = byNode.get(member.name) ?? [];
-		if (!nodeLines.some(({kind}) => OF_COROSYNC.has(kind))) {
+		if (!nodeLines.some(isOfCorosync)) {
 			continue;
 		}
 		const peers = members.filter(peer => peer !== member);
-		const ownDown = nodeLines.filter(({kind}) => kind === 'link-down');
+		const ownDown = onlyKind(nodeLines, 'link-down');
 		const links = {
 			member,
 			lost: peers.filter(peer => linkCount > 0 && linksTo(peer, ownDown) === linkCount),
 			isComplete: coversLinks(nodeLines, {
-				bootSpans: bootSpans.filter(({node}) => node === member.name),
+				bootSpans: bootsOf(log, member.name),
 				breakMs: down[0]?.atMs ?? Infinity,
 			}),
 		};
@@ -67,13 +66,13 @@ function coversLinks(
 	nodeLines: readonly Observation[],
 	{bootSpans, breakMs}: {readonly bootSpans: readonly BootSpan[]; readonly breakMs: number},
 ): boolean {
-	const firstMs = nodeLines.find(({kind}) => kind === 'link-down')?.atMs;
-	const beginMs = minOf(bootSpans.map(({fromMs}) => fromMs));
+	const firstMs = nodeLines.find(isKind('link-down'))?.atMs;
+	const beginMs = earliestMs(bootSpans);
 	if (firstMs === undefined) {
 		return beginMs < breakMs;
 	}
 	return (
-		maxOf(bootSpans.map(({toMs}) => toMs)) > firstMs + LINKS_APART_MS ||
+		latestMs(bootSpans) > firstMs + LINKS_APART_MS ||
 		nodeLines.some(({kind, atMs}) => AFTER_THE_LINKS.has(kind) && atMs >= firstMs)
 	);
 }

@@ -1,5 +1,6 @@
 /** What can cause an outage: how much each kind of line weighs, what it can bring about, and how soon. */
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
+import type {LoggedCause} from '../explanation.types.ts';
 
 /**
  * How a node came to be missing.
@@ -57,117 +58,102 @@ export const TUNNEL_STOPPED: CauseRule = {
 	isAnywhere: true,
 };
 
+const OF_THE_NETWORK: readonly LossKind[] = ['cut', 'return'];
+
+const cause = (
+	weight: number,
+	explains: readonly LossKind[],
+	more?: Omit<CauseRule, 'weight' | 'explains'>,
+): CauseRule => ({weight, explains, ...more});
+
 export const CAUSE_RULES: ReadonlyMap<LogEventKind, CauseRule> = new Map<LogEventKind, CauseRule>([
-	[
-		'power-out',
-		{weight: 1, explains: ['dead', 'stopped'], leadMs: 60 * MINUTE_MS, until: 'power-back'},
-	],
-	['overheated', {weight: 1, explains: ['dead', 'stopped'], leadMs: 15 * MINUTE_MS}],
-	['panic', {weight: 1, explains: ['paused', 'dead', 'cut', 'reset'], leadMs: MINUTE_MS}],
-	['suspended', {weight: 1, explains: ANY}],
-	['settings-refused', {weight: 1, explains: ['stopped', 'return']}],
+	['power-out', cause(1, ['dead', 'stopped'], {leadMs: 60 * MINUTE_MS, until: 'power-back'})],
+	['overheated', cause(1, ['dead', 'stopped'], {leadMs: 15 * MINUTE_MS})],
+	['panic', cause(1, ['paused', 'dead', 'cut', 'reset'], {leadMs: MINUTE_MS})],
+	['suspended', cause(1, ANY)],
+	['settings-refused', cause(1, ['stopped', 'return'])],
 	[
 		'database-broken',
-		{
-			weight: 0.97,
-			explains: ['reset', 'stopped', 'return'],
-			leadMs: 5 * MINUTE_MS,
-			outlastsBoot: true,
-		},
+		cause(0.97, ['reset', 'stopped', 'return'], {leadMs: 5 * MINUTE_MS, outlastsBoot: true}),
 	],
 	[
 		'disk-full',
-		{
-			weight: 0.98,
-			explains: ['reset', 'stopped', 'return'],
-			leadMs: 30 * MINUTE_MS,
-			outlastsBoot: true,
-		},
+		cause(0.98, ['reset', 'stopped', 'return'], {leadMs: 30 * MINUTE_MS, outlastsBoot: true}),
 	],
-	['start-failed', {weight: 0.95, explains: ['stopped', 'return']}],
-	['fence-reason', {weight: 0.95, explains: ['fenced', 'stopped'], leadMs: 2 * MINUTE_MS}],
-	['resource-failed', {weight: 0.95, explains: ['fenced'], leadMs: 3 * MINUTE_MS}],
-	['fence-disk-lost', {weight: 0.95, explains: ['reset', 'dead'], leadMs: 2 * MINUTE_MS}],
-	['card-hangs', {weight: 0.95, explains: ['cut', 'return'], lateMs: 20_000, isDatedBack: true}],
-	['shutdown', {weight: 0.94, explains: ['stopped', 'dead'], leadMs: 15 * MINUTE_MS}],
+	['start-failed', cause(0.95, ['stopped', 'return'])],
+	['fence-reason', cause(0.95, ['fenced', 'stopped'], {leadMs: 2 * MINUTE_MS})],
+	['resource-failed', cause(0.95, ['fenced'], {leadMs: 3 * MINUTE_MS})],
+	['fence-disk-lost', cause(0.95, ['reset', 'dead'], {leadMs: 2 * MINUTE_MS})],
+	['card-hangs', cause(0.95, OF_THE_NETWORK, {lateMs: 20_000, isDatedBack: true})],
+	['shutdown', cause(0.94, ['stopped', 'dead'], {leadMs: 15 * MINUTE_MS})],
 	[
 		'lockup',
-		{
-			weight: 0.92,
-			explains: ['paused', 'cut', 'dead', 'reset'],
+		cause(0.92, ['paused', 'cut', 'dead', 'reset'], {
 			isDatedBack: true,
 			lateMs: 30_000,
 			leadMs: 30_000,
-		},
+		}),
 	],
-	['network-restarted', {weight: 0.9, explains: ['cut', 'stopped'], leadMs: 10_000}],
-	['stall', {weight: 0.9, explains: ['paused', 'cut', 'reset'], isDatedBack: true}],
-	['key-differs', {weight: 0.88, explains: ['cut', 'return'], ...WHILE_IT_LASTS}],
-	['packets-rejected', {weight: 0.84, explains: ['cut', 'return'], ...WHILE_IT_LASTS}],
-	['port-missing', {weight: 0.88, explains: ['cut', 'return'], until: 'port-up'}],
+	['network-restarted', cause(0.9, ['cut', 'stopped'], {leadMs: 10_000})],
+	['stall', cause(0.9, ['paused', 'cut', 'reset'], {isDatedBack: true})],
+	['key-differs', cause(0.88, OF_THE_NETWORK, WHILE_IT_LASTS)],
+	['packets-rejected', cause(0.84, OF_THE_NETWORK, WHILE_IT_LASTS)],
+	['port-missing', cause(0.88, OF_THE_NETWORK, {until: 'port-up'})],
 	// The watchdog multiplexer goes by the wall clock (pve-ha-manager, src/watchdog-mux.c).
-	['clock-stepped', {weight: 0.88, explains: ['reset']}],
-	['address-lost', {weight: 0.87, explains: ['cut', 'return'], leadMs: 5000}],
-	['port-down', {weight: 0.85, explains: ['cut', 'return'], lateMs: 3000, until: 'port-up'}],
-	['daemon-died', {weight: 0.85, explains: ['stopped', 'reset', 'return']}],
+	['clock-stepped', cause(0.88, ['reset'])],
+	['address-lost', cause(0.87, OF_THE_NETWORK, {leadMs: 5000})],
+	['port-down', cause(0.85, OF_THE_NETWORK, {lateMs: 3000, until: 'port-up'})],
+	['daemon-died', cause(0.85, ['stopped', 'reset', 'return'])],
 	[
 		'device-vote-lost',
-		{weight: 0.85, explains: ['votes'], leadMs: MINUTE_MS, lateMs: 30_000, isAnywhere: true},
+		cause(0.85, ['votes'], {leadMs: MINUTE_MS, lateMs: 30_000, isAnywhere: true}),
 	],
-	['daemon-stopped', {weight: 0.82, explains: ['stopped']}],
-	['peer-stopped', {weight: 0.8, explains: ['stopped']}],
+	['daemon-stopped', cause(0.82, ['stopped'])],
+	['peer-stopped', cause(0.8, ['stopped'])],
 	['tunnel-stopped', TUNNEL_STOPPED],
 	[
 		'tunnel-down',
-		{
-			weight: 0.8,
-			explains: ['cut', 'return'],
-			lateMs: 2 * MINUTE_MS,
-			until: 'tunnel-up',
-			isAnywhere: true,
-		},
+		cause(0.8, OF_THE_NETWORK, {lateMs: 2 * MINUTE_MS, until: 'tunnel-up', isAnywhere: true}),
 	],
-	[
-		'mtu-differs',
-		{weight: 0.78, explains: ['cut', 'reset', 'return'], leadMs: MINUTE_MS, ...WHILE_IT_LASTS},
-	],
-	['network-loop', {weight: 0.75, explains: ['cut'], lateMs: 10_000, isAnywhere: true}],
-	['table-full', {weight: 0.75, explains: ['cut'], lateMs: 10_000}],
-	['lacp-lost', {weight: 0.7, explains: ['cut', 'return'], lateMs: 100_000}],
+	['mtu-differs', cause(0.78, ['cut', 'reset', 'return'], {leadMs: MINUTE_MS, ...WHILE_IT_LASTS})],
+	['network-loop', cause(0.75, ['cut'], {lateMs: 10_000, isAnywhere: true})],
+	['table-full', cause(0.75, ['cut'], {lateMs: 10_000})],
+	['lacp-lost', cause(0.7, OF_THE_NETWORK, {lateMs: 100_000})],
 	[
 		'out-of-memory',
-		{
-			weight: 0.7,
-			explains: ['paused', 'dead', 'stopped', 'reset'],
-			leadMs: 30_000,
-			lateMs: MINUTE_MS,
-		},
+		cause(0.7, ['paused', 'dead', 'stopped', 'reset'], {leadMs: 30_000, lateMs: MINUTE_MS}),
 	],
-	['disk-error', {weight: 0.75, explains: ['reset', 'dead', 'stopped'], leadMs: 2 * MINUTE_MS}],
-	[
-		'task-hangs',
-		{weight: 0.72, explains: ['reset', 'dead'], isDatedBack: true, leadMs: 2 * MINUTE_MS},
-	],
-	['loop-slow', {weight: 0.65, explains: ['reset'], isDatedBack: true, leadMs: 2 * MINUTE_MS}],
+	['disk-error', cause(0.75, ['reset', 'dead', 'stopped'], {leadMs: 2 * MINUTE_MS})],
+	['task-hangs', cause(0.72, ['reset', 'dead'], {isDatedBack: true, leadMs: 2 * MINUTE_MS})],
+	['loop-slow', cause(0.65, ['reset'], {isDatedBack: true, leadMs: 2 * MINUTE_MS})],
 	[
 		'settings-changed',
-		{weight: 0.65, explains: ['cut', 'stopped', 'votes'], leadMs: 10_000, isAnywhere: true},
+		cause(0.65, ['cut', 'stopped', 'votes'], {leadMs: 10_000, isAnywhere: true}),
 	],
-	['hardware-error', {weight: 0.65, explains: ['dead'], leadMs: MINUTE_MS}],
-	['sbd-unhealthy', {weight: 0.6, explains: ['reset', 'dead']}],
-	['high-load', {weight: 0.6, explains: ['paused', 'cut', 'reset'], leadMs: MINUTE_MS}],
-	['cannot-send', {weight: 0.6, explains: ['cut', 'return'], lateMs: 2 * MINUTE_MS}],
-	['waiting-for-all', {weight: 0.58, explains: ['return'], lateMs: MINUTE_MS}],
-	['daemon-away', {weight: 0.55, explains: ['stopped']}],
-	['daemon-missing', {weight: 0.55, explains: ['stopped', 'return'], lateMs: MINUTE_MS}],
-	['thin-pool-full', {weight: 0.8, explains: []}],
+	['hardware-error', cause(0.65, ['dead'], {leadMs: MINUTE_MS})],
+	['sbd-unhealthy', cause(0.6, ['reset', 'dead'])],
+	['high-load', cause(0.6, ['paused', 'cut', 'reset'], {leadMs: MINUTE_MS})],
+	['cannot-send', cause(0.6, OF_THE_NETWORK, {lateMs: 2 * MINUTE_MS})],
+	['waiting-for-all', cause(0.58, ['return'], {lateMs: MINUTE_MS})],
+	['daemon-away', cause(0.55, ['stopped'])],
+	['daemon-missing', cause(0.55, ['stopped', 'return'], {lateMs: MINUTE_MS})],
+	['thin-pool-full', cause(0.8, [])],
 	// Fencing by reservation follows the loss of a node, so a conflict does not explain that loss.
-	['reservation-conflict', {weight: 0.8, explains: []}],
-	['transport-failed', {weight: 0.6, explains: ['reset'], leadMs: 2 * MINUTE_MS}],
-	['replica-lost', {weight: 0.3, explains: []}],
-	['no-fence-device', {weight: 0.3, explains: []}],
-	['clock-skew', {weight: 0.75, explains: [], isAnywhere: true}],
-	['task-failed', {weight: 0.73, explains: []}],
-	['fence-failed', {weight: 0.55, explains: []}],
-	['storage-away', {weight: 0.45, explains: ['reset'], leadMs: 2 * MINUTE_MS}],
+	['reservation-conflict', cause(0.8, [])],
+	['transport-failed', cause(0.6, ['reset'], {leadMs: 2 * MINUTE_MS})],
+	['replica-lost', cause(0.3, [])],
+	['no-fence-device', cause(0.3, [])],
+	['clock-skew', cause(0.75, [], {isAnywhere: true})],
+	['task-failed', cause(0.73, [])],
+	['fence-failed', cause(0.55, [])],
+	['storage-away', cause(0.45, ['reset'], {leadMs: 2 * MINUTE_MS})],
 ]);
+
+/** The faults that cut a node off from whatever it reaches over one port. */
+export const PORT_FAULTS: readonly LoggedCause[] = [
+	'port-down',
+	'card-hangs',
+	'lacp-lost',
+	'network-restarted',
+	'address-lost',
+];

@@ -7,11 +7,13 @@ import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {LoggedCause} from '../explanation.types.ts';
 import {UNNAMED} from '../reading/host-names.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {blocksIo, type CephIncident} from '../timeline/ceph-incidents.ts';
+import {blocksIo, type CephIncident, osdHostsOf} from '../timeline/ceph-incidents.ts';
 import {STOP_MS} from './context.ts';
 import {type ClusterLog, linesBy} from '../reading/cluster-log.ts';
 import {hasFailedOver} from './ports.ts';
 import type {Suspicion} from './suspicion.types.ts';
+import {isKind, onlyKind} from '../reading/lines.ts';
+import {PORT_FAULTS} from './causes.ts';
 
 export type CephCause = {
 	/** The line of Ceph that is closest to the root cause. */
@@ -34,37 +36,40 @@ const NODE: readonly LoggedCause[] = [
 	'machine-gone',
 ];
 const DISK: readonly LoggedCause[] = ['disk-error', 'disk-full', 'task-hangs'];
-const NETWORK: readonly LoggedCause[] = [
-	'port-down',
-	'card-hangs',
-	'lacp-lost',
-	'network-restarted',
-	'address-lost',
-	'network-loop',
-	'table-full',
-];
+const NETWORK: readonly LoggedCause[] = [...PORT_FAULTS, 'network-loop', 'table-full'];
 
-type Lead = {
-	/** The shortest delay between the fault and its log line. */
-	readonly delayMs: number;
-	readonly causes: readonly LoggedCause[];
-};
+/** These lines follow their fault by at least the grace period of Ceph's heartbeats. */
+const isReportedLate = isKind(
+	'osd-no-reply',
+	'osd-marked-down',
+	'monitor-without-quorum',
+	'osd-slow-requests',
+);
 
-/** The events that can point to a cause. When several occur together, the one listed first is closest to the root cause. */
-const LEADS: ReadonlyMap<LogEventKind, Lead> = new Map<LogEventKind, Lead>([
-	['osd-disk-error', {delayMs: 0, causes: ['disk-error']}],
-	['osd-full', {delayMs: 0, causes: []}],
-	['osd-disk-slow', {delayMs: 0, causes: DISK}],
-	['ceph-died', {delayMs: 0, causes: ['out-of-memory', ...DISK]}],
-	['ceph-start-failed', {delayMs: 0, causes: DISK}],
-	['osd-refused', {delayMs: 0, causes: ['out-of-memory', ...DISK]}],
-	['osd-no-reply', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...NODE, ...DISK, ...NETWORK]}],
-	['osd-marked-down', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...NODE, ...DISK, ...NETWORK]}],
-	['osd-flapped', {delayMs: 0, causes: NETWORK}],
-	['monitor-without-quorum', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...NETWORK, 'clock-skew']}],
-	['monitor-out', {delayMs: 0, causes: [...NODE, ...NETWORK, 'disk-full', 'clock-skew']}],
-	['monitors-down', {delayMs: 0, causes: [...NODE, ...NETWORK, 'disk-full', 'clock-skew']}],
-	['osd-slow-requests', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...DISK, ...NETWORK]}],
+const OF_AN_OSD = [...NODE, ...DISK, ...NETWORK];
+const OF_A_MONITOR: readonly LoggedCause[] = [...NODE, ...NETWORK, 'disk-full', 'clock-skew'];
+
+/**
+ * The events that can point to a cause, with the faults that may be behind each.
+ * When several occur together, the one listed first is closest to the root cause.
+ */
+const LEADS: ReadonlyMap<LogEventKind, readonly LoggedCause[]> = new Map<
+	LogEventKind,
+	readonly LoggedCause[]
+>([
+	['osd-disk-error', ['disk-error']],
+	['osd-full', []],
+	['osd-disk-slow', DISK],
+	['ceph-died', ['out-of-memory', ...DISK]],
+	['ceph-start-failed', DISK],
+	['osd-refused', ['out-of-memory', ...DISK]],
+	['osd-no-reply', OF_AN_OSD],
+	['osd-marked-down', OF_AN_OSD],
+	['osd-flapped', NETWORK],
+	['monitor-without-quorum', [...NETWORK, 'clock-skew']],
+	['monitor-out', OF_A_MONITOR],
+	['monitors-down', OF_A_MONITOR],
+	['osd-slow-requests', [...DISK, ...NETWORK]],
 ]);
 
 /** One fault shows in all of these lines within this time. */
@@ -73,17 +78,17 @@ const TOGETHER_MS = 30_000;
 /** An OSD's disk driver retries, and a monitor's lease runs out, within this time. */
 const BEHIND_MS = 90_000;
 
-const faultMs = ({kind, atMs}: Observation): number => atMs - (LEADS.get(kind)?.delayMs ?? 0);
+const faultMs = (line: Observation): number =>
+	line.atMs - (isReportedLate(line) ? OSD_HEARTBEAT_GRACE_MS : 0);
 
 type Context = {
-	readonly hosts: ReadonlyMap<string, string>;
 	readonly suspicions: readonly Suspicion[];
 	readonly log: ClusterLog;
 };
 
 export function findCephCause(
 	incident: CephIncident,
-	{hosts, suspicions, log}: Context,
+	{suspicions, log}: Context,
 ): CephCause | null {
 	const {lines} = incident;
 	const candidates = possibleLeads(incident);
@@ -91,7 +96,7 @@ export function findCephCause(
 	const early = candidates.filter(line => faultMs(line) <= beginMs + TOGETHER_MS);
 	const first =
 		[...LEADS.keys()].map(kind => early.find(line => line.kind === kind)).find(Boolean) ??
-		lines.find(({kind}) => kind === 'ceph-health') ??
+		lines.find(isKind('ceph-health')) ??
 		lines[0];
 	if (first === undefined) {
 		return null;
@@ -100,8 +105,8 @@ export function findCephCause(
 		first.kind === 'osd-no-reply' ? silentOsds(lines, early) : daemonsOf(first, early);
 	const lead =
 		early.find(({kind, what = ''}) => kind === first.kind && daemons.includes(what)) ?? first;
-	const places = hostsOf(first, daemons, hosts);
-	const causes = LEADS.get(first.kind)?.causes ?? [];
+	const places = hostsOf(first, daemons, osdHostsOf(log));
+	const causes = LEADS.get(first.kind) ?? [];
 	const [behind] = suspicions
 		.filter(
 			({cause, node, fromMs, rule}) =>
@@ -137,11 +142,7 @@ const CEPH_TASK =
 	/^(?:ceph-(?:osd|mon)|bstore|tp_osd|tp_fstore|rocksdb|fn_|safe_timer|(?:xfsaild|jbd2)\/(?!rbd))/;
 
 /** Whether the fault can have affected Ceph's daemons. When Ceph's clients hang or fail, that is an effect and not a cause. */
-function canReachCeph(
-	fault: Suspicion,
-	lead: Observation,
-	{suspicions, log}: Omit<Context, 'hosts'>,
-): boolean {
+function canReachCeph(fault: Suspicion, lead: Observation, {suspicions, log}: Context): boolean {
 	const {cause, what, toMs} = fault;
 	if (cause === 'port-down') {
 		return toMs >= lead.atMs - 2 * OSD_HEARTBEAT_GRACE_MS && !hasFailedOver(fault, suspicions, log);
@@ -172,20 +173,20 @@ function daemonsOf(lead: Observation, early: readonly Observation[]): readonly s
 	return named !== undefined && /^(?:osd|mon|mgr|mds)\./.test(named) ? [named] : [];
 }
 
-const ABOUT_OWN_NODE: ReadonlySet<LogEventKind> = new Set([
+const isAboutOwnNode = isKind(
 	'osd-disk-error',
 	'osd-disk-slow',
 	'osd-full',
 	'ceph-died',
 	'ceph-start-failed',
-]);
+);
 
 function hostsOf(
 	lead: Observation,
 	daemons: readonly string[],
-	hosts: Context['hosts'],
+	hosts: ReadonlyMap<string, string>,
 ): readonly string[] {
-	if (ABOUT_OWN_NODE.has(lead.kind)) {
+	if (isAboutOwnNode(lead)) {
 		return lead.node === UNNAMED ? [] : [lead.node];
 	}
 	const found =
@@ -198,10 +199,7 @@ function silentOsds(
 	lines: readonly Observation[],
 	early: readonly Observation[],
 ): readonly string[] {
-	const complaints = groupBy(
-		early.filter(({kind}) => kind === 'osd-no-reply'),
-		({what = ''}) => what,
-	);
+	const complaints = groupBy(onlyKind(early, 'osd-no-reply'), ({what = ''}) => what);
 	const counts = [...complaints].map(([osd, osdComplaints]) => ({
 		osd,
 		count: new Set(osdComplaints.map(({daemon, node}) => daemon ?? node)).size,
@@ -212,8 +210,6 @@ function silentOsds(
 	const isClear =
 		counts.length === 1 ||
 		(most > 1 && (reported.length < counts.length || reported.every(osd => !complainers.has(osd))));
-	const judged = lines.filter(({kind}) =>
-		['osd-marked-down', 'osd-still-running', 'osd-flapped'].includes(kind),
-	);
+	const judged = onlyKind(lines, 'osd-marked-down', 'osd-still-running', 'osd-flapped');
 	return isClear ? reported : uniq(judged.slice(0, 1).flatMap(({what}) => what ?? []));
 }

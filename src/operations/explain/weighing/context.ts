@@ -4,7 +4,7 @@ import {isClusterDaemon} from '../../../engines/logs/words/kernel.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {ReconstructedCluster} from '../timeline/onset.ts';
-import {type ClusterLog, linesBy} from '../reading/cluster-log.ts';
+import {type ClusterLog, linesBy, bootCovering, nodeidOf} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
 import {describeObservation} from '../wording/describe.ts';
 import {itemsBetween} from '../reading/time-search.ts';
@@ -14,7 +14,7 @@ import {INFERRED_WEIGHTS} from './factors.ts';
 type Refine = (suspicion: Suspicion, line: Observation, state: ReconstructedCluster) => Suspicion;
 
 export const refineByContext: Refine = (suspicion, line, state) =>
-	REFINE.get(line.kind)?.(suspicion, line, state) ?? suspicion;
+	REFINE[line.kind]?.(suspicion, line, state) ?? suspicion;
 
 /** corosync unloads its services within this time. */
 export const STOP_MS = 5000;
@@ -99,24 +99,18 @@ const asDeath: Refine = (suspicion, line, {log}) =>
 				...withWeight(suspicion, INFERRED_WEIGHTS.daemonLostWithoutStop),
 				cause: 'daemon-died',
 				text: () =>
-					`${describeObservation({...line, kind: 'daemon-died'}, log.nodelist)}: other daemons lost it, and no line shows a stop`,
+					`${describeObservation({...line, kind: 'daemon-died'}, log)}: other daemons lost it, and no line shows a stop`,
 			}
 		: suspicion;
 
 /** Whether corosync ended abruptly. On an orderly stop, it logs the stop and notifies its peers. */
 function endedAbruptly({node, atMs}: Observation, log: ClusterLog): boolean {
-	const {nodelist, ofKind, detectionMs, bootSpans} = log;
-	const id = nodelist.members.find(({name}) => name === node)?.nodeid ?? -1;
+	const {ofKind, detectionMs} = log;
+	const id = nodeidOf(log, node);
 	const missed = itemsBetween(ofKind('went-silent'), atMs, atMs + detectionMs + 2000);
 	return (
 		missed.some(({nodes = []}) => nodes.includes(id)) ||
-		bootSpans.some(
-			bootSpan =>
-				bootSpan.node === node &&
-				bootSpan.sources.has('corosync') &&
-				bootSpan.fromMs <= atMs - STOP_MS &&
-				bootSpan.toMs >= atMs + STOP_MS,
-		)
+		bootCovering(log, node, [atMs - STOP_MS, atMs + STOP_MS])?.sources.has('corosync') === true
 	);
 }
 
@@ -177,7 +171,7 @@ const unlessStorageWasLost: Refine = (suspicion, {node, atMs, what, detail}, {lo
 				...suspicion,
 				cause: lost.kind,
 				quote: lost.quote,
-				text: () => describeObservation(lost, log.nodelist),
+				text: () => describeObservation(lost, log),
 			};
 };
 
@@ -202,7 +196,7 @@ const unlessReconnected: Refine = (suspicion, line, {log}) => {
 		? {
 				...suspicion,
 				cause: 'transport-failed',
-				text: () => describeObservation({...line, kind: 'transport-failed'}, log.nodelist),
+				text: () => describeObservation({...line, kind: 'transport-failed'}, log),
 			}
 		: suspicion;
 };
@@ -217,31 +211,21 @@ const NETWORK_STORAGE: ReadonlySet<string | undefined> = new Set([
 	'smb',
 ]);
 
-const REFINE: ReadonlyMap<LogEventKind, Refine> = new Map<LogEventKind, Refine>([
-	['daemon-died', withLastError],
-	['start-failed', withLastError],
-	['daemon-missing', withLastError],
-	['resource-failed', asReasonToFence],
-	['daemon-away', asDeath],
-	[
-		'disk-error',
-		(suspicion, line, state) =>
-			unlessReconnected(unlessStorageWasLost(suspicion, line, state), line, state),
-	],
-	['transport-failed', unlessStorageWasLost],
-	['task-hangs', unlessStorageWasLost],
-	[
-		'port-down',
-		(suspicion, line, state) => withBondOutcome(sinceBoot(suspicion, line, state), line, state),
-	],
-	['card-hangs', unlessLinkWasLost],
-	['hardware-error', ofTheBootBefore],
-	['loop-slow', unlessClockJumped],
-	[
-		'out-of-memory',
-		(suspicion, {what = ''}) =>
-			isClusterDaemon(what)
-				? withWeight(suspicion, INFERRED_WEIGHTS.clusterDaemonKilled)
-				: suspicion,
-	],
-]);
+const REFINE: Partial<Record<LogEventKind, Refine>> = {
+	'daemon-died': withLastError,
+	'start-failed': withLastError,
+	'daemon-missing': withLastError,
+	'resource-failed': asReasonToFence,
+	'daemon-away': asDeath,
+	'disk-error': (suspicion, line, state) =>
+		unlessReconnected(unlessStorageWasLost(suspicion, line, state), line, state),
+	'transport-failed': unlessStorageWasLost,
+	'task-hangs': unlessStorageWasLost,
+	'port-down': (suspicion, line, state) =>
+		withBondOutcome(sinceBoot(suspicion, line, state), line, state),
+	'card-hangs': unlessLinkWasLost,
+	'hardware-error': ofTheBootBefore,
+	'loop-slow': unlessClockJumped,
+	'out-of-memory': (suspicion, {what = ''}) =>
+		isClusterDaemon(what) ? withWeight(suspicion, INFERRED_WEIGHTS.clusterDaemonKilled) : suspicion,
+};

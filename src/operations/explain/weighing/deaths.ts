@@ -1,44 +1,43 @@
 /** A node or daemon that dies logs nothing about it: what shows it is a log that breaks off, or a start without a stop. */
-import {groupBy} from '../../../core/group-by.ts';
 import type {Absence} from '../timeline/absences.ts';
-import {CAUSE_RULES, type CauseRule} from './causes.ts';
+import {CAUSE_RULES} from './causes.ts';
 import {type NodeStop, WATCHDOG_RESET_MS} from '../timeline/node-stops.ts';
 import type {Observation, BootSpan} from '../reading/observation.types.ts';
 import type {ReconstructedCluster} from '../timeline/onset.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, bootCovering, bootsOf, linesOfNode} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {INFERRED_WEIGHTS} from './factors.ts';
+import {earliestMs, isKind} from '../reading/lines.ts';
 
 export function findUnloggedDeaths(state: ReconstructedCluster): readonly Suspicion[] {
 	const seenByPeers = silentRestarts(state);
 	const quoted = new Set(seenByPeers.map(({quote}) => quote));
 	return [
-		...state.ends.flatMap(end => (end.how === 'abrupt' ? [gone(end)] : [])),
+		...state.ends.flatMap(end => (end.how === 'abrupt' ? [brokeOff(end)] : [])),
 		...seenByPeers,
 		...startsWithoutStop(state.log).filter(({quote}) => !quoted.has(quote)),
 		...logsThatEnd(state),
 	];
 }
 
-const GONE: CauseRule = {
-	weight: INFERRED_WEIGHTS.logBreaksOff,
-	explains: ['dead'],
-	lateMs: 5000,
-};
+type Death = Pick<Suspicion, 'fromMs' | 'toMs' | 'node' | 'quote'>;
 
-const gone = ({node, atMs, last}: NodeStop): Suspicion => ({
+const gone = (death: Death, weight: number, text: string): Suspicion => ({
+	...death,
 	cause: 'machine-gone',
-	rule: GONE,
-	node,
+	rule: {weight, explains: ['dead'], lateMs: 5000},
 	what: '',
-	quote: last,
-	fromMs: atMs,
-	toMs: atMs,
-	text: () =>
-		`${node} went down without a shutdown: its log stops in the middle. Power, a reset, a crash or a hang; its log does not say which`,
+	text: () => text,
 });
+
+const brokeOff = ({node, atMs, last}: NodeStop): Suspicion =>
+	gone(
+		{node, quote: last, fromMs: atMs, toMs: atMs},
+		INFERRED_WEIGHTS.logBreaksOff,
+		`${node} went down without a shutdown: its log stops in the middle. Power, a reset, a crash or a hang; its log does not say which`,
+	);
 
 /** Finds nodes that started again after their peers lost them, without having logged that loss or a stop. */
 function silentRestarts({log, absences}: ReconstructedCluster): readonly Suspicion[] {
@@ -46,14 +45,9 @@ function silentRestarts({log, absences}: ReconstructedCluster): readonly Suspici
 		const {node, status, fromMs, toMs, isPlanned} = loss;
 		const start =
 			status === 'out' && !isPlanned
-				? log
-						.between(fromMs, toMs)
-						.find(line => line.node === node && STARTS_OR_RUNS.has(line.kind))
+				? linesOfNode(log, node)(fromMs, toMs).find(isKind('daemon-started', 'boot', 'membership'))
 				: undefined;
-		const before = log.bootSpans.findLast(
-			bootSpan => bootSpan.node === node && bootSpan.fromMs < fromMs,
-		);
-		if (start?.kind === 'boot' && before === undefined) {
+		if (start?.kind === 'boot' && earliestMs(bootsOf(log, node)) >= fromMs) {
 			return [bootedSoon(start, loss, log)];
 		}
 		const span = start?.kind === 'daemon-started' ? spanWithoutStop(start, loss, log) : undefined;
@@ -72,7 +66,7 @@ function spanWithoutStop(
 	loss: Absence,
 	log: ClusterLog,
 ): Pick<BootSpan, 'sources'> | undefined {
-	const before = log.bootSpans.findLast(span => span.node === node && span.fromMs < loss.fromMs);
+	const before = bootsOf(log, node).findLast(span => span.fromMs < loss.fromMs);
 	if (before !== undefined) {
 		return before.toMs >= atMs ? before : undefined;
 	}
@@ -84,27 +78,20 @@ const mayHaveBeenReset = (startMs: number, {fromMs}: Absence, log: ClusterLog): 
 	startMs - fromMs >= WATCHDOG_RESET_MS.min ||
 	itemsBetween(log.ofKind('fencing'), fromMs - WATCHDOG_RESET_MS.max, startMs).length > 0;
 
-const STARTS_OR_RUNS: ReadonlySet<LogEventKind> = new Set(['daemon-started', 'boot', 'membership']);
-
 /** Builds the suspicion for a node whose log begins with its boot. It may only have been cut off, and then reset by a watchdog or by fencing. */
 function bootedSoon({node, atMs, quote}: Observation, loss: Absence, log: ClusterLog): Suspicion {
-	const mayBeReset = mayHaveBeenReset(atMs, loss, log);
-	return {
-		cause: 'machine-gone',
-		node,
-		what: '',
-		quote,
-		rule: {
-			...GONE,
-			weight: mayBeReset ? INFERRED_WEIGHTS.bootedMaybeReset : INFERRED_WEIGHTS.bootedSoon,
-		},
-		fromMs: loss.fromMs - log.detectionMs,
-		toMs: loss.fromMs,
-		text: () =>
-			mayBeReset
-				? `${node} booted after its peers had lost it: it went down by itself, or was cut off and then reset`
-				: `${node} went down without a shutdown: its peers lost it, and it booted before a watchdog would have reset it`,
-	};
+	const death = {node, quote, fromMs: loss.fromMs - log.detectionMs, toMs: loss.fromMs};
+	return mayHaveBeenReset(atMs, loss, log)
+		? gone(
+				death,
+				INFERRED_WEIGHTS.bootedMaybeReset,
+				`${node} booted after its peers had lost it: it went down by itself, or was cut off and then reset`,
+			)
+		: gone(
+				death,
+				INFERRED_WEIGHTS.bootedSoon,
+				`${node} went down without a shutdown: its peers lost it, and it booted before a watchdog would have reset it`,
+			);
 }
 
 function restarted(
@@ -112,27 +99,25 @@ function restarted(
 	{sources}: Pick<BootSpan, 'sources'>,
 	when: Pick<Suspicion, 'fromMs' | 'toMs'>,
 ): Suspicion {
-	const base = {...when, node, quote, what: 'corosync'};
+	const weight = INFERRED_WEIGHTS.startedWithoutStop;
+	const again = 'it was started again without having been stopped';
+	const death = {
+		...gone(
+			{...when, node, quote},
+			weight,
+			`corosync on ${node}, or the whole node, died: ${again}`,
+		),
+		what: 'corosync',
+	};
 	// A log of some daemons alone does not show a boot.
 	return sources.has('services') || sources.has('kernel')
 		? {
-				...base,
+				...death,
 				cause: 'daemon-died',
-				rule: {
-					...GONE,
-					...CAUSE_RULES.get('daemon-died'),
-					weight: INFERRED_WEIGHTS.startedWithoutStop,
-				},
-				text: () =>
-					`corosync on ${node} died: it was started again without having been stopped, while the node stayed up`,
+				rule: {...death.rule, ...CAUSE_RULES.get('daemon-died'), weight},
+				text: () => `corosync on ${node} died: ${again}, while the node stayed up`,
 			}
-		: {
-				...base,
-				cause: 'machine-gone',
-				rule: {...GONE, weight: INFERRED_WEIGHTS.startedWithoutStop},
-				text: () =>
-					`corosync on ${node}, or the whole node, died: it was started again without having been stopped`,
-			};
+		: death;
 }
 
 const ENDS: ReadonlySet<LogEventKind> = new Set([
@@ -153,16 +138,16 @@ const TROUBLES: ReadonlySet<LogEventKind> = new Set(['quorum-lost', 'token-lost'
 const RUNS: ReadonlySet<LogEventKind> = new Set(['synced', 'link-up', 'retransmit', 'quorum']);
 
 /** Finds where a node's own log shows corosync running well and then starting, with no stop in between. */
-function startsWithoutStop({observations, bootSpans}: ClusterLog): readonly Suspicion[] {
+function startsWithoutStop(log: ClusterLog): readonly Suspicion[] {
 	const found: Suspicion[] = [];
 	const running = new Map<string, Observation>();
 	const troubled = new Set<string>();
-	for (const line of observations) {
+	for (const line of log.observations) {
 		const {node, kind, atMs} = line;
 		const last = running.get(node);
 		const bootSpan =
 			kind === 'daemon-started' && last !== undefined && !troubled.has(node)
-				? bootSpans.find(its => its.node === node && its.fromMs <= last.atMs && its.toMs >= atMs)
+				? bootCovering(log, node, [last.atMs, atMs])
 				: undefined;
 		if (bootSpan !== undefined) {
 			found.push(restarted(line, bootSpan, {fromMs: atMs, toMs: atMs}));
@@ -185,13 +170,12 @@ function startsWithoutStop({observations, bootSpans}: ClusterLog): readonly Susp
 const LAST_LINE_MS = 1_800_000;
 
 function logsThatEnd({log, absences}: ReconstructedCluster): readonly Suspicion[] {
-	const lastOf = groupBy(log.bootSpans, ({node}) => node);
 	const lost = absences.filter(
 		({status, isPlanned, isBack, fromMs, toMs}) =>
 			status === 'out' && !isPlanned && !isBack && toMs - fromMs >= 60_000,
 	);
 	return lost.flatMap(({node, fromMs}) => {
-		const last = lastOf.get(node)?.at(-1);
+		const last = bootsOf(log, node).at(-1);
 		if (last === undefined || last.toMs > fromMs - 2000 || last.toMs < fromMs - LAST_LINE_MS) {
 			return [];
 		}
@@ -199,20 +183,16 @@ function logsThatEnd({log, absences}: ReconstructedCluster): readonly Suspicion[
 		if (!last.sources.has('system') && !last.sources.has('cluster')) {
 			return [];
 		}
-		const text = () =>
-			`${node} seems to have gone down without a shutdown: its log ends before its peers lost it, and theirs continue`;
-		const rule = {...GONE, weight: INFERRED_WEIGHTS.logEndsBeforeLoss};
-		return [
-			{
-				cause: 'machine-gone',
-				rule,
-				node,
-				what: '',
-				fromMs: Math.max(last.toMs, fromMs - log.detectionMs),
-				toMs: fromMs,
-				quote: last.last,
-				text,
-			},
-		];
+		const death = {
+			node,
+			quote: last.last,
+			fromMs: Math.max(last.toMs, fromMs - log.detectionMs),
+			toMs: fromMs,
+		};
+		return gone(
+			death,
+			INFERRED_WEIGHTS.logEndsBeforeLoss,
+			`${node} seems to have gone down without a shutdown: its log ends before its peers lost it, and theirs continue`,
+		);
 	});
 }

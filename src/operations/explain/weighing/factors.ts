@@ -3,44 +3,80 @@
  * `npm run bench logs` shows what a change does.
  */
 
-/** A cause's weight is multiplied by one of these for each thing that speaks against it. */
-export const FACTORS = {
-	// When the fault happened.
-	loggedAfterSymptom: 0.9,
-	overBeforeBreak: 0.7,
-	overLongBefore: 0.2,
-	repeatedSinceLong: 0.85,
-	livedWith: 0.35,
-	followsFromLoss: 0.55,
+/** The result of one test: a factor from 0 to 1 by which a cause's weight is multiplied, and what speaks against the cause. */
+export type Fit = readonly [share: number, doubt: string | null];
 
-	// Where the fault happened, and what it can cause.
-	nodeNotLost: 0.3,
-	notAMember: 0.6,
-	otherKindOfLoss: 0.45,
-	otherNodeLost: 0.4,
-	othersLostEachOther: 0.55,
-	otherNodeFell: 0.7,
-	severalLinksOneTunnel: 0.55,
+// When the fault happened.
+export const LOGGED_AFTER_SYMPTOM: Fit = [0.9, 'it was logged after the first symptom'];
+export const OVER_BEFORE_BREAK: Fit = [0.7, 'it was over before the ring broke'];
+export const OVER_LONG_BEFORE: Fit = [0.2, 'it was over well before the loss'];
+export const REPEATED_SINCE_LONG: Fit = [0.85, null];
+export const LIVED_WITH: Fit = [0.35, 'it began long before, and the cluster lived with it'];
+export const bootedSince = (node: string): Fit => [0.2, `${node} had booted since`];
+export const POWER_WAS_BACK: Fit = [0.2, 'the power was back by then'];
+export const SMALL_PACKETS_LOST: Fit = [0.55, 'small packets were lost too'];
+export const wasBackByThen = (node: string): Fit => [0.55, `${node} was back by then`];
+export const hadStoppedRunning = (node: string): Fit => [
+	0.55,
+	`${node} had stopped running at that time`,
+];
+export const CONTACT_LOST_BEFORE: Fit = [0.55, 'corosync had lost contact before'];
 
-	// Whether a port that went down carries corosync.
-	bondFailedOver: 0.55,
-	portIgnoredBefore: 0.55,
-	linksLostLongBefore: 0.5,
-	linksLostBefore: 0.6,
-	linksLostJustBefore: 0.8,
-	portUpBeforeSymptom: 0.5,
-	linksKeptAWhile: 0.8,
-	severalLinksOnePort: 0.8,
-	onlyPairLost: 0.8,
-	otherPairLost: 0.5,
-	lossOutlastedPortLong: 0.62,
-	lossOutlastedPort: 0.8,
-	recoveredWhilePortDown: 0.7,
+// Where the fault happened, and what it can cause.
+export const nodeNotLost = (node: string): Fit => [0.3, `${node} was not lost at that time`];
+export const notAMember = (node: string): Fit => [0.6, `${node} is not known as a member`];
+export const OTHER_KIND_OF_LOSS: Fit = [0.45, 'it does not lead to this kind of loss'];
+export const OTHER_NODE_FELL: Fit = [0.7, 'another node went down at that time'];
+export const SEVERAL_LINKS_ONE_TUNNEL: Fit = [
+	0.55,
+	'several links of corosync failed together, and a tunnel carries only one',
+];
+export const OTHER_KIND_OF_TROUBLE: Fit = [0.45, 'it does not lead to this kind of trouble'];
+export const noLinkWentDown = (node: string): Fit => [0.4, `no link of ${node} went down`];
+export const OTHERS_LOST_EACH_OTHER: Fit = [0.55, 'the other nodes lost each other too'];
+export const otherNodeLost = (lost: string, suspect: string): Fit => [
+	0.4,
+	`the others lost ${lost}, not ${suspect}`,
+];
 
-	// These apply to logs that show no loss.
-	mayBeUnused: 0.75,
-	unnoticed: 0.45,
-} as const;
+// Whether a port that went down carries corosync.
+export const BOND_FAILED_OVER: Fit = [0.55, 'its bond failed over to another port'];
+export const portIgnoredBefore = (port: string): Fit => [
+	0.55,
+	`${port} was down at other times too, and corosync did not notice`,
+];
+export const linksKeptAWhile = (port: string): Fit => [
+	0.8,
+	`corosync kept its links for a while after ${port} went down`,
+];
+export const severalLinksOnePort = (port: string): Fit => [
+	0.8,
+	`corosync lost several links, and ${port} is one port`,
+];
+export const recoveredWhilePortDown = (port: string): Fit => [
+	0.7,
+	`the cluster re-formed while ${port} was still down`,
+];
+export const upInTime = (port: string): Fit => [
+	0.5,
+	`${port} was up again before corosync noticed anything`,
+];
+export const linksLostBefore = (port: string, howLong: 'long' | 'seconds' | 'just'): Fit => [
+	{long: 0.5, seconds: 0.6, just: 0.8}[howLong],
+	`corosync had lost its links before ${port} went down`,
+];
+export const onlyPairLost = (isOwnPair: boolean): Fit => [
+	isOwnPair ? 0.8 : 0.5,
+	'only two nodes lost each other',
+];
+export const lossOutlastedPort = (port: string, isByFar: boolean): Fit => [
+	isByFar ? 0.62 : 0.8,
+	`the loss went on after ${port} was up again`,
+];
+
+// These apply to logs that show no loss.
+export const UNNOTICED: Fit = [0.45, 'corosync noticed nothing at that time'];
+export const MAY_BE_UNUSED: Fit = [0.75, 'no line shows that the cluster uses it'];
 
 /** The weights of causes that follow from several lines, or from a missing one. */
 export const INFERRED_WEIGHTS = {

@@ -7,10 +7,12 @@ import type {Onset} from '../timeline/onset.ts';
 import {inferLossPattern} from './patterns.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {capitalizeClause, sentenceOf} from '../wording/describe.ts';
+import {stepOf} from '../wording/describe.ts';
 import {TOGETHER_MS, type Weighed} from './fit.ts';
 import {commonEndOf, isOfTunnel} from './tunnels.ts';
 import {describeFaultLocation} from '../wording/where.ts';
+import {sortedNodesIn} from '../reading/lines.ts';
+import {asFirstCause, stepOfSuspicion} from '../wording/story-parts.ts';
 
 /** The lowest scores at which a cause is named as likely, is called sure, and is listed as a runner-up. */
 const SCORE = {named: 0.5, sure: 0.72, shown: 0.15};
@@ -50,7 +52,7 @@ export function rankCauses(
 	const together = weighed
 		.filter(candidate => isSame(candidate) && candidate.score >= SCORE.named)
 		.map(candidate => candidate.suspicion);
-	const nodes = uniq(together.map(candidate => candidate.node)).sort();
+	const nodes = sortedNodesIn(together);
 	const others = weighed.filter(
 		candidate =>
 			!isSame(candidate) &&
@@ -94,22 +96,15 @@ const ECHOES: ReadonlySet<LoggedCause> = new Set([
 	'daemon-missing',
 ]);
 
-function firstCause(
-	suspicion: Suspicion,
-	nodes: readonly string[],
-	log: ClusterLog,
-): Omit<FirstCause, 'certainty'> {
-	const {cause, fromMs, quote, text, rule} = suspicion;
+function firstCause(suspicion: Suspicion, nodes: readonly string[], log: ClusterLog): FirstCause {
+	const {cause, rule} = suspicion;
 	// A node that logs a complaint about a peer is not itself at fault.
 	const isComplaint = rule.isAnywhere === true && !isOfTunnel(suspicion);
-	const base = {
-		atMs: fromMs,
-		quote,
-		cause,
-		nodes: isComplaint ? [] : nodes,
-		where: null,
-		pattern: null,
-	};
+	const base = asFirstCause(
+		stepOfSuspicion(log, suspicion),
+		[cause, 'likely'],
+		isComplaint ? [] : nodes,
+	);
 	if (nodes.length > 1 && cause === 'port-down') {
 		return {
 			...base,
@@ -126,11 +121,9 @@ function firstCause(
 			text: `${formatNameList(nodes)} went down at the same moment, without a shutdown: their logs stop in the middle. That is what a power failure looks like.`,
 		};
 	}
-	const where =
-		nodes.length > 1 && cause === 'tunnel-stopped'
-			? `The daemons of ${formatNameList(nodes)} ended together.`
-			: null;
-	return {...base, where, text: `${capitalizeClause(log, text())}.`};
+	return nodes.length > 1 && cause === 'tunnel-stopped'
+		? {...base, where: `The daemons of ${formatNameList(nodes)} ended together.`}
+		: base;
 }
 
 /** Locates the fault behind lost tunnels. The node that logs such a loss need not be the one at fault. */
@@ -152,12 +145,10 @@ function runnersUp(weighed: readonly Weighed[], log: ClusterLog): readonly Runne
 	const shown = weighed.filter(({score}) => score >= SCORE.shown);
 	return uniqBy(shown, ({suspicion: {cause, node}}) => `${cause} ${node}`)
 		.slice(0, RUNNERS_UP_MAX)
-		.map(({suspicion: {cause, node, fromMs, quote, text}, doubt}) => ({
-			cause,
-			quote,
-			atMs: fromMs,
-			nodes: [node],
-			text: `${capitalizeClause(log, text())}${doubt === null ? '' : `; but ${doubt}`}.`,
+		.map(({suspicion, doubt}) => ({
+			...stepOfSuspicion(log, suspicion, doubt === null ? '' : `; but ${doubt}`),
+			cause: suspicion.cause,
+			nodes: [suspicion.node],
 		}));
 }
 
@@ -165,12 +156,7 @@ function firstSign(sign: Observation, onset: Onset, log: ClusterLog): FirstCause
 	const pattern = inferLossPattern(onset, log);
 	const nodes = suspectsOf(onset);
 	return {
-		atMs: sign.atMs,
-		text: sentenceOf(log, sign),
-		quote: sign.quote,
-		cause: null,
-		certainty: 'cannot-tell',
-		nodes,
+		...asFirstCause(stepOf(log, sign), [null, 'cannot-tell'], nodes),
 		pattern,
 		where: describeFaultLocation(onset.reach, {pattern, nodes}),
 	};

@@ -1,5 +1,6 @@
 /** Scores a suspicion, which is a possible cause: its rule's weight is multiplied by one factor for each test of how well it fits. */
 import type {Suspicion} from './suspicion.types.ts';
+import {type Fit, OTHERS_LOST_EACH_OTHER} from './factors.ts';
 
 export type Weighed = {
 	readonly suspicion: Suspicion;
@@ -9,8 +10,6 @@ export type Weighed = {
 	readonly doubt: string | null;
 };
 
-/** The result of one test: a factor from 0 to 1, and the reason why it is below 1, such as `[0.9, 'it was logged after the first symptom']`. */
-export type Fit = readonly [share: number, doubt: string | null];
 export const FITS: Fit = [1, null];
 /** Rules the suspicion out. */
 export const NEVER: Fit = [0, null];
@@ -30,11 +29,13 @@ export const weighedBy = (suspicion: Suspicion, fits: readonly Fit[]): Weighed =
 /** The same fault on several nodes within this time has one cause outside of them. */
 export const TOGETHER_MS = 10_000;
 
-/** Whether another node had the same fault at the same time. */
-export const isShared = ({cause, node, fromMs}: Suspicion, all: readonly Suspicion[]): boolean =>
+/** Rates a fault as the cause of a break between all nodes. It fits only if another node had the same fault at the same time. */
+export const sharedFit = ({cause, node, fromMs}: Suspicion, all: readonly Suspicion[]): Fit =>
 	all.some(
 		other =>
 			other.cause === cause &&
 			other.node !== node &&
 			Math.abs(other.fromMs - fromMs) <= TOGETHER_MS,
-	);
+	)
+		? FITS
+		: OTHERS_LOST_EACH_OTHER;

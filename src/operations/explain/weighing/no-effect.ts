@@ -1,6 +1,6 @@
 /** Recognises events that had no effect on the cluster: warnings, spare ports, and the connections that end with a planned stop. */
 import type {LoggedCause} from '../explanation.types.ts';
-import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
+import {type ClusterLog, loggedBy, bootsOf, hasSource, lastLineMs} from '../reading/cluster-log.ts';
 import type {ReconstructedCluster} from '../timeline/onset.ts';
 import {EARLY_BOOT_MS} from './context.ts';
 import type {Suspicion} from './suspicion.types.ts';
@@ -42,7 +42,7 @@ function isStillConnecting(suspicion: Suspicion, state: ReconstructedCluster): b
 	const {cause, node, what, fromMs, toMs} = suspicion;
 	const {log} = state;
 	if (cause === 'tunnel-down') {
-		const endMs = log.bootSpans.findLast(span => span.node === node)?.toMs ?? toMs;
+		const endMs = bootsOf(log, node).at(-1)?.toMs ?? toMs;
 		return isOfPlannedStop({...suspicion, toMs: Math.min(toMs, endMs)}, state);
 	}
 	// A line with a reason, such as an expired certificate, reports a fault that waiting does not end.
@@ -80,20 +80,14 @@ function isUncabled({cause, node, what, fromMs}: Suspicion, log: ClusterLog): bo
 		return false;
 	}
 	const links = log.ofKind('port-up').filter(line => line.node === node);
-	const ranOn = log.bootSpans.some(
-		span => span.node === node && span.sources.has('services') && span.toMs >= fromMs + RAN_ON_MS,
-	);
+	const ranOn = hasSource(log, node, 'services') && lastLineMs(log, node) >= fromMs + RAN_ON_MS;
 	return (links.length > 0 || ranOn) && links.every(line => line.what !== what);
 }
 
 /** Whether the node’s cluster daemons are in its log, which goes on for long enough that they would have complained. */
-const isWatched = ({node, fromMs}: Suspicion, {bootSpans, detectionMs}: ClusterLog): boolean =>
-	bootSpans.some(
-		bootSpan =>
-			bootSpan.node === node &&
-			bootSpan.toMs > fromMs + detectionMs &&
-			(bootSpan.sources.has('corosync') || bootSpan.sources.has('cluster')),
-	);
+const isWatched = ({node, fromMs}: Suspicion, log: ClusterLog): boolean =>
+	lastLineMs(log, node) > fromMs + log.detectionMs &&
+	(hasSource(log, node, 'corosync') || hasSource(log, node, 'cluster'));
 
 /** A node has closed its connections this long after corosync has stopped, and opened them this long after it has joined. */
 const CONNECTIONS_MS = 30_000;
@@ -107,9 +101,7 @@ export function isOfPlannedStop(
 		return false;
 	}
 	// The QDevice's client logs no return, so only a log that goes on without complaints shows one.
-	const hasEnded =
-		cause === 'tunnel-down' ||
-		log.bootSpans.some(span => span.node === node && span.toMs >= toMs + CONNECTIONS_MS);
+	const hasEnded = cause === 'tunnel-down' || lastLineMs(log, node) >= toMs + CONNECTIONS_MS;
 	return absences
 		.filter(
 			stop =>

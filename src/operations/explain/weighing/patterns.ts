@@ -1,19 +1,21 @@
 /** Infers a network fault from the pattern of losses, when no line names a cause. */
-import {groupBy} from '../../../core/group-by.ts';
+import {groupsOf} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import type {Pattern} from '../explanation.types.ts';
 import {SLACK_MS} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {Onset} from '../timeline/onset.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, bootsOf, lastLineMs, linesBy, loggedBy} from '../reading/cluster-log.ts';
 import {RETRANSMITS_MIN, countRetransmits} from '../timeline/retransmits.ts';
 import {itemsBetween} from '../reading/time-search.ts';
+import {earliestMs, hasKind, isKind, onlyKind} from '../reading/lines.ts';
+import type {BreakExtent} from '../timeline/break-extent.ts';
 
 /** Returns how often one link went down again after it had come back. */
 function relapsesIn(observations: readonly Observation[]): number {
-	const changes = observations.filter(({kind}) => kind === 'link-down' || kind === 'link-up');
-	const links = groupBy(changes, ({node, nodes, link}) => [node, nodes, link].join());
-	const downs = [...links.values()].map(
+	const changes = onlyKind(observations, 'link-down', 'link-up');
+	const links = groupsOf(changes, ({node, nodes, link}) => [node, nodes, link].join());
+	const downs = links.map(
 		linkLines =>
 			linkLines.filter(
 				({kind}, index) => kind === 'link-down' && linkLines[index - 1]?.kind !== kind,
@@ -27,14 +29,14 @@ function isLossy({symptoms, atMs, breakMs}: Onset, {between}: ClusterLog): boole
 	const around = between(Math.min(span.fromMs, symptoms[0]?.atMs ?? atMs), span.toMs);
 	const retransmits = countRetransmits(around, span);
 	// Two clean cuts in a row also take a link down twice. Between them the node rejoins, and no message has to be sent again.
-	const lastDownMs = around.findLast(({kind}) => kind === 'link-down')?.atMs ?? atMs;
+	const lastDownMs = around.findLast(isKind('link-down'))?.atMs ?? atMs;
 	const wasClean =
 		retransmits === 0 &&
 		around.some(({joined = [], atMs: joinMs}) => joined.length > 0 && joinMs <= lastDownMs);
 	return (
 		retransmits >= RETRANSMITS_MIN ||
 		relapsesIn(around) >= (wasClean ? 2 : 1) ||
-		symptoms.some(({kind}) => kind === 'messages-lost')
+		hasKind(symptoms, 'messages-lost')
 	);
 }
 
@@ -46,29 +48,24 @@ function isOfOneLink({suspects, symptoms}: Onset, log: ClusterLog): boolean {
 	}
 	const {node, atMs, link} = first;
 	// The token may be late while kronosnet changes over to another link.
-	const hasChangedOver = log
-		.ofKind('link-chosen')
-		.some(
-			line => line.node === node && line.link !== link && Math.abs(line.atMs - atMs) <= SLACK_MS,
-		);
+	const hasChangedOver = linesBy(log, node)('link-chosen', atMs - SLACK_MS, atMs + SLACK_MS).some(
+		line => line.link !== link,
+	);
 	const isAlone = symptoms
 		.filter(({kind}) => kind !== 'token-late' || !hasChangedOver)
 		.every(
 			line => (line.kind === 'link-down' || line.kind === 'ring-faulty') && line.link === link,
 		);
-	const wasLast = log
-		.ofKind('no-links')
-		.some(line => line.node === node && line.atMs <= atMs + SLACK_MS && line.lastMs >= atMs);
-	const nodeSpans = log.bootSpans.filter(bootSpan => bootSpan.node === node);
-	const goesOn = (ms: number): boolean => nodeSpans.some(({toMs}) => toMs >= atMs + ms);
-	const {tokenMs} = log;
-	const isBack = itemsBetween(log.ofKind('link-up'), atMs, atMs + tokenMs).some(
-		line => line.node === node,
+	const wasLast = linesBy(log, node)('no-links', -Infinity, atMs + SLACK_MS).some(
+		({lastMs}) => lastMs >= atMs,
 	);
+
+	const goesOn = (ms: number): boolean => lastLineMs(log, node) >= atMs + ms;
+	const {tokenMs} = log;
+	const isBack = loggedBy(log, node)('link-up', atMs, atMs + tokenMs);
 	// If the only link stays down, the token is lost, unless the peer had left before the log begins.
-	const staysDown =
-		goesOn(tokenMs) && !isBack && nodeSpans.some(({fromMs}) => fromMs <= atMs - tokenMs);
-	const hasAnother = log.nodelist.linkCount > 1 || first.kind === 'ring-faulty' || staysDown;
+	const staysDown = goesOn(tokenMs) && !isBack && earliestMs(bootsOf(log, node)) <= atMs - tokenMs;
+	const hasAnother = log.linkCount > 1 || first.kind === 'ring-faulty' || staysDown;
 	return isAlone && !wasLast && hasAnother && (isBack || goesOn(SLACK_MS));
 }
 
@@ -89,11 +86,11 @@ export function inferLossPattern(onset: Onset, log: ClusterLog): Pattern | null 
 			);
 		return ranOn && !mayHavePaused(reach.node, onset, log) ? 'node-network' : null;
 	}
-	return isPairApart(onset, log) ? 'partition' : (PATTERNS.get(reach?.kind) ?? null);
+	return isPairApart(onset, log) ? 'partition' : (PATTERNS[reach?.kind ?? 'unclear'] ?? null);
 }
 
 /** Whether both nodes of a two-node cluster were running when they lost each other. */
-const isPairApart = ({suspects, symptoms}: Onset, {nodelist: {members}}: ClusterLog): boolean =>
+const isPairApart = ({suspects, symptoms}: Onset, {members}: ClusterLog): boolean =>
 	members.length === 2 &&
 	suspects.size > 0 &&
 	members.every(({name}) =>
@@ -110,9 +107,9 @@ function mayHavePaused(node: string, {suspects, symptoms}: Onset, log: ClusterLo
 	);
 }
 
-const PATTERNS: ReadonlyMap<string | undefined, Pattern> = new Map([
-	['everybody', 'shared-network'],
-	['pair', 'partition'],
-	['sides', 'partition'],
-	['one-way', 'partition'],
-]);
+const PATTERNS: Partial<Record<BreakExtent['kind'], Pattern>> = {
+	everybody: 'shared-network',
+	pair: 'partition',
+	sides: 'partition',
+	'one-way': 'partition',
+};

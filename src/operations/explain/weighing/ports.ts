@@ -1,12 +1,24 @@
 /** The logs do not say which ports carry corosync: a port that went down is judged by how corosync reacted. */
 import type {Absence} from '../timeline/absences.ts';
-import {type Fit, FITS, SLACK_MS} from './fit.ts';
+import {FITS, SLACK_MS} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {BreakExtent} from '../timeline/break-extent.ts';
-import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
+import {type ClusterLog, loggedBy, bootCovering, linesBy} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';
-import {FACTORS} from './factors.ts';
+import {
+	BOND_FAILED_OVER,
+	type Fit,
+	linksKeptAWhile,
+	linksLostBefore,
+	lossOutlastedPort,
+	onlyPairLost,
+	portIgnoredBefore,
+	recoveredWhilePortDown,
+	severalLinksOnePort,
+	upInTime,
+} from './factors.ts';
+import {isKind} from '../reading/lines.ts';
 
 export type PortContext = {
 	readonly log: ClusterLog;
@@ -29,7 +41,7 @@ function carriesRing(port: Suspicion, {log, all}: PortContext): Fit {
 	const {cause, node, what} = port;
 	const nodeSuspicions = all.filter(other => other.cause === cause && other.node === node);
 	if (hasFailedOver(port, nodeSuspicions, log)) {
-		return [FACTORS.bondFailedOver, 'its bond failed over to another port'];
+		return BOND_FAILED_OVER;
 	}
 	const isIgnored = (other: Suspicion): boolean =>
 		other.what === what &&
@@ -38,10 +50,7 @@ function carriesRing(port: Suspicion, {log, all}: PortContext): Fit {
 			.length === 0;
 	const isWatched = log.ofKind('link-down').length > 0;
 	return isWatched && nodeSuspicions.some(other => other !== port && isIgnored(other))
-		? [
-				FACTORS.portIgnoredBefore,
-				`${what} was down at other times too, and corosync did not notice`,
-			]
+		? portIgnoredBefore(what)
 		: FITS;
 }
 
@@ -74,49 +83,39 @@ function promptness({what, fromMs, toMs}: Suspicion, {log, symptoms}: PortContex
 	}
 	const {tokenMs} = log;
 	const noticed = itemsBetween(symptoms, fromMs - tokenMs, fromMs + 2 * log.detectionMs).find(
-		({kind}) => kind === 'link-down',
+		isKind('link-down'),
 	);
+
 	if (noticed === undefined) {
 		const isEarlier = symptoms.some(({kind, atMs}) => kind === 'link-down' && atMs < fromMs);
-		return isEarlier
-			? [FACTORS.linksLostLongBefore, `corosync had lost its links before ${what} went down`]
-			: FITS;
+		return isEarlier ? linksLostBefore(what, 'long') : FITS;
 	}
 	if (noticed.atMs < fromMs) {
-		const share =
-			noticed.atMs < fromMs - STAMP_MS ? FACTORS.linksLostBefore : FACTORS.linksLostJustBefore;
-		return [share, `corosync had lost its links before ${what} went down`];
+		return linksLostBefore(what, noticed.atMs < fromMs - STAMP_MS ? 'seconds' : 'just');
 	}
 	if (noticed.atMs > toMs + STAMP_MS) {
-		return [FACTORS.portUpBeforeSymptom, `${what} was up again before corosync noticed anything`];
+		return upInTime(what);
 	}
-	return noticed.atMs > fromMs + tokenMs + STAMP_MS
-		? [FACTORS.linksKeptAWhile, `corosync kept its links for a while after ${what} went down`]
-		: FITS;
+	return noticed.atMs > fromMs + tokenMs + STAMP_MS ? linksKeptAWhile(what) : FITS;
 }
 
 /** Discounts a single port if corosync lost several links. Its links may share a port, but mostly do not. */
 function explainsLinks({cause, node, what, fromMs}: Suspicion, {log, all}: PortContext): Fit {
-	const links = itemsBetween(log.ofKind('link-down'), fromMs - SLACK_MS, fromMs + log.detectionMs)
-		.filter(line => line.node === node)
-		.map(({link}) => link);
+	const links = linesBy(log, node)('link-down', fromMs - SLACK_MS, fromMs + log.detectionMs).map(
+		({link}) => link,
+	);
 	const isOnlyPort = all.every(
 		other =>
 			other.cause !== cause || other.node !== node || other.what === what || other.toMs < fromMs,
 	);
 	return new Set(links).size > 1 && isOnlyPort && !what.startsWith('bond')
-		? [FACTORS.severalLinksOnePort, `corosync lost several links, and ${what} is one port`]
+		? severalLinksOnePort(what)
 		: FITS;
 }
 
 /** Discounts a port if only two nodes lost each other. A lost port takes down the links to all peers, except in a full mesh. */
 const explainsReach = ({node}: Suspicion, {reach}: PortContext): Fit =>
-	reach?.kind === 'pair'
-		? [
-				reach.nodes.includes(node) ? FACTORS.onlyPairLost : FACTORS.otherPairLost,
-				'only two nodes lost each other',
-			]
-		: FITS;
+	reach?.kind === 'pair' ? onlyPairLost(reach.nodes.includes(node)) : FITS;
 
 /** A switch port with classic spanning tree forwards this long after its link is up. */
 const SPANNING_TREE_MS = 50_000;
@@ -131,22 +130,15 @@ export function recoveryFit(
 	}: {readonly loss: Absence; readonly log: ClusterLog; readonly breakMs: number},
 ): Fit {
 	if (toMs < breakMs - SLACK_MS) {
-		return [FACTORS.portUpBeforeSymptom, `${what} was up again before corosync noticed anything`];
+		return upInTime(what);
 	}
-	const boot = log.bootSpans.find(
-		bootSpan => bootSpan.node === node && bootSpan.fromMs <= fromMs && bootSpan.toMs >= fromMs,
-	);
+	const boot = bootCovering(log, node, [fromMs, fromMs]);
 	const loggedMs = boot?.toMs ?? toMs;
 	const backMs = Math.min(loss.toMs, loggedMs);
 	if (backMs > toMs + 2 * log.detectionMs) {
-		return [
-			backMs > toMs + log.detectionMs + SPANNING_TREE_MS
-				? FACTORS.lossOutlastedPortLong
-				: FACTORS.lossOutlastedPort,
-			`the loss went on after ${what} was up again`,
-		];
+		return lossOutlastedPort(what, backMs > toMs + log.detectionMs + SPANNING_TREE_MS);
 	}
 	return loss.isBack && Math.min(toMs, loggedMs) > loss.toMs + 10_000
-		? [FACTORS.recoveredWhilePortDown, `the cluster re-formed while ${what} was still down`]
+		? recoveredWhilePortDown(what)
 		: FITS;
 }

@@ -7,6 +7,7 @@ import {mayHold} from './context.ts';
 import {SLACK_MS} from './fit.ts';
 import {hasFailedOver} from './ports.ts';
 import type {Suspicion} from './suspicion.types.ts';
+import {PORT_FAULTS} from './causes.ts';
 
 export type StorageCause = {
 	readonly fault: Suspicion;
@@ -14,14 +15,7 @@ export type StorageCause = {
 	readonly isSure: boolean;
 };
 
-const NETWORK: ReadonlySet<LoggedCause> = new Set([
-	'port-down',
-	'card-hangs',
-	'lacp-lost',
-	'network-restarted',
-	'address-lost',
-	'port-missing',
-]);
+const NETWORK: ReadonlySet<LoggedCause> = new Set([...PORT_FAULTS, 'port-missing']);
 
 /** The time within which an iSCSI ping or an NVMe keep-alive times out, and pvestatd probes. */
 const NOTICED_MS = 45_000;

@@ -11,17 +11,18 @@ import {INFERRED_WEIGHTS} from './factors.ts';
 import {WATCHDOG_RESET_MS} from '../timeline/node-stops.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {ReconstructedCluster} from '../timeline/onset.ts';
-import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
+import {type ClusterLog, loggedBy, lastLineMs} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import {memberNameOf, describeObservation} from '../wording/describe.ts';
+import {byStart, byTime} from '../reading/lines.ts';
 
 export function findSuspicions(state: ReconstructedCluster): readonly Suspicion[] {
 	const found = [
 		...[...CAUSE_RULES].flatMap(([kind, rule]) => suspicionsOfKind(kind, rule, state)),
 		...findUnloggedDeaths(state),
 		...findTunnelDeaths(state),
-	].sort((a, b) => a.fromMs - b.fromMs);
+	].sort(byStart);
 	const tunnelEnds = found.filter(({cause}) => cause === 'tunnel-stopped');
 	const all = found.filter(
 		suspicion => !tunnelEnds.some(end => followsFromTunnelEnd(end, suspicion, state.log)),
@@ -96,16 +97,16 @@ function suspicionsOfKind(
 			toMs,
 			quote,
 			fromMs: rule.isDatedBack === true && log.isTimed ? atMs - ms : atMs,
-			text: () => describeObservation(line, log.nodelist),
+			text: () => describeObservation(line, log),
 		};
 		return [refineByContext(suspicion, line, state)];
 	});
 }
 
 /** The node that a log line is about, which may differ from the node that logged it. */
-function subjectOf({kind, node, names, nodes = []}: Observation, {nodelist}: ClusterLog): string {
+function subjectOf({kind, node, names, nodes = []}: Observation, log: ClusterLog): string {
 	if (kind === 'peer-stopped') {
-		return names?.[0] ?? memberNameOf(nodelist, nodes[0] ?? 0);
+		return names?.[0] ?? memberNameOf(log, nodes[0] ?? 0);
 	}
 	return kind === 'tunnel-down' ? node : (names?.[0] ?? node);
 }
@@ -121,9 +122,7 @@ function endTimesOf(
 ): ReadonlyMap<Observation, number> {
 	const spans = new Map<Observation, number>();
 	const open = new Map<string, Observation>();
-	const changes = [...ofKind('boot'), ...ofKind(kind), ...ofKind(until)].sort(
-		(a, b) => a.atMs - b.atMs,
-	);
+	const changes = [...ofKind('boot'), ...ofKind(kind), ...ofKind(until)].sort(byTime);
 	for (const change of changes) {
 		const key = `${change.node} ${change.what ?? ''} ${change.names?.join() ?? ''}`;
 		if (change.kind === kind) {
@@ -154,54 +153,35 @@ const isSetUpOrTornDown: IsRoutine = ({atMs, toMs}, nodeLogged) =>
 		: nodeLogged('shutdown', atMs - BOOT_MS, atMs);
 
 /** Tests that recognise harmless events, which every boot, shutdown or restart of corosync logs. */
-const ROUTINE: ReadonlyMap<LogEventKind, IsRoutine> = new Map<LogEventKind, IsRoutine>([
-	['waiting-for-all', ({toMs}, nodeLogged) => nodeLogged('quorum', toMs, toMs + BOOT_MS)],
-	[
-		'daemon-missing',
-		({atMs, toMs}, nodeLogged) =>
-			nodeLogged('quorum', atMs, toMs + BOOT_MS) ||
-			nodeLogged('daemon-started', atMs, toMs + BOOT_MS),
-	],
-	[
-		'daemon-away',
-		({atMs}, nodeLogged) => nodeLogged('daemon-stopped', atMs - STOP_MS, atMs + STOP_MS),
-	],
-	['daemon-stopped', ({what}) => what !== 'corosync'],
+const ROUTINE: Partial<Record<LogEventKind, IsRoutine>> = {
+	'waiting-for-all': ({toMs}, nodeLogged) => nodeLogged('quorum', toMs, toMs + BOOT_MS),
+	'daemon-missing': ({atMs, toMs}, nodeLogged) =>
+		nodeLogged('quorum', atMs, toMs + BOOT_MS) ||
+		nodeLogged('daemon-started', atMs, toMs + BOOT_MS),
+	'daemon-away': ({atMs}, nodeLogged) =>
+		nodeLogged('daemon-stopped', atMs - STOP_MS, atMs + STOP_MS),
+	'daemon-stopped': ({what}) => what !== 'corosync',
 	// A bridge briefly disables a port that is added to it.
-	[
-		'port-down',
-		(line, nodeLogged) => line.toMs - line.atMs < 500 || isSetUpOrTornDown(line, nodeLogged),
-	],
-	[
-		'clock-stepped',
-		({atMs, what, ms = 0}, nodeLogged) =>
-			what !== 'forward' ||
-			ms < WATCHDOG_RESET_MS.min ||
-			nodeLogged('boot', atMs - ms - BOOT_MS, atMs),
-	],
+	'port-down': (line, nodeLogged) =>
+		line.toMs - line.atMs < 500 || isSetUpOrTornDown(line, nodeLogged),
+	'clock-stepped': ({atMs, what, ms = 0}, nodeLogged) =>
+		what !== 'forward' ||
+		ms < WATCHDOG_RESET_MS.min ||
+		nodeLogged('boot', atMs - ms - BOOT_MS, atMs),
 	// Two ends that start together both connect, and then close one of the two connections.
-	[
-		'tunnel-down',
-		({atMs, toMs}, nodeLogged) =>
-			nodeLogged('daemon-started', atMs - LINK_UP_MS, atMs + BOOT_MS) &&
-			(toMs - atMs <= LINK_UP_MS || nodeLogged('tunnel-up', atMs - 1000, atMs)),
-	],
-	[
-		'tunnel-stopped',
-		({atMs}, nodeLogged) =>
-			nodeLogged('daemon-stopped', atMs - STOP_MS, atMs + STOP_MS) ||
-			nodeLogged('shutdown', atMs - BOOT_MS, atMs),
-	],
+	'tunnel-down': ({atMs, toMs}, nodeLogged) =>
+		nodeLogged('daemon-started', atMs - LINK_UP_MS, atMs + BOOT_MS) &&
+		(toMs - atMs <= LINK_UP_MS || nodeLogged('tunnel-up', atMs - 1000, atMs)),
+	'tunnel-stopped': ({atMs}, nodeLogged) =>
+		nodeLogged('daemon-stopped', atMs - STOP_MS, atMs + STOP_MS) ||
+		nodeLogged('shutdown', atMs - BOOT_MS, atMs),
 	// corosync may start a moment before its interface is up, and then waits for it.
-	[
-		'address-lost',
-		({atMs}, nodeLogged) =>
-			nodeLogged('daemon-started', atMs - STOP_MS, atMs) &&
-			nodeLogged('address-back', atMs + 500, atMs + LINK_UP_MS),
-	],
-	['network-restarted', isSetUpOrTornDown],
-	['lacp-lost', isSetUpOrTornDown],
-]);
+	'address-lost': ({atMs}, nodeLogged) =>
+		nodeLogged('daemon-started', atMs - STOP_MS, atMs) &&
+		nodeLogged('address-back', atMs + 500, atMs + LINK_UP_MS),
+	'network-restarted': isSetUpOrTornDown,
+	'lacp-lost': isSetUpOrTornDown,
+};
 
 /** The time in which a port negotiates its link. */
 const LINK_UP_MS = 15_000;
@@ -217,16 +197,11 @@ const isLeaseGivenUp = (
 	);
 
 function isRoutine(line: Observation, toMs: number, log: ClusterLog): boolean {
-	const {ofKind, bootSpans} = log;
 	// If the node's log ends right after the event, a missing end does not mean that the event lasted.
-	const isCutShort =
-		toMs === Infinity &&
-		!bootSpans.some(
-			bootSpan => bootSpan.node === line.node && bootSpan.toMs >= line.atMs + LINK_UP_MS,
-		);
-	if (isLeaseGivenUp(line, ofKind('network-restarted'))) return true;
+	const isCutShort = toMs === Infinity && lastLineMs(log, line.node) < line.atMs + LINK_UP_MS;
+	if (isLeaseGivenUp(line, log.ofKind('network-restarted'))) return true;
 	return (
-		ROUTINE.get(line.kind)?.(
+		ROUTINE[line.kind]?.(
 			{...line, toMs: isCutShort ? line.atMs + LINK_UP_MS : toMs},
 			loggedBy(log, line.node),
 		) ?? false

@@ -1,25 +1,22 @@
 /** Whether a fault can have produced a symptom, in logs that show no loss. */
 import {intersects} from '../../../core/lists.ts';
-import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {indexAt} from '../reading/time-search.ts';
 import type {LossKind} from './causes.ts';
-import {FACTORS} from './factors.ts';
-import {type Fit, FITS, SLACK_MS} from './fit.ts';
+import {type Fit, OTHER_KIND_OF_TROUBLE, noLinkWentDown} from './factors.ts';
+import {FITS, SLACK_MS} from './fit.ts';
 import type {Suspicion} from './suspicion.types.ts';
+import {hasKind, isKind} from '../reading/lines.ts';
 
-/** The kinds of loss that each symptom can lead to. A fault can explain a symptom if it can explain one of them. */
-const BEGINS: ReadonlyMap<LogEventKind, readonly LossKind[]> = new Map([
-	['link-down', ['cut']],
-	['ring-faulty', ['cut']],
-	['retransmit', ['cut']],
-	['messages-lost', ['cut']],
-	['token-late', ['cut', 'paused']],
-	['token-lost', ['cut', 'paused']],
-	['membership', ['cut', 'paused']],
-	['sync-stuck', ['cut', 'paused']],
-]);
+/** The kinds of loss that a symptom can lead to. A fault can explain a symptom if it can explain one of them. */
+function lossesAfter(symptom: Observation): readonly LossKind[] {
+	if (isOfLostPackets(symptom)) return ['cut'];
+	return isOfRing(symptom) ? ['cut', 'paused'] : BEFORE_A_RESET;
+}
+
+const isOfLostPackets = isKind('link-down', 'ring-faulty', 'retransmit', 'messages-lost');
+const isOfRing = isKind('token-late', 'token-lost', 'membership', 'sync-stuck');
 /** The other symptoms are those of pmxcfs, the HA manager and the watchdog. */
 const BEFORE_A_RESET: readonly LossKind[] = ['cut', 'paused', 'reset', 'stopped', 'votes'];
 
@@ -33,10 +30,8 @@ export const isMtuProbe = ({cause, detail}: Suspicion): boolean =>
 
 /** A small MTU lets heartbeats and the token pass, and loses only the large messages. */
 export const looksLikeSmallMtu = (symptoms: readonly Observation[]): boolean =>
-	symptoms.every(({kind}) => kind !== 'link-down') &&
-	symptoms.some(
-		({kind}) => kind !== 'token-late' && kind !== 'token-lost' && kind !== 'membership',
-	);
+	!hasKind(symptoms, 'link-down') &&
+	!symptoms.every(isKind('token-late', 'token-lost', 'membership'));
 
 /** Rates how well a fault fits the symptoms, or returns `null` if there was none while it lasted. */
 export function symptomFit(
@@ -48,14 +43,14 @@ export function symptomFit(
 	if (during.length === 0) {
 		return null;
 	}
-	const canProduce = ({kind}: Observation): boolean =>
-		endsCorosync(fault) || intersects(BEGINS.get(kind) ?? BEFORE_A_RESET, fault.rule.explains);
+	const canProduce = (symptom: Observation): boolean =>
+		endsCorosync(fault) || intersects(lossesAfter(symptom), fault.rule.explains);
 	if (!during.every(canProduce) || (isMtuProbe(fault) && !looksLikeSmallMtu(during))) {
-		return [FACTORS.otherKindOfLoss, 'it does not lead to this kind of trouble'];
+		return OTHER_KIND_OF_TROUBLE;
 	}
 	return during.some(symptom => mayConcern(symptom, fault, log))
 		? FITS
-		: [FACTORS.otherNodeLost, `no link of ${fault.node} went down`];
+		: noLinkWentDown(fault.node);
 }
 
 /** A link may flap thousands of times, and the first symptoms stand for the rest. */
@@ -81,11 +76,11 @@ function symptomsDuring(
 function mayConcern(
 	{kind, node: writer, nodes = []}: Observation,
 	{node, rule}: Suspicion,
-	{nodelist}: ClusterLog,
+	{members}: ClusterLog,
 ): boolean {
 	if (kind !== 'link-down' || rule.isAnywhere === true || writer === node) {
 		return true;
 	}
-	const peer = nodelist.members.find(({nodeid}) => nodes.includes(nodeid));
+	const peer = members.find(({nodeid}) => nodes.includes(nodeid));
 	return peer?.isWitness !== true || peer.name === node;
 }

@@ -1,25 +1,25 @@
 /** Trouble in logs that show no loss: links that come and go, late tokens, or an excerpt that holds a fault and no more. */
-import {groupBy} from '../../../core/group-by.ts';
-import {maxOf, minOf} from '../../../core/lists.ts';
+import {groupBy, groupsOf} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
-import {FITS, isShared, NEAR_MS, type Weighed, weighedBy} from './fit.ts';
+import {FITS, NEAR_MS, type Weighed, weighedBy, NEVER, sharedFit} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {isSymptom, type ReconstructedCluster, type Onset} from '../timeline/onset.ts';
 import {type PortContext, portFits} from './ports.ts';
 import {type BreakExtent, findBreakExtent} from '../timeline/break-extent.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, nodeidOf} from '../reading/cluster-log.ts';
 import {AT_A_JOIN, RETRANSMITS_MIN} from '../timeline/retransmits.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {capitalizeClause} from '../wording/describe.ts';
-import {findWitnesses} from '../timeline/witnesses.ts';
 import type {LoggedCause} from '../explanation.types.ts';
 import {isMereWarning, isOfPlannedStop, isUnmissed, MAY_BE_SPARE} from './no-effect.ts';
 import {tunnelFit} from './tunnels.ts';
-import {FACTORS} from './factors.ts';
+import {MAY_BE_UNUSED, UNNOTICED, otherNodeLost} from './factors.ts';
 import {symptomFit} from './symptom-fit.ts';
+import {byTime, hasKind, isKind, lineCountOf, nodeGroupsOf} from '../reading/lines.ts';
+import {stepOfSuspicion} from '../wording/story-parts.ts';
 
 export type LoggedTrouble = Span & {
 	readonly sentences: readonly string[];
@@ -30,36 +30,26 @@ export type LoggedTrouble = Span & {
 
 type DescribeLines = (times: string, list: readonly Observation[]) => string;
 
-const SENTENCES_BY_KIND: ReadonlyMap<LogEventKind, DescribeLines> = new Map<
-	LogEventKind,
-	DescribeLines
->([
-	[
-		'membership',
-		(times, list) =>
-			list.some(({isChangeUnknown}) => isChangeUnknown)
-				? `A new membership was formed ${times}. The log does not show who left or joined.`
-				: `A new membership of the same members was formed ${times}.`,
-	],
-	['link-down', times => `Links of corosync went down ${times}.`],
-	['ring-faulty', times => `A ring of corosync was marked as faulty ${times}.`],
-	['retransmit', times => `Lost messages were asked for again ${times}.`],
-	[
-		'token-late',
-		(times, list) => {
-			const lateMs = maxOf(list.map(({ms = 0}) => ms));
-			return `The token was late ${times}${lateMs === 0 ? '' : `, by up to ${formatDurationMs(lateMs)}`}.`;
-		},
-	],
-	['token-lost', times => `The token was lost ${times}.`],
-	['messages-lost', times => `A node received the token but no messages ${times}.`],
-	['sync-stuck', times => `A membership did not finish synchronising ${times}.`],
-	['writes-stuck', () => 'Writes to /etc/pve were stuck.'],
-	['lock-lost', () => 'The HA manager lost its lock.'],
-	['watchdog-warns', times => `The watchdog was about to expire ${times}.`],
-
-	['unknown-error', () => 'Cluster daemons logged errors.'],
-]);
+const SENTENCES_BY_KIND: Partial<Record<LogEventKind, DescribeLines>> = {
+	membership: (times, list) =>
+		list.some(({isChangeUnknown}) => isChangeUnknown)
+			? `A new membership was formed ${times}. The log does not show who left or joined.`
+			: `A new membership of the same members was formed ${times}.`,
+	'link-down': times => `Links of corosync went down ${times}.`,
+	'ring-faulty': times => `A ring of corosync was marked as faulty ${times}.`,
+	retransmit: times => `Lost messages were asked for again ${times}.`,
+	'token-late': (times, list) => {
+		const lateMs = maxOf(list.map(({ms = 0}) => ms));
+		return `The token was late ${times}${lateMs === 0 ? '' : `, by up to ${formatDurationMs(lateMs)}`}.`;
+	},
+	'token-lost': times => `The token was lost ${times}.`,
+	'messages-lost': times => `A node received the token but no messages ${times}.`,
+	'sync-stuck': times => `A membership did not finish synchronising ${times}.`,
+	'writes-stuck': () => 'Writes to /etc/pve were stuck.',
+	'lock-lost': () => 'The HA manager lost its lock.',
+	'watchdog-warns': times => `The watchdog was about to expire ${times}.`,
+	'unknown-error': () => 'Cluster daemons logged errors.',
+};
 
 /** These events are part of running a cluster, and matter only where something followed. */
 const HARMLESS: ReadonlySet<LoggedCause> = new Set([
@@ -96,8 +86,8 @@ const PORT_FLAPS_MAX = 50;
 function withPortFits(weighed: readonly Weighed[], around: PortContext): readonly Weighed[] {
 	const isPort = ({suspicion, doubt}: Weighed): boolean =>
 		suspicion.cause === 'port-down' && doubt === null;
-	const byPort = groupBy(weighed.filter(isPort), ({suspicion: {node, what}}) => `${node} ${what}`);
-	const flaps = [...byPort.values()].flatMap(portFlaps => portFlaps.slice(0, PORT_FLAPS_MAX));
+	const byPort = groupsOf(weighed.filter(isPort), ({suspicion: {node, what}}) => `${node} ${what}`);
+	const flaps = byPort.flatMap(portFlaps => portFlaps.slice(0, PORT_FLAPS_MAX));
 	return [
 		...flaps.map(({suspicion}) => weighedPort(suspicion, around)),
 		...weighed.filter(candidate => !isPort(candidate)),
@@ -112,12 +102,8 @@ function weighedPort(suspicion: Suspicion, around: PortContext): Weighed {
 	const isElsewhere = reach?.kind === 'one-node' && reach.isSure && reach.node !== suspicion.node;
 	return weighedBy(suspicion, [
 		...portFits(suspicion, {...around, all}),
-		reach?.kind === 'everybody' && !isShared(suspicion, all)
-			? [FACTORS.othersLostEachOther, 'the other nodes lost each other too']
-			: FITS,
-		isElsewhere
-			? [FACTORS.otherNodeLost, `the others lost ${reach.node}, not ${suspicion.node}`]
-			: FITS,
+		reach?.kind === 'everybody' ? sharedFit(suspicion, all) : FITS,
+		isElsewhere ? otherNodeLost(reach.node, suspicion.node) : FITS,
 	]);
 }
 
@@ -159,15 +145,13 @@ export function findLoggedTrouble(
 	}
 	const troubleLines = [...troubles, ...strayRetransmitsNear(troubles, log)];
 	const sentences = [...groupBy(troubleLines, ({kind}) => kind)].flatMap(
-		([kind, list]) => SENTENCES_BY_KIND.get(kind)?.(formatCount(kind, list), list) ?? [],
+		([kind, list]) => SENTENCES_BY_KIND[kind]?.(formatCount(kind, list), list) ?? [],
 	);
 	return {
 		weighed,
 		sign,
 		sentences:
-			sentences.length > 0 || best === undefined
-				? sentences
-				: [`${capitalizeClause(log, best.text())}.`],
+			sentences.length > 0 || best === undefined ? sentences : [stepOfSuspicion(log, best).text],
 		onset: {
 			atMs,
 			breakMs: atMs,
@@ -175,7 +159,7 @@ export function findLoggedTrouble(
 			suspects: new Map(),
 			reach,
 		},
-		fromMs: minOf([atMs, best?.fromMs ?? atMs]),
+		fromMs: Math.min(atMs, best?.fromMs ?? atMs),
 		toMs: maxOf(
 			troubles.map(({lastMs}) => lastMs),
 			atMs,
@@ -191,7 +175,7 @@ function strayRetransmitsNear(
 	log: ClusterLog,
 ): readonly Observation[] {
 	const [first] = troubles;
-	if (first === undefined || troubles.some(({kind}) => kind === 'retransmit')) {
+	if (first === undefined || hasKind(troubles, 'retransmit')) {
 		return [];
 	}
 	const near = log
@@ -202,17 +186,17 @@ function strayRetransmitsNear(
 
 /** Works out which nodes lost contact with which when links first went down. */
 function firstBreak(symptoms: readonly Observation[], log: ClusterLog): BreakExtent | null {
-	const {members} = log.nodelist;
-	const breakMs = symptoms.find(({kind}) => kind === 'link-down')?.atMs ?? Infinity;
+	const {members} = log;
+	const breakMs = symptoms.find(isKind('link-down'))?.atMs ?? Infinity;
 	const burst = itemsBetween(symptoms, breakMs, breakMs + log.detectionMs)
 		.slice(0, 1000)
 		.filter(({kind}) => kind !== 'membership');
-	const reach = findBreakExtent(members, findWitnesses(members, burst, log));
+	const reach = findBreakExtent(members, burst, log);
 	if (reach?.kind !== 'one-way') {
 		return reach;
 	}
 	// A brief fault ends before all links time out. If a third node missed the same peer, the fault was not one direction of one path.
-	const id = members.find(({name}) => name === reach.to)?.nodeid;
+	const id = nodeidOf(log, reach.to);
 	return burst.some(
 		({kind, node, nodes}) => kind === 'link-down' && node !== reach.deaf && nodes?.[0] === id,
 	)
@@ -221,12 +205,9 @@ function firstBreak(symptoms: readonly Observation[], log: ClusterLog): BreakExt
 }
 
 function formatCount(kind: LogEventKind, list: readonly Observation[]): string {
-	const sum = (some: readonly Observation[]) => some.reduce((total, {count}) => total + count, 0);
 	// Every member logs the same membership change, so the nodes' counts are not added up.
 	const times =
-		kind === 'membership'
-			? maxOf([...groupBy(list, ({node}) => node).values()].map(sum))
-			: sum(list);
+		kind === 'membership' ? maxOf(nodeGroupsOf(list).map(lineCountOf)) : lineCountOf(list);
 	return times === 1 ? 'once' : `${times} times`;
 }
 
@@ -236,7 +217,7 @@ function plannedTimes({absences, log}: ReconstructedCluster): (atMs: number) => 
 		...absences.filter(({isPlanned}) => isPlanned).map(({fromMs}) => ({atMs: fromMs})),
 		...log.ofKind('peer-stopped'),
 		...log.ofKind('daemon-started'),
-	].sort((a, b) => a.atMs - b.atMs);
+	].sort(byTime);
 	return atMs =>
 		(moments[indexAt(moments, atMs - log.detectionMs - 5000)]?.atMs ?? Infinity) <= atMs + 2000;
 }
@@ -258,22 +239,14 @@ function weighedAlone(
 		]);
 	}
 	if (HARMLESS.has(cause) || isUnmissed(suspicion, log)) {
-		return {suspicion, score: 0, doubt: null};
+		return weighedBy(suspicion, [NEVER]);
 	}
 	if (symptoms.length === 0 && MAY_BE_SPARE.has(cause)) {
 		return mayBeUnused(suspicion);
 	}
-	return symptoms.length === 0 || cause === 'device-vote-lost'
-		? {suspicion, score: rule.weight, doubt: null}
-		: {
-				suspicion,
-				score: rule.weight * FACTORS.unnoticed,
-				doubt: 'corosync noticed nothing at that time',
-			};
+	return weighedBy(suspicion, [
+		symptoms.length === 0 || cause === 'device-vote-lost' ? FITS : UNNOTICED,
+	]);
 }
 
-const mayBeUnused = (suspicion: Suspicion): Weighed => ({
-	suspicion,
-	score: suspicion.rule.weight * FACTORS.mayBeUnused,
-	doubt: 'no line shows that the cluster uses it',
-});
+const mayBeUnused = (suspicion: Suspicion): Weighed => weighedBy(suspicion, [MAY_BE_UNUSED]);

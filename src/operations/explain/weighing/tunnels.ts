@@ -1,12 +1,19 @@
 /** Tells a failed tunnel daemon from a tunnel that only went down with its other end, or with the network below it. */
-import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
+import {type ClusterLog, loggedBy, linesOfNode} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import {type ReconstructedCluster, isSymptom, type Onset} from '../timeline/onset.ts';
 import {TUNNEL_STOPPED} from './causes.ts';
-import {FACTORS, INFERRED_WEIGHTS} from './factors.ts';
-import {type Fit, FITS, NEAR_MS, SLACK_MS} from './fit.ts';
+import {
+	INFERRED_WEIGHTS,
+	CONTACT_LOST_BEFORE,
+	type Fit,
+	SEVERAL_LINKS_ONE_TUNNEL,
+	otherNodeLost,
+} from './factors.ts';
+import {FITS, NEAR_MS, SLACK_MS} from './fit.ts';
 import type {Suspicion} from './suspicion.types.ts';
+import {isKind} from '../reading/lines.ts';
 
 export const isOfTunnel = ({cause}: Suspicion): boolean =>
 	cause === 'tunnel-down' || cause === 'tunnel-stopped';
@@ -57,16 +64,16 @@ function breakAround(
 	{log, absences}: ReconstructedCluster,
 ): number | null {
 	// A second link keeps the cluster together, and then only the tunnel's link stays down.
-	const change = log
-		.between(atMs - NEAR_MS, atMs)
-		.findLast(line => line.node === node && (line.kind === 'link-down' || line.kind === 'link-up'));
+	const change = linesOfNode(log, node)(atMs - NEAR_MS, atMs).findLast(
+		isKind('link-down', 'link-up'),
+	);
 	const lossMs =
 		absences.find(loss => !loss.isPlanned && loss.fromMs <= atMs && loss.toMs >= atMs)?.fromMs ??
 		(change?.kind === 'link-down' ? change.atMs : atMs);
 	return (
-		log
-			.between(lossMs - log.detectionMs, lossMs + log.tokenMs + SLACK_MS)
-			.find(line => line.node === node && isSymptom(line))?.atMs ?? null
+		linesOfNode(log, node)(lossMs - log.detectionMs, lossMs + log.tokenMs + SLACK_MS).find(
+			isSymptom,
+		)?.atMs ?? null
 	);
 }
 
@@ -110,20 +117,15 @@ export function tunnelFit(
 		wasCutOff ||
 		(symptoms.length > 0 && fromMs > breakMs + (cause === 'tunnel-down' ? 0 : SLACK_MS))
 	) {
-		return [FACTORS.followsFromLoss, 'corosync had lost contact before'];
+		return CONTACT_LOST_BEFORE;
 	}
 	if (reach?.kind === 'one-node' && cause === 'tunnel-stopped' && !isEnd(reach.node)) {
-		return [FACTORS.otherNodeLost, `the others lost ${reach.node}, not ${node}`];
+		return otherNodeLost(reach.node, node);
 	}
 	const lost = itemsBetween(symptoms, breakMs - log.detectionMs, breakMs + log.detectionMs).filter(
-		({kind}) => kind === 'link-down',
+		isKind('link-down'),
 	);
-	return new Set(lost.map(({link}) => link)).size > 1
-		? [
-				FACTORS.severalLinksOneTunnel,
-				'several links of corosync failed together, and a tunnel carries only one',
-			]
-		: FITS;
+	return new Set(lost.map(({link}) => link)).size > 1 ? SEVERAL_LINKS_ONE_TUNNEL : FITS;
 }
 
 /** The node at which all of several tunnels end, if there is exactly one. */

@@ -5,16 +5,7 @@
 import {intersects} from '../../../core/lists.ts';
 import type {Absence} from '../timeline/absences.ts';
 import {WATCHDOG_RESET_MS} from '../timeline/node-stops.ts';
-import {
-	type Fit,
-	FITS,
-	isShared,
-	NEAR_MS,
-	NEVER,
-	SLACK_MS,
-	type Weighed,
-	weighedBy,
-} from './fit.ts';
+import {FITS, NEAR_MS, NEVER, SLACK_MS, type Weighed, weighedBy, sharedFit} from './fit.ts';
 import type {Onset} from '../timeline/onset.ts';
 import {portFits, recoveryFit} from './ports.ts';
 import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
@@ -22,7 +13,25 @@ import type {Suspicion} from './suspicion.types.ts';
 import type {LoggedCause} from '../explanation.types.ts';
 import {looksLikeSmallMtu} from './symptom-fit.ts';
 import {tunnelFit} from './tunnels.ts';
-import {FACTORS, INFERRED_WEIGHTS} from './factors.ts';
+import {
+	INFERRED_WEIGHTS,
+	type Fit,
+	LIVED_WITH,
+	LOGGED_AFTER_SYMPTOM,
+	OTHER_KIND_OF_LOSS,
+	OTHER_NODE_FELL,
+	OVER_BEFORE_BREAK,
+	OVER_LONG_BEFORE,
+	POWER_WAS_BACK,
+	REPEATED_SINCE_LONG,
+	SMALL_PACKETS_LOST,
+	bootedSince,
+	hadStoppedRunning,
+	nodeNotLost,
+	notAMember,
+	otherNodeLost,
+	wasBackByThen,
+} from './factors.ts';
 
 type Case = {
 	readonly onset: Onset;
@@ -71,9 +80,7 @@ function orderFit({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: Cas
 	if (fromMs > lastMs + SLACK_MS + (rule.lateMs ?? 0)) {
 		return NEVER;
 	}
-	return fromMs > breakMs + SLACK_MS
-		? [FACTORS.loggedAfterSymptom, 'it was logged after the first symptom']
-		: FITS;
+	return fromMs > breakMs + SLACK_MS ? LOGGED_AFTER_SYMPTOM : FITS;
 }
 
 /** Rates how soon the loss followed. It should come within corosync's timeouts, or the watchdog's. */
@@ -87,14 +94,10 @@ function nearnessFit({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: 
 	}
 	const sinceMs = (symptoms[0] ?? {atMs: breakMs}).atMs - reachMs;
 	if (toMs < dueMs - reachMs) {
-		return toMs >= sinceMs
-			? [FACTORS.overBeforeBreak, 'it was over before the ring broke']
-			: [FACTORS.overLongBefore, 'it was over well before the loss'];
+		return toMs >= sinceMs ? OVER_BEFORE_BREAK : OVER_LONG_BEFORE;
 	}
 	// A state that is logged over and over can still be at work; a port that has long been down cannot.
-	return rule.until === undefined || fromMs >= sinceMs
-		? [FACTORS.repeatedSinceLong, null]
-		: [FACTORS.livedWith, 'it began long before, and the cluster lived with it'];
+	return rule.until === undefined || fromMs >= sinceMs ? REPEATED_SINCE_LONG : LIVED_WITH;
 }
 
 /** Rates whether a slow fault was still in effect. It does no harm once the power is back or the node has rebooted. */
@@ -105,19 +108,23 @@ function stillInEffect({node, cause, toMs, rule}: Suspicion, {onset, loss, log}:
 	const untilMs = onset.breakMs - log.detectionMs;
 	const hasLogged = loggedBy(log, node);
 	if (hasLogged('boot', toMs + SLACK_MS, untilMs)) {
-		return STOPS.has(cause) ? NEVER : [FACTORS.overLongBefore, `${node} had booted since`];
+		return STOPS.has(cause) ? NEVER : bootedSince(node);
 	}
 	if (STOPS.has(cause) && hasLogged('daemon-started', toMs + 1, onset.breakMs - 1)) {
 		return NEVER;
 	}
 	// A shutdown that the UPS has begun goes on when the power returns.
 	return cause === 'power-out' && toMs < untilMs && !hasLogged('shutdown', toMs - NEAR_MS, toMs)
-		? [FACTORS.overLongBefore, 'the power was back by then']
+		? POWER_WAS_BACK
 		: FITS;
 }
 
 /** The causes that are orderly stops. Stops of other nodes are listed as planned. */
-const STOPS: ReadonlySet<LoggedCause> = new Set(['shutdown', 'daemon-stopped', 'peer-stopped']);
+export const STOPS: ReadonlySet<LoggedCause | null> = new Set([
+	'shutdown',
+	'daemon-stopped',
+	'peer-stopped',
+]);
 
 function placeFit({rule, node, cause}: Suspicion, {onset: {suspects}, log}: Case): Fit {
 	const lossKinds = rule.isAnywhere === true ? [...suspects.values()].flat() : suspects.get(node);
@@ -125,13 +132,9 @@ function placeFit({rule, node, cause}: Suspicion, {onset: {suspects}, log}: Case
 		return NEVER;
 	}
 	if (lossKinds === undefined) {
-		return log.nodelist.members.some(({name}) => name === node)
-			? [FACTORS.nodeNotLost, `${node} was not lost at that time`]
-			: [FACTORS.notAMember, `${node} is not known as a member`];
+		return log.members.some(({name}) => name === node) ? nodeNotLost(node) : notAMember(node);
 	}
-	return intersects(lossKinds, rule.explains)
-		? FITS
-		: [FACTORS.otherKindOfLoss, 'it does not lead to this kind of loss'];
+	return intersects(lossKinds, rule.explains) ? FITS : OTHER_KIND_OF_LOSS;
 }
 
 /** Rates whether a fault on a node that kept running explains which nodes lost contact. */
@@ -141,16 +144,14 @@ function spreadFit(suspicion: Suspicion, {onset: {suspects, reach}, all}: Case):
 		return FITS;
 	}
 	if (reach?.kind === 'one-node' && reach.node !== node) {
-		return [FACTORS.otherNodeLost, `the others lost ${reach.node}, not ${node}`];
+		return otherNodeLost(reach.node, node);
 	}
 	if (reach?.kind === 'everybody') {
-		return isShared(suspicion, all)
-			? FITS
-			: [FACTORS.othersLostEachOther, 'the other nodes lost each other too'];
+		return sharedFit(suspicion, all);
 	}
 	// If two nodes lost each other and one of them stopped or died, that explains both losses.
 	const hasFallen = [...suspects].some(([, other]) => !other.includes('cut'));
-	return hasFallen ? [FACTORS.otherNodeFell, 'another node went down at that time'] : FITS;
+	return hasFallen ? OTHER_NODE_FELL : FITS;
 }
 
 /**
@@ -166,7 +167,7 @@ function mtuFit({cause, detail, fromMs}: Suspicion, {onset: {symptoms, breakMs}}
 		detail === 'probe'
 			? down !== undefined || !looksLikeSmallMtu(symptoms.filter(({kind}) => kind !== 'link-down'))
 			: detail === 'shrunk' && down !== undefined && down.atMs < fromMs - SLACK_MS;
-	return isEffect ? [FACTORS.followsFromLoss, 'small packets were lost too'] : FITS;
+	return isEffect ? SMALL_PACKETS_LOST : FITS;
 }
 
 const NODE_NOT_RUNNING: ReadonlySet<LoggedCause> = new Set([
@@ -193,7 +194,7 @@ function complaintFit(
 		return FITS;
 	}
 	if (loss.isBack && fromMs > loss.toMs) {
-		return [FACTORS.followsFromLoss, `${loss.node} was back by then`];
+		return wasBackByThen(loss.node);
 	}
 	const silent = all.find(
 		other =>
@@ -202,9 +203,7 @@ function complaintFit(
 			suspects.has(other.node) &&
 			Math.abs(other.fromMs - breakMs) <= log.detectionMs,
 	);
-	return silent === undefined
-		? FITS
-		: [FACTORS.followsFromLoss, `${silent.node} had stopped running at that time`];
+	return silent === undefined ? FITS : hadStoppedRunning(silent.node);
 }
 
 const fitsOfPort = (port: Suspicion, {log, all, loss, onset}: Case): readonly Fit[] => [

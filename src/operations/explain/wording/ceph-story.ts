@@ -1,5 +1,5 @@
 /** An incident of Ceph in words: what it cost, what began it, and what to do. */
-import {uniq, uniqBy} from 'es-toolkit/array';
+import {uniq, uniqBy, compact, partition} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {formatNameList} from '../../../engines/readings/words.ts';
@@ -10,8 +10,10 @@ import {itemsBetween} from '../reading/time-search.ts';
 import {blocksIo, type CephIncident, osdHostsOf, stopBefore} from '../timeline/ceph-incidents.ts';
 import {type CephCause, findCephCause} from '../weighing/ceph-cause.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {describeObservation, describeLogEntries, capitalizeClause, stepOf} from './describe.ts';
+import {describeObservation, capitalizeClause, stepOf, stepAt} from './describe.ts';
 import {findCauseRemedies} from './remedies.ts';
+import {isKind, onlyKind} from '../reading/lines.ts';
+import {asFirstCause, incidentStory, stepOfSuspicion} from './story-parts.ts';
 
 const STEPS_MAX = 8;
 
@@ -20,12 +22,8 @@ export function cephStory(
 	log: ClusterLog,
 	suspicions: readonly Suspicion[],
 ): OutageStory {
-	const {fromMs, toMs, lines} = incident;
-	const cause = findCephCause(incident, {
-		hosts: osdHostsOf(log),
-		suspicions,
-		log,
-	});
+	const {lines} = incident;
+	const cause = findCephCause(incident, {suspicions, log});
 	const first = cause && (stopThatCaused(cause, incident, log) ?? firstOf(cause, incident, log));
 	const steps = uniqBy(lines, ({kind}) => kind).filter(
 		({kind}) => kind !== cause?.lead.kind && kind !== 'ceph-health',
@@ -35,31 +33,26 @@ export function cephStory(
 		cause?.behind === undefined && first?.cause !== 'ceph-stopped'
 			? []
 			: findCauseRemedies(first, log);
-	return {
-		fromMs,
-		toMs,
+	return incidentStory(log, incident, {
 		first,
 		lost: describeCephIncidentLosses(incident, log),
-		runnersUp: [],
 		chain: steps.slice(0, STEPS_MAX).map(line => stepOf(log, line)),
 		nextTime: remedies.length > 0 || ownRemedy === undefined ? remedies : [ownRemedy],
-		besides: [],
-		timeline: describeLogEntries(log, lines),
-	};
+	});
 }
 
 const remedyOfLead = ({kind, isExit, detail = ''}: Observation): string | undefined =>
-	REMEDIES.get(`${kind} ${isExit === true ? 'exit' : detail}`) ?? REMEDIES.get(kind);
+	REMEDIES[`${kind} ${isExit === true ? 'exit' : detail}`] ?? REMEDIES[kind];
 
 /** These events say what failed. The other leads only say that something did. */
-const CAUSES: ReadonlySet<LogEventKind> = new Set([
+const saysWhatFailed = isKind(
 	'osd-disk-error',
 	'osd-disk-slow',
 	'osd-full',
 	'ceph-died',
 	'ceph-start-failed',
 	'osd-refused',
-]);
+);
 
 /** Finds a planned stop that caused the incident: clients had to wait after it, and nothing else failed. */
 function stopThatCaused(
@@ -71,61 +64,37 @@ function stopThatCaused(
 	if (stop === undefined) {
 		return null;
 	}
-	const {atMs, quote, kind, what = 'a Ceph daemon'} = stop;
-	const text = `${what} was stopped on purpose, and Ceph could not spare it.`;
-	return {
-		atMs,
-		quote,
-		text,
-		cause: kind,
-		certainty: 'likely',
-		nodes: hosts,
-		pattern: null,
-		where: null,
-	};
+	const text = `${stop.what ?? ''} was stopped on purpose, and Ceph could not spare it.`;
+	return asFirstCause(stepAt(stop, text), [stop.kind, 'likely'], hosts);
 }
 
 function firstOf(cause: CephCause, {lines}: CephIncident, log: ClusterLog): FirstCause {
-	const {lead, daemons, hosts, behind} = cause;
+	const {lead, daemons, hosts, behind, reason} = cause;
 	const text = leadText(cause, log);
-	const base = {pattern: null, where: null, nodes: hosts};
 	if (behind !== undefined) {
-		return {
-			...base,
-			atMs: behind.fromMs,
-			quote: behind.quote,
-			cause: behind.cause,
-			certainty: hosts.includes(behind.node) && behind.cause !== 'machine-gone' ? 'sure' : 'likely',
-			nodes: [behind.node],
-			text: `${capitalizeClause(log, behind.text())}; then ${text}.`,
-		};
+		const isSure = hosts.includes(behind.node) && behind.cause !== 'machine-gone';
+		return asFirstCause(
+			stepOfSuspicion(log, behind, `; then ${text}`),
+			[behind.cause, isSure ? 'sure' : 'likely'],
+			[behind.node],
+		);
 	}
-	if (cause.reason !== undefined) {
-		const {atMs, quote, what = ''} = cause.reason;
-		const error = what.replace(/^.*? -1 |^\S+: /, '');
-		return {
-			...base,
-			atMs,
-			quote,
-			cause: lead.kind,
-			certainty: 'likely',
-			text: `${capitalizeClause(log, text)}, after this error: ${error}`,
-		};
+	const opening = capitalizeClause(log, text);
+	if (reason?.what !== undefined) {
+		const error = reason.what.replace(/^.*? -1 |^\S+: /, '');
+		return asFirstCause(
+			stepAt(reason, `${opening}, after this error: ${error}`),
+			[lead.kind, 'likely'],
+			hosts,
+		);
 	}
-	const certainty = certaintyOf(cause);
-	const isCause = certainty !== 'cannot-tell';
+	const first = asFirstCause(stepAt(lead, `${opening}.`), [lead.kind, certaintyOf(cause)], hosts);
 	const ranOn = lines.some(
 		({kind, what = ''}) => kind === 'osd-still-running' && daemons.includes(what),
 	);
-	return {
-		...base,
-		atMs: lead.atMs,
-		quote: lead.quote,
-		cause: isCause ? lead.kind : null,
-		certainty,
-		text: `${capitalizeClause(log, text)}.`,
-		where: lead.kind === 'osd-no-reply' && !isCause ? silenceMeans(daemons, ranOn) : null,
-	};
+	return lead.kind === 'osd-no-reply' && first.cause === null
+		? {...first, where: silenceMeans(daemons, ranOn)}
+		: first;
 }
 
 function certaintyOf({lead, daemons}: CephCause): FirstCause['certainty'] {
@@ -137,7 +106,7 @@ function certaintyOf({lead, daemons}: CephCause): FirstCause['certainty'] {
 	}
 	const isOneNetwork = daemons.length > 0 && NETWORKS.has(lead.detail ?? '');
 	const isFull = lead.kind === 'ceph-health' && /^(?:OSD|POOL)_FULL$/.test(lead.what ?? '');
-	return CAUSES.has(lead.kind) || isOneNetwork || isFull ? 'sure' : 'cannot-tell';
+	return saysWhatFailed(lead) || isOneNetwork || isFull ? 'sure' : 'cannot-tell';
 }
 
 function silenceMeans(daemons: readonly string[], ranOn: boolean): string {
@@ -154,14 +123,14 @@ const NETWORKS: ReadonlyMap<string, string> = new Map([
 	['front', 'Ceph’s public (front) network'],
 ]);
 
-function leadText({lead, daemons, hosts}: CephCause, {nodelist}: ClusterLog): string {
+function leadText({lead, daemons, hosts}: CephCause, log: ClusterLog): string {
 	const who = `${daemons.length === 0 ? 'a Ceph daemon' : formatNameList(daemons)}${hosts.length === 0 ? '' : ` on ${formatNameList(hosts)}`}`;
 	const network = NETWORKS.get(lead.detail ?? '');
 	if (lead.kind === 'osd-no-reply' && daemons.length > 0) {
 		return `${who} stopped answering Ceph’s heartbeats${network === undefined ? '' : `, on ${network} only`}`;
 	}
 	return describeObservation(
-		CAUSES.has(lead.kind)
+		saysWhatFailed(lead)
 			? {
 					...lead,
 					what:
@@ -170,7 +139,7 @@ function leadText({lead, daemons, hosts}: CephCause, {nodelist}: ClusterLog): st
 							: who,
 				}
 			: lead,
-		nodelist,
+		log,
 	);
 }
 
@@ -178,59 +147,34 @@ const CHECK_PATH =
 	'Check the NIC, the cable and the switch port, and that full-size packets get through (`ping -M do -s 1472 HOST`, or 8972 with jumbo frames).';
 
 /** The remedy for each lead. The key is its kind, or its kind and detail. */
-const REMEDIES: ReadonlyMap<string, string> = new Map([
-	['osd-no-reply back', `Look at Ceph’s cluster network. ${CHECK_PATH}`],
-	['osd-no-reply front', `Look at Ceph’s public network. ${CHECK_PATH}`],
-	[
-		'osd-no-reply never',
-		`These OSDs never heard each other. Check that TCP ports 6800 to 7568 are open. ${CHECK_PATH}`,
-	],
-	[
-		'osd-no-reply',
+const REMEDIES: Partial<Record<string, string>> = {
+	'osd-no-reply back': `Look at Ceph’s cluster network. ${CHECK_PATH}`,
+	'osd-no-reply front': `Look at Ceph’s public network. ${CHECK_PATH}`,
+	'osd-no-reply never': `These OSDs never heard each other. Check that TCP ports 6800 to 7568 are open. ${CHECK_PATH}`,
+	'osd-no-reply':
 		'Read the journal of the silent OSD’s host from 20 s before this line; `ceph osd find ID` names the host.',
-	],
-	[
-		'osd-disk-error',
+	'osd-disk-error':
 		'Check the OSD’s disk (`smartctl -a`, and the kernel’s log), and replace it if it fails.',
-	],
-	[
-		'osd-disk-slow',
+	'osd-disk-slow':
 		'Check the OSD’s disk and its load (`ceph osd perf`, `iostat -x`, `smartctl -a`).',
-	],
-	[
-		'osd-full',
+	'osd-full':
 		'Ceph stops writes when an OSD is full. Free space or add OSDs; `ceph osd df` shows the fullest.',
-	],
-	[
-		'ceph-died',
+	'ceph-died':
 		'Read the daemon’s crash report (`ceph crash ls`, `ceph crash info ID`) and the lines before its exit.',
-	],
-	[
-		'ceph-died exit',
+	'ceph-died exit':
 		'The daemon ended by itself, and logs why just before its exit. Fix that, then start it again.',
-	],
-	[
-		'ceph-start-failed',
+	'ceph-start-failed':
 		'Read the daemon’s lines of its first failed start; after the repair, `systemctl reset-failed` lets it start again.',
-	],
-	[
-		'osd-refused',
+	'osd-refused':
 		'The OSD’s process ended while its node ran. Read its own log, and `ceph crash ls`.',
-	],
-	[
-		'osd-marked-down beacon',
+	'osd-marked-down beacon':
 		'The monitors got no beacon from the OSD. Check that it runs and reaches them, and that `osd_beacon_report_interval` is well below `mon_osd_report_timeout`.',
-	],
-	['osd-flapped', `The OSD does not start again by itself. ${CHECK_PATH}`],
-	[
-		'monitor-without-quorum',
+	'osd-flapped': `The OSD does not start again by itself. ${CHECK_PATH}`,
+	'monitor-without-quorum':
 		'More than half of Ceph’s monitors must run and reach each other on TCP ports 3300 and 6789.',
-	],
-	[
-		'ceph-health',
+	'ceph-health':
 		'`ceph health detail` says which daemons, pools and placement groups are affected.',
-	],
-]);
+};
 
 const DOWN: ReadonlySet<LogEventKind> = new Set([
 	'osd-marked-down',
@@ -257,33 +201,25 @@ export function describeCephIncidentLosses(
 		itemsBetween(log.ofKind('osd-up'), downLines.at(-1)?.atMs ?? toMs, Infinity).some(
 			({what}) => what === daemon,
 		);
-	const [back = [], gone = []] = [true, false].map(wanted =>
-		down.filter(entry => isBack(entry) === wanted).map(([daemon]) => placed(daemon)),
+	const [back = [], gone = []] = partition(down, isBack).map(some =>
+		some.map(([daemon]) => placed(daemon)),
 	);
-	const alone = uniq(
-		lines.filter(({kind}) => kind === 'monitor-without-quorum').map(({what = ''}) => what),
-	);
-	const checks = uniqBy(
-		lines.filter(({kind}) => kind === 'ceph-health' || kind === 'monitors-down'),
-		({kind, what}) => (kind === 'ceph-health' ? what : kind),
+	const alone = uniq(onlyKind(lines, 'monitor-without-quorum').map(({what = ''}) => what));
+	const checks = uniqBy(onlyKind(lines, 'ceph-health', 'monitors-down'), ({kind, what}) =>
+		kind === 'ceph-health' ? what : kind,
 	)
 		.sort((a, b) => Number(blocksIo(b)) - Number(blocksIo(a)))
 		.map(({what = '', detail = what}) => detail);
-	const sentences: readonly (readonly [boolean, () => string])[] = [
-		[
-			lines.some(line => blocksIo(line) && line.kind !== 'monitor-without-quorum'),
-			() => 'Some reads and writes in Ceph had to wait.',
-		],
-		[
-			lines[0]?.isReminder === true,
-			() => 'It had begun before these logs do: their first line about it is a reminder.',
-		],
-		[alone.length > 0, () => `Ceph’s ${formatNameList(alone)} had no quorum.`],
-		[gone.length > 0, () => `Ceph lost ${formatNameList(gone)}; the logs do not show a return.`],
-		[back.length > 0, () => `Ceph lost ${formatNameList(back)} for a while.`],
-		[checks.length > 0, () => `Ceph reported ${checks.slice(0, STEPS_MAX).join('; ')}.`],
-	];
-	const applicable = sentences.flatMap(([applies, text]) => (applies ? [text()] : []));
+	const applicable = compact([
+		lines.some(line => blocksIo(line) && line.kind !== 'monitor-without-quorum') &&
+			'Some reads and writes in Ceph had to wait.',
+		lines[0]?.isReminder === true &&
+			'It had begun before these logs do: their first line about it is a reminder.',
+		alone.length > 0 && `Ceph’s ${formatNameList(alone)} had no quorum.`,
+		gone.length > 0 && `Ceph lost ${formatNameList(gone)}; the logs do not show a return.`,
+		back.length > 0 && `Ceph lost ${formatNameList(back)} for a while.`,
+		checks.length > 0 && `Ceph reported ${checks.slice(0, STEPS_MAX).join('; ')}.`,
+	]);
 	return applicable.length > 0 ? applicable : ['Ceph’s daemons logged errors.'];
 }
 

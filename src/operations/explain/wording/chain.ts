@@ -8,47 +8,43 @@ import type {Observation} from '../reading/observation.types.ts';
 import {describeObservation, memberNameOf, capitalizeClause, stepAt, stepOf} from './describe.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {byTime, hasKind, onlyKind, sortedNodesIn} from '../reading/lines.ts';
+import {isByWatchdog} from '../timeline/node-stops.ts';
 
-export function describeEventChain(facts: OutageFacts): readonly ChainStep[] {
-	const {during} = facts;
-	return [
-		...linksStep(facts, during),
-		...tokenStep(facts, during),
-		...partitionStep(facts, during),
-		...flapStep(facts, during),
-		...syncStep(facts, during),
-		...quorumSteps(facts, during),
-		...lockStep(during),
-		...endSteps(facts),
-		...plainSteps(facts),
-		...recoveredStep(during),
-	].toSorted((a, b) => a.atMs - b.atMs);
-}
+export const describeEventChain = (facts: OutageFacts): readonly ChainStep[] =>
+	[
+		linksStep,
+		tokenStep,
+		partitionStep,
+		flapStep,
+		syncStep,
+		quorumSteps,
+		lockStep,
+		endSteps,
+		plainSteps,
+		recoveredStep,
+	]
+		.flatMap(stepsOf => stepsOf(facts))
+		.sort(byTime);
 
-const ofKind = (observations: readonly Observation[], kind: LogEventKind): readonly Observation[] =>
-	observations.filter(observation => observation.kind === kind);
-
-const nodesOf = (observations: readonly {readonly node: string}[]): readonly string[] =>
-	uniq(observations.map(({node}) => node)).sort();
-
-function linksStep(facts: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
-	const [first, ...rest] = ofKind(during, 'link-down');
+function linksStep(facts: OutageFacts): readonly ChainStep[] {
+	const [first, ...rest] = onlyKind(facts.during, 'link-down');
 	if (first === undefined) {
 		return [];
 	}
 	const soon = [first, ...rest.filter(({atMs}) => atMs - first.atMs <= 10_000)];
 	const links = uniq(soon.map(({link = 0}) => link)).sort((a, b) => a - b);
-	const observers = nodesOf(soon);
+	const observers = sortedNodesIn(soon);
 	const text =
 		soon.length === 1
-			? describeObservation(first, facts.nodelist)
+			? describeObservation(first, facts)
 			: `${formatNameList(observers)} lost ${soon.length} links to other nodes within ` +
 				`${formatDurationMs(Math.max(1000, (soon.at(-1)?.atMs ?? 0) - first.atMs))}, on link ${formatNameList(links.map(String))}`;
 	return [stepAt(first, `${capitalizeClause(facts, text)}.`)];
 }
 
-function tokenStep(facts: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
-	const lost = ofKind(during, 'token-lost');
+function tokenStep(facts: OutageFacts): readonly ChainStep[] {
+	const lost = onlyKind(facts.during, 'token-lost');
 	const first = lost.find(({ms}) => ms !== undefined) ?? lost[0];
 	if (first === undefined) {
 		return [];
@@ -56,7 +52,7 @@ function tokenStep(facts: OutageFacts, during: readonly Observation[]): readonly
 	const {ms, consensusMs} = first;
 	const text =
 		ms === undefined || consensusMs === undefined
-			? describeObservation(first, facts.nodelist)
+			? describeObservation(first, facts)
 			: `corosync waited ${formatDurationMs(ms)} for the token, then gave the others ${formatDurationMs(consensusMs)} to answer`;
 	return [stepAt(first, `${capitalizeClause(facts, text)}.`)];
 }
@@ -69,16 +65,16 @@ const PLAIN: readonly LogEventKind[] = [
 ];
 
 const plainSteps = (facts: OutageFacts): readonly ChainStep[] =>
-	PLAIN.flatMap(kind => ofKind(facts.during, kind).slice(0, 1)).map(line => stepOf(facts, line));
+	PLAIN.flatMap(kind => onlyKind(facts.during, kind).slice(0, 1)).map(line => stepOf(facts, line));
 
-function syncStep({nodelist}: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
-	const stuck = ofKind(during, 'sync-stuck');
+function syncStep({members, during}: OutageFacts): readonly ChainStep[] {
+	const stuck = onlyKind(during, 'sync-stuck');
 	const [first] = stuck;
 	if (first === undefined) {
 		return [];
 	}
 	const text =
-		`${formatNameList(nodesOf(stuck))} joined a new membership of ${first.nodes?.length ?? nodelist.members.length} nodes, ` +
+		`${formatNameList(sortedNodesIn(stuck))} joined a new membership of ${first.nodes?.length ?? members.length} nodes, ` +
 		'but never finished synchronising: quorum was there, and nothing could be written to /etc/pve.';
 	return [stepAt(first, text)];
 }
@@ -86,13 +82,13 @@ function syncStep({nodelist}: OutageFacts, during: readonly Observation[]): read
 /** The fewest memberships that count as flapping. One failure and its repair cause fewer. */
 const FLAPS_MIN = 6;
 
-function flapStep(facts: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
-	const {nodelist} = facts;
-	const [busiest] = nodelist.members
-		.map(({name}) => ofKind(during, 'membership').filter(({node}) => node === name))
+function flapStep(facts: OutageFacts): readonly ChainStep[] {
+	const {members} = facts;
+	const [busiest = []] = members
+		.map(({name}) => onlyKind(facts.during, 'membership').filter(({node}) => node === name))
 		.toSorted((a, b) => b.length - a.length);
-	const [first, last] = [busiest?.[0], busiest?.at(-1)];
-	if (busiest === undefined || busiest.length < FLAPS_MIN || first === undefined) {
+	const [first, last] = [busiest[0], busiest.at(-1)];
+	if (busiest.length < FLAPS_MIN || first === undefined) {
 		return [];
 	}
 	const everyMs = ((last?.atMs ?? 0) - first.atMs) / (busiest.length - 1);
@@ -112,7 +108,7 @@ function flapStep(facts: OutageFacts, during: readonly Observation[]): readonly 
 
 /** The one node that none of these memberships has, though they are formed again and again. */
 function alwaysMissing(
-	{nodelist, observations}: OutageFacts,
+	{members, observations}: OutageFacts,
 	memberships: readonly Observation[],
 ): string | null {
 	const [first, last] = [memberships[0], memberships.at(-1)];
@@ -124,18 +120,15 @@ function alwaysMissing(
 			atMs >= first.atMs &&
 			atMs <= (last?.atMs ?? 0),
 	);
-	const missing = nodelist.members.filter(
+	const missing = members.filter(
 		({nodeid}) => !lists.some(({nodes = []}) => nodes.includes(nodeid)),
 	);
 	return lists.length > 0 && missing.length === 1 ? (missing[0]?.name ?? null) : null;
 }
 
 /** Describes the first membership that lost a node, as seen by the largest partition that has a log. */
-function partitionStep(
-	{nodelist}: OutageFacts,
-	during: readonly Observation[],
-): readonly ChainStep[] {
-	const parts = ofKind(during, 'membership').filter(({left = []}) => left.length > 0);
+function partitionStep(facts: OutageFacts): readonly ChainStep[] {
+	const parts = onlyKind(facts.during, 'membership').filter(({left = []}) => left.length > 0);
 	const [first] = parts;
 	const fewest = parts
 		.filter(({atMs}) => atMs - (first?.atMs ?? 0) <= 3000)
@@ -143,25 +136,25 @@ function partitionStep(
 	if (fewest === undefined) {
 		return [];
 	}
-	const gone = (fewest.left ?? []).map(id => memberNameOf(nodelist, id));
-	const rest = fewest.nodes?.length ?? nodelist.members.length - gone.length;
+	const gone = (fewest.left ?? []).map(id => memberNameOf(facts, id));
+	const rest = fewest.nodes?.length ?? facts.members.length - gone.length;
 	const text =
 		`${fewest.node} formed a membership without ${formatNameList(gone)}: ` +
-		`${rest} of ${nodelist.members.length} nodes ${oneOrMany(rest, 'was', 'were')} left in its partition.`;
+		`${rest} of ${facts.members.length} nodes ${oneOrMany(rest, 'was', 'were')} left in its partition.`;
 	return [stepAt(fewest, text)];
 }
 
-function quorumSteps({outage}: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
+function quorumSteps({outage, during}: OutageFacts): readonly ChainStep[] {
 	// pmxcfs also reports lost quorum when corosync is stopped.
 	const running = new Set(
 		outage.losses.filter(({status}) => status !== 'down').map(({node}) => node),
 	);
-	const lost = ofKind(during, 'quorum-lost').filter(({node}) => running.has(node));
+	const lost = onlyKind(during, 'quorum-lost').filter(({node}) => running.has(node));
 	const [first] = lost;
 	if (first === undefined) {
 		return [];
 	}
-	const nodes = nodesOf(lost);
+	const nodes = sortedNodesIn(lost);
 	const all = nodes.length > 1 && outage.nobodyMs > 0;
 	return [
 		stepAt(
@@ -171,18 +164,16 @@ function quorumSteps({outage}: OutageFacts, during: readonly Observation[]): rea
 	];
 }
 
-function lockStep(during: readonly Observation[]): readonly ChainStep[] {
-	const found = during.filter(({kind}) => kind === 'lock-lost' || kind === 'writes-stuck');
+function lockStep({during}: OutageFacts): readonly ChainStep[] {
+	const found = onlyKind(during, 'lock-lost', 'writes-stuck');
 	const text =
-		`${formatNameList(nodesOf(found))} could no longer write to /etc/pve` +
-		`${found.some(({kind}) => kind === 'lock-lost') ? ', so the HA manager could not renew its lock' : ''}.`;
+		`${formatNameList(sortedNodesIn(found))} could no longer write to /etc/pve` +
+		`${hasKind(found, 'lock-lost') ? ', so the HA manager could not renew its lock' : ''}.`;
 	return found.slice(0, 1).map(first => stepAt(first, text));
 }
 
 function endSteps({ends}: OutageFacts): readonly ChainStep[] {
-	const watchdogStops = ends.filter(
-		({how}) => how === 'watchdog' || how === 'silence-after-quorum',
-	);
+	const watchdogStops = ends.filter(isByWatchdog);
 	const [first] = watchdogStops;
 	const isSure = watchdogStops.some(({how}) => how === 'watchdog');
 	return first === undefined
@@ -191,17 +182,17 @@ function endSteps({ends}: OutageFacts): readonly ChainStep[] {
 				{
 					atMs: first.atMs,
 					text: isSure
-						? `The HA watchdog reset ${formatNameList(nodesOf(watchdogStops))}: a node that can no longer prove ` +
+						? `The HA watchdog reset ${formatNameList(sortedNodesIn(watchdogStops))}: a node that can no longer prove ` +
 							'that it belongs to the cluster restarts, so that its guests may start elsewhere.'
-						: `${formatNameList(nodesOf(watchdogStops))} went down without a shutdown, as long after losing quorum as the HA watchdog waits. ` +
+						: `${formatNameList(sortedNodesIn(watchdogStops))} went down without a shutdown, as long after losing quorum as the HA watchdog waits. ` +
 							'So the watchdog reset them; its own line is often lost with the reset.',
 					quote: first.last,
 				},
 			];
 }
 
-function recoveredStep(during: readonly Observation[]): readonly ChainStep[] {
-	const moved = ofKind(during, 'recovered');
+function recoveredStep({during}: OutageFacts): readonly ChainStep[] {
+	const moved = onlyKind(during, 'recovered');
 	const text = `The HA manager started ${formatNameList(uniq(moved.map(({what = 'a guest'}) => what)))} on other nodes.`;
 	return moved.slice(0, 1).map(first => stepAt(first, text));
 }

@@ -1,16 +1,19 @@
 /** Damage to data is a loss, whatever else the logs show. It outlasts its line, so it is reported with an outage of any time. */
 import {uniq} from 'es-toolkit/array';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupBy, groupsOf} from '../../../core/group-by.ts';
 import type {FirstCause, LoggedCause, OutageStory} from '../explanation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {mayHold} from '../weighing/context.ts';
 import {damageRemedy} from './damage-words.ts';
-import {describeLogEntries, sentenceOf, stepOf} from './describe.ts';
+import {sentenceOf, stepOf} from './describe.ts';
+import {byTime} from '../reading/lines.ts';
+import {asFirstCause, incidentStory} from './story-parts.ts';
+import {PORT_FAULTS} from '../weighing/causes.ts';
 
 /** The faults that can cause each kind of damage. */
 const CAUSES: ReadonlyMap<LoggedCause, readonly LoggedCause[]> = new Map([
-	['storage-split', ['port-down', 'card-hangs', 'lacp-lost', 'network-restarted', 'address-lost']],
+	['storage-split', PORT_FAULTS],
 	[
 		'data-damaged',
 		['disk-error', 'osd-disk-error', 'thin-pool-full', 'transport-failed', 'path-down'],
@@ -50,29 +53,21 @@ export function damageStory(
 	}
 	// A trouble without a cause is told as a part of the damage.
 	const timeline = [...(first.cause === null ? trouble.timeline : []), ...own.timeline];
-	return {...own, lost, timeline: timeline.sort((a, b) => a.atMs - b.atMs)};
+	return {...own, lost, timeline: timeline.sort(byTime)};
 }
 
 /** The story of the damage alone. `lead` is the line that began it, or else the one that reports it. */
 function ownStory(lead: Observation, line: Observation, log: ClusterLog): OutageStory {
-	return {
-		fromMs: lead.atMs,
-		toMs: line.lastMs,
-		lost: [],
-		first: {
-			...stepOf(log, lead),
-			cause: lead === line ? null : lead.kind,
-			certainty: lead === line ? 'cannot-tell' : 'likely',
-			pattern: null,
-			nodes: [lead.node],
-			where: null,
-		},
-		runnersUp: [],
-		chain: [],
-		nextTime: [],
-		besides: [],
-		timeline: describeLogEntries(log, uniq([lead, line])),
-	};
+	const first = asFirstCause(
+		stepOf(log, lead),
+		[lead.kind, lead === line ? 'cannot-tell' : 'likely'],
+		[lead.node],
+	);
+	return incidentStory(
+		log,
+		{fromMs: lead.atMs, toMs: line.lastMs, lines: uniq([lead, line])},
+		{first},
+	);
 }
 
 function mayHaveCaused({cause, quote}: FirstCause, line: Observation, log: ClusterLog): boolean {
@@ -90,10 +85,10 @@ export function withDamage(
 	damage: readonly Observation[],
 	log: ClusterLog,
 ): OutageStory {
-	const bySubject = groupBy(damage, ({kind, node, what = '', detail = ''}) =>
+	const bySubject = groupsOf(damage, ({kind, node, what = '', detail = ''}) =>
 		[kind, what, ...(kind === 'storage-split' ? [] : [node, detail])].join(),
 	);
-	const latest = [...bySubject.values()].flatMap(lines => lines.slice(-1));
+	const latest = bySubject.flatMap(lines => lines.slice(-1));
 	const losses = [...groupBy(latest, line => sentenceOf(log, line))].map(
 		([sentence, [{quote}]]) => `${sentence.slice(0, -1)} (${quote.file}:${quote.line}).`,
 	);

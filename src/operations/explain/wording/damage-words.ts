@@ -54,7 +54,7 @@ const WORDS: Readonly<Record<Damage, Words>> = {
 
 const wordsOf = ({detail}: Observation): Words => WORDS[detail as Damage];
 
-export const damageClause = (line: Observation): string =>
-	wordsOf(line)[0](line.what ?? '', line.node);
+export const damageClause = (node: string, what: string, line: Observation): string =>
+	wordsOf(line)[0](what, node);
 
 export const damageRemedy = (line: Observation): string => wordsOf(line)[1];

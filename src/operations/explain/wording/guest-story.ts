@@ -4,23 +4,18 @@ import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';
 import {ONE_DEATH_MS} from '../timeline/guest-losses.ts';
-import {describeLogEntries, sentenceOf, stepOf} from './describe.ts';
+import {sentenceOf, stepOf} from './describe.ts';
 import {findCauseRemedies} from './remedies.ts';
+import {asFirstCause, incidentStory} from './story-parts.ts';
 
 export function guestStory(loss: Observation, log: ClusterLog): OutageStory {
 	const {atMs} = loss;
 	const first = firstCauseOf(loss, log);
-	return {
-		fromMs: atMs,
-		toMs: atMs,
-		lost: [sentenceOf(log, loss)],
-		first,
-		runnersUp: [],
-		chain: [],
-		nextTime: findCauseRemedies(first, log),
-		besides: [],
-		timeline: describeLogEntries(log, [loss]),
-	};
+	return incidentStory(
+		log,
+		{fromMs: atMs, toMs: atMs, lines: [loss]},
+		{lost: [sentenceOf(log, loss)], first, nextTime: findCauseRemedies(first, log)},
+	);
 }
 
 function firstCauseOf(loss: Observation, log: ClusterLog): FirstCause {
@@ -29,10 +24,11 @@ function firstCauseOf(loss: Observation, log: ClusterLog): FirstCause {
 		? itemsBetween(log.ofKind('out-of-memory'), loss.atMs - ONE_DEATH_MS, loss.atMs + ONE_DEATH_MS)
 		: [];
 	const line = shortages.find(({node}) => node === loss.node) ?? loss;
-	const unplaced = {...stepOf(log, line), pattern: null, where: null};
-	if (loss.kind === 'guest-fenced') {
-		return {...unplaced, cause: null, certainty: 'cannot-tell', nodes: []};
-	}
-	const cause = isOfMemory ? 'out-of-memory' : loss.kind;
-	return {...unplaced, cause, certainty: 'sure', nodes: [loss.node]};
+	return loss.kind === 'guest-fenced'
+		? asFirstCause(stepOf(log, line), [null, 'cannot-tell'], [])
+		: asFirstCause(
+				stepOf(log, line),
+				[isOfMemory ? 'out-of-memory' : loss.kind, 'sure'],
+				[loss.node],
+			);
 }

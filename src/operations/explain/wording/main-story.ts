@@ -13,7 +13,7 @@ import {findStorageIncidents} from '../timeline/storage-incidents.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
 import {describeCephIncidentLosses, cephStory} from './ceph-story.ts';
 import {damageStory, findDamage, withDamage} from './damage-story.ts';
-import {sentenceOf} from './describe.ts';
+import {sentenceOf, stepAt} from './describe.ts';
 import {guestStory} from './guest-story.ts';
 import {describeStorageIncidentLosses, storageStory} from './storage-story.ts';
 import {outageStory, troubleStory} from './story.ts';
@@ -87,15 +87,13 @@ function incidentsOf(
 	suspicions: readonly Suspicion[],
 ): readonly Incident[] {
 	const ofCeph = findCephIncidents(log).map(incident => ({
-		fromMs: incident.fromMs,
-		toMs: incident.toMs,
+		...incident,
 		isOutage: incident.blocksIo,
 		losses: () => describeCephIncidentLosses(incident, log),
 		story: () => cephStory(incident, log, suspicions),
 	}));
 	const ofStorage = findStorageIncidents(log).map(incident => ({
-		fromMs: incident.fromMs,
-		toMs: incident.toMs,
+		...incident,
 		isOutage: incident.losses.length > 0,
 		losses: () => describeStorageIncidentLosses(incident, log),
 		story: () => storageStory(incident, log, suspicions),
@@ -163,7 +161,5 @@ const withSymptoms = (story: OutageStory, trouble: OutageStory | null): OutageSt
 function withTrouble(story: OutageStory, trouble: OutageStory | null): OutageStory {
 	const first = trouble?.first ?? null;
 	const isKnown = [story.first, ...story.timeline].some(step => step?.quote === first?.quote);
-	return first === null || isKnown
-		? story
-		: {...story, besides: [{atMs: first.atMs, text: first.text, quote: first.quote}]};
+	return first === null || isKnown ? story : {...story, besides: [stepAt(first, first.text)]};
 }

@@ -3,11 +3,15 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {formatNameList} from '../../../engines/readings/words.ts';
 import type {FirstCause} from '../explanation.types.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
-import type {Observation} from '../reading/observation.types.ts';
 import {countRetransmits} from '../timeline/retransmits.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {failedFencingLines} from './fencing.ts';
 import {findCauseRemedies} from './remedies.ts';
+import {allOf} from '../../../core/text.ts';
+import {hasKind, nodesIn, onlyKind} from '../reading/lines.ts';
+import {itemsBetween} from '../reading/time-search.ts';
+import {isByWatchdog} from '../timeline/node-stops.ts';
+import {STOPS} from '../weighing/weigh.ts';
 
 type Advice = (facts: OutageFacts, first: FirstCause | null) => string | null;
 
@@ -18,9 +22,6 @@ export function listPreventionAdvice(
 	return ADVICE.flatMap(advice => advice(facts, first) ?? []);
 }
 
-const hasKind = (observations: readonly Observation[], kinds: readonly LogEventKind[]): boolean =>
-	observations.some(({kind}) => kinds.includes(kind));
-
 const NETWORK: readonly LogEventKind[] = [
 	'card-hangs',
 	'port-down',
@@ -30,49 +31,42 @@ const NETWORK: readonly LogEventKind[] = [
 
 const PAUSES: readonly string[] = ['lockup', 'stall', 'high-load'];
 
-const STOPS: readonly string[] = ['shutdown', 'daemon-stopped', 'peer-stopped'];
-
 const ADVICE: readonly Advice[] = [
 	({stack}, first) =>
 		PAUSES.includes(first?.cause ?? '') && stack.hasCorosync
 			? 'A longer token timeout helps only against pauses that are shorter than it.'
 			: null,
-	({nodelist, outage, stack}, first) =>
-		STOPS.includes(first?.cause ?? '') && first !== null && outage.nobodyMs > 0
+	({members, outage, stack}, first) =>
+		first !== null && STOPS.has(first.cause) && outage.nobodyMs > 0
 			? `The cluster could not spare ${formatNameList(first.nodes)}. ` +
 				`Before a node is shut down, \`${stack.isProxmox ? 'pvecm status' : 'corosync-quorumtool -s'}\` must show ` +
-				`more votes than quorum needs${nodelist.members.length === 2 ? '; with two nodes it never does' : ''}.`
+				`more votes than quorum needs${members.length === 2 ? '; with two nodes it never does' : ''}.`
 			: null,
-	({nodelist, outage, ofKind}) =>
-		ofKind('device-vote-lost').length === 0 && nodelist.members.length === 2 && outage.nobodyMs > 0
+	({members, outage, ofKind}) =>
+		ofKind('device-vote-lost').length === 0 && members.length === 2 && outage.nobodyMs > 0
 			? 'These logs show two nodes, which have no majority as soon as one is missing. ' +
 				'If there is no third vote, add one: a small third node, or a QDevice on a host elsewhere.'
 			: null,
-	({nodelist, observations, outage}, first) => {
+	({linkCount, ofKind, outage}, first) => {
 		// All links to a node that went down fail together, whatever they run over.
 		if (first === null || (first.pattern === null && !NETWORK.some(kind => kind === first.cause))) {
 			return null;
 		}
-		if (nodelist.linkCount === 1) {
+		if (linkCount === 1) {
 			return outage.losses.length === 0
 				? null
 				: 'These logs show no second corosync link. One over another NIC and another switch helps if a NIC, a cable or a switch failed, ' +
 						'but not against a firewall or an overloaded node.';
 		}
-		const down = observations.filter(
-			({kind, atMs}) =>
-				kind === 'link-down' && atMs >= outage.fromMs - 60_000 && atMs <= outage.fromMs + 5000,
-		);
+		const down = itemsBetween(ofKind('link-down'), outage.fromMs - 60_000, outage.fromMs + 5000);
 		const links = new Set(down.map(({link}) => link));
 		return links.size > 1
-			? `${links.size === 2 ? 'Both' : `All ${links.size}`} links of corosync failed together. ` +
+			? `${allOf(links.size, 'links')} of corosync failed together. ` +
 					'Look for what they share, such as a firewall. If it is a NIC, a bond, a switch or its power, route one of them another way.'
 			: null;
 	},
 	({during}) => {
-		const pairs = during
-			.filter(({kind}) => kind === 'fencing')
-			.map(({node, names = []}) => [node, names[0]]);
+		const pairs = onlyKind(during, 'fencing').map(({node, names = []}) => [node, names[0]]);
 		return pairs.some(([a, b]) => a !== b && pairs.some(([c, d]) => a === d && b === c))
 			? 'Each side decided to fence the other: a fence race, which both can lose. Set pcmk_delay_max or priority-fencing-delay, or add a QDevice.'
 			: null;
@@ -82,10 +76,7 @@ const ADVICE: readonly Advice[] = [
 			? (findCauseRemedies({cause: 'fence-failed', atMs: facts.outage.fromMs}, facts)[0] ?? null)
 			: null,
 	({ends, stack}) => {
-		const resetNodes = new Set(
-			ends.filter(({how}) => how === 'watchdog' || how === 'silence-after-quorum').map(e => e.node),
-		);
-		return resetNodes.size > 1 && stack.isProxmox
+		return nodesIn(ends.filter(isByWatchdog)).length > 1 && stack.isProxmox
 			? 'Nodes with HA guests reset themselves after about 60 s without quorum, all at once if all lose it. ' +
 					'Keep quorum, or take guests out of HA before work on the network.'
 			: null;
@@ -93,7 +84,7 @@ const ADVICE: readonly Advice[] = [
 	({observations}) => {
 		// corosync 2 writes a ring id as `10.0.0.1:8`, and corosync 3 as `1.5`.
 		const isVersion2 = observations.some(({ring}) => ring?.includes(':') === true);
-		return isVersion2 && hasKind(observations, ['messages-lost'])
+		return isVersion2 && hasKind(observations, 'messages-lost')
 			? 'The token travels from node to node, while messages go to all at once: these were lost. ' +
 					'If corosync uses multicast, note that switches drop it when IGMP snooping runs without a querier; ' +
 					'`omping` between all nodes for ten minutes shows it.'
@@ -108,11 +99,8 @@ const ADVICE: readonly Advice[] = [
 					'If backups, migrations or storage share its network, move them off it.'
 			: null;
 	},
-	({observations, outage}) =>
-		observations.some(
-			({kind, atMs}) =>
-				kind === 'sync-stuck' && atMs >= outage.fromMs - 600_000 && atMs <= outage.toMs,
-		)
+	({between, outage}) =>
+		hasKind(between(outage.fromMs - 600_000, outage.toMs), 'sync-stuck')
 			? 'A ring forms with small packets and synchronises with large ones. ' +
 				'Check that those get through on every link (`ping -M do -s 1472 NODE`, or 8972 with jumbo frames); ' +
 				'if they do, it may be a fault of corosync or kronosnet, as versions 3.1.5 and 1.22 had: update both on all nodes.'

@@ -1,6 +1,6 @@
 /** What the logs cannot show, and the command that fetches it. */
-import {intersection, uniq, uniqBy} from 'es-toolkit/array';
-import {intersects, maxOf, minOf} from '../../../core/lists.ts';
+import {intersection, uniq, uniqBy, compact} from 'es-toolkit/array';
+import {intersects} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import {formatNameList} from '../../../engines/readings/words.ts';
@@ -9,9 +9,12 @@ import type {NodeStop} from '../timeline/node-stops.ts';
 import type {Explanation, FirstCause} from '../explanation.types.ts';
 import {UNNAMED} from '../reading/host-names.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, bootsOf, hasSource} from '../reading/cluster-log.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
 import {describeObservation, capitalizeClause} from './describe.ts';
+import type {Source} from '../../../engines/logs/words/index.ts';
+import {earliestMs, latestMs, nodesIn} from '../reading/lines.ts';
+import {memberNamesOf} from '../reading/nodelist.ts';
 
 /** Formats a time as the logs would show it. It is `null` if the logs have no dates. */
 export type LocalTime = ((atMs: number) => string) | null;
@@ -23,10 +26,10 @@ type Asked = {
 		| null;
 	readonly ends: readonly NodeStop[];
 	/** Orderly stops that the node’s own log does not follow to their end. */
-	readonly uncovered: readonly Absence[];
+	readonly uncovered?: readonly Absence[];
 	readonly unplaced: readonly Observation[];
 	/** The nodes that had started, and had no quorum yet when their logs end. */
-	readonly waiting: readonly string[];
+	readonly waiting?: readonly string[];
 	/** Faults of ports that the cluster did not notice. */
 	readonly ports: readonly Suspicion[];
 	readonly localTime: LocalTime;
@@ -37,10 +40,10 @@ const AFTER_MS = 600_000;
 
 export function openQuestions(
 	log: ClusterLog,
-	{about, ends, uncovered, unplaced, ports, waiting, localTime}: Asked,
+	{about, ends, uncovered = [], unplaced, ports, waiting = [], localTime}: Asked,
 ): Pick<Explanation, 'open' | 'fetch'> {
-	const restarted = uniq(ends.filter(({how}) => how === 'unknown').map(({node}) => node));
-	const stopped = uniq(uncovered.map(({node}) => node));
+	const restarted = nodesIn(ends.filter(({how}) => how === 'unknown'));
+	const stopped = nodesIn(uncovered);
 	const gaps = [
 		...gap(
 			stopped,
@@ -57,25 +60,20 @@ export function openQuestions(
 		),
 	];
 	const isCauseUnknown = about?.first?.cause === null;
-	const open = [
-		...(isCauseUnknown ? ['These lines show the first sign, not what was behind it.'] : []),
-		...(log.localhosts.length === 0
-			? []
-			: [
-					`Several files say \`localhost\`, so their paths name the nodes: ${formatNameList(log.localhosts)}. If that is wrong, name each file after its node.`,
-				]),
+	const open = compact([
+		isCauseUnknown && 'These lines show the first sign, not what was behind it.',
+		log.localhosts.length > 0 &&
+			`Several files say \`localhost\`, so their paths name the nodes: ${formatNameList(log.localhosts)}. If that is wrong, name each file after its node.`,
 		...gaps.map(({text}) => text),
 		...unnoticedPortLines(ports, log),
 		...uniqBy(unplaced, ({kind}) => kind)
 			.slice(0, 2)
 			.map(
 				line =>
-					`Not weighed, because its time cannot be compared (${line.quote.file}:${line.quote.line}): ${describeObservation(line, log.nodelist)}.`,
+					`Not weighed, because its time cannot be compared (${line.quote.file}:${line.quote.line}): ${describeObservation(line, log)}.`,
 			),
-	];
-	const filtered = log.nodelist.members
-		.map(({name}) => name)
-		.filter(node => !hasUnfilteredJournal(log, node));
+	]);
+	const filtered = memberNamesOf(log.members).filter(node => !hasUnfilteredJournal(log, node));
 	// If an unfiltered journal has no lines of a program, fetching it again would not help.
 	const wanted = gaps.flatMap(({nodes, isOfProgram}) =>
 		nodes.filter(node => isOfProgram !== true || filtered.includes(node)),
@@ -95,14 +93,10 @@ export const fetchAdvice = ({isUnfiltered}: NonNullable<Explanation['fetch']>): 
 	isUnfiltered ? 'Fetch a longer stretch of the journal' : 'Fetch the whole journal';
 
 /** A journal counts as unfiltered if it has lines of the kernel, of the system's services and of the cluster. */
-const hasUnfilteredJournal = ({bootSpans}: ClusterLog, name: string): boolean =>
-	bootSpans.some(
-		({node, sources}) =>
-			node === name &&
-			sources.has('kernel') &&
-			sources.has('services') &&
-			(sources.has('corosync') || sources.has('cluster')),
-	);
+function hasUnfilteredJournal(log: ClusterLog, node: string): boolean {
+	const has = (source: Source): boolean => hasSource(log, node, source);
+	return has('kernel') && has('services') && (has('corosync') || has('cluster'));
+}
 
 const PORTS_MAX = 3;
 
@@ -133,18 +127,18 @@ const needsCorosync = (about: Asked['about']): boolean => about?.isOutsideCorosy
 
 const beginningOf = ({first, fromMs}: NonNullable<Asked['about']>): number => first?.atMs ?? fromMs;
 
-function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about']): readonly Gap[] {
-	const logged = nodelist.members.filter(({hasLog}) => hasLog).map(({name}) => name);
-	const bootSpansOfNode = (name: string) => bootSpans.filter(({node}) => node === name);
+function gapsIn(log: ClusterLog, about: Asked['about']): readonly Gap[] {
+	const {members, bootSpans, isTimed} = log;
+	const logged = memberNamesOf(members.filter(({hasLog}) => hasLog));
+
 	const lacking = (source: 'corosync' | 'kernel'): readonly string[] =>
-		logged.filter(name => bootSpansOfNode(name).every(({sources}) => !sources.has(source)));
-	const withoutLog = nodelist.members.filter(({hasLog}) => !hasLog).map(({name}) => name);
+		logged.filter(name => !hasSource(log, name, source));
+	const withoutLog = memberNamesOf(members.filter(({hasLog}) => !hasLog));
 	const noCorosync =
 		needsCorosync(about) && lacking('corosync').length === logged.length ? logged : [];
 	if (about === null) {
 		const hasCluster = bootSpans.some(({sources}) => sources.has('cluster') || sources.has('ha'));
-		const coveredMs =
-			maxOf(bootSpans.map(({toMs}) => toMs)) - minOf(bootSpans.map(({fromMs}) => fromMs));
+		const coveredMs = latestMs(bootSpans) - earliestMs(bootSpans);
 		return [
 			...gap(
 				hasCluster ? [] : noCorosync,
@@ -161,7 +155,7 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 	const noKernel = about.first?.certainty === 'sure' ? [] : lacking('kernel').filter(isConcerned);
 	const late = logged.filter(
 		name =>
-			isConcerned(name) && (!isTimed || (bootSpansOfNode(name)[0]?.fromMs ?? 0) > firstMs - 5000),
+			isConcerned(name) && (!isTimed || (bootsOf(log, name)[0]?.fromMs ?? 0) > firstMs - 5000),
 	);
 	return [
 		...gap(noCorosync, 'No line is from corosync, so these logs do not show who was a member.').map(

@@ -2,7 +2,6 @@
 import type {Absence} from '../timeline/absences.ts';
 import type {NodeStop} from '../timeline/node-stops.ts';
 import type {Outage} from '../timeline/outages.ts';
-import type {BreakExtent} from '../timeline/break-extent.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 
 export type OutageFacts = ClusterLog & {
@@ -13,8 +12,6 @@ export type OutageFacts = ClusterLog & {
 	readonly earlier: readonly Absence[];
 	/** Whether some node is known to have had quorum all the time. */
 	readonly isRestQuorate: boolean;
-	/** Which nodes lost contact with which when the outage began, or `null` if the logs do not show it. */
-	readonly reach: BreakExtent | null;
 	/** The observations from its first sign to its end. */
 	readonly during: ClusterLog['observations'];
 };

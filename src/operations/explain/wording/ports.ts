@@ -1,9 +1,9 @@
 /** Reports faulty network ports, whether or not the cluster noticed them. */
 import {groupBy} from '../../../core/group-by.ts';
-import {formatDurationMs} from '../../../core/units.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
+import {lasting} from './describe.ts';
 
 export type PortTrouble = {readonly text: string; readonly first: Suspicion};
 
@@ -26,18 +26,15 @@ export function portTroubles(
 	);
 	return [...downs]
 		.flatMap(([port, portDowns]) => {
-			const first = portDowns.at(0);
+			const [first] = portDowns;
 			const hasFlapped = portDowns.some(
 				({fromMs}, index) =>
 					(portDowns[index + FLAPS_MIN - 1]?.fromMs ?? Infinity) - fromMs <= FLAPS_WITHIN_MS,
 			);
 			const slower = slowdownOf(ups.get(port) ?? []);
 			const times = portDowns.length === 1 ? '' : ` ${portDowns.length} times`;
-			if (first?.what.startsWith('bond') === true) {
-				const length =
-					log.isTimed && Number.isFinite(first.toMs)
-						? ` for ${formatDurationMs(first.toMs - first.fromMs)}`
-						: '';
+			if (first.what.startsWith('bond')) {
+				const length = Number.isFinite(first.toMs) ? lasting(log, first.toMs - first.fromMs) : '';
 				return [
 					{
 						first,
@@ -45,7 +42,7 @@ export function portTroubles(
 					},
 				];
 			}
-			return first === undefined || (!hasFlapped && slower === '')
+			return !hasFlapped && slower === ''
 				? []
 				: [{first, text: `The network port ${port} lost its link${times}${slower}.`}];
 		})

@@ -4,13 +4,11 @@ import type {PathProtocol, StorageClient} from '../../../engines/logs/words/stor
 
 type Phrase = (name: string) => string;
 
-const PATHS: ReadonlyMap<string | undefined, Phrase> = new Map<PathProtocol, Phrase>([
-	['iscsi', number => `iSCSI session ${number}`],
-	['nvme', controller => `the connection to the NVMe controller ${controller}`],
-	['fc', port => `the Fibre Channel port ${port}`],
-	['multipath', device => `the storage path ${device}`],
-	['device-mapper', number => `the storage path ${number}`],
-]);
+const PATHS: Partial<Record<string, string>> = {
+	iscsi: 'iSCSI session',
+	nvme: 'the connection to the NVMe controller',
+	fc: 'the Fibre Channel port',
+} satisfies Partial<Record<PathProtocol, string>>;
 
 const LOST_STORAGE: ReadonlyMap<string | undefined, Phrase> = new Map<StorageClient, Phrase>([
 	['nfs', server => `got no answer from the NFS server ${server}`],
@@ -26,8 +24,8 @@ const LOST_STORAGE: ReadonlyMap<string | undefined, Phrase> = new Map<StorageCli
 	['pool', pool => `suspended the ZFS pool ${pool}`],
 ]);
 
-export const pathName = ({what = '', detail}: LogEvent): string =>
-	PATHS.get(detail)?.(what) ?? `the storage path ${what}`;
+export const pathName = ({what = '', detail = ''}: LogEvent): string =>
+	`${PATHS[detail] ?? 'the storage path'} ${what}`;
 
 /** Describes a storage loss in a clause that follows the node's name, such as `lost iSCSI session 3`. */
 export function lostStorageClause(sign: LogEvent): string {

@@ -1,8 +1,8 @@
 /** Puts an incident of storage into words: what was lost and for how long, what began it, and what to do. */
-import {uniq, uniqBy} from 'es-toolkit/array';
+import {uniqBy, compact} from 'es-toolkit/array';
 import {bug} from '../../../core/errors.ts';
-import {groupBy} from '../../../core/group-by.ts';
-import {maxOf, minOf} from '../../../core/lists.ts';
+import {groupBy, groupsOf} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
 import {listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {PathProtocol} from '../../../engines/logs/words/storage.ts';
@@ -14,9 +14,11 @@ import type {StorageIncident} from '../timeline/storage-incidents.ts';
 import {type StorageInterruption, isOfPath, isProbed} from '../timeline/storage-interruptions.ts';
 import {isLocal, findStorageCause} from '../weighing/storage-cause.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {describeObservation, describeLogEntries, capitalizeClause, stepOf} from './describe.ts';
+import {describeObservation, capitalizeClause, stepOf} from './describe.ts';
 import {findCauseRemedies} from './remedies.ts';
 import {lostStorageClause} from './storage-names.ts';
+import {earliestMs, latestMs, namesIn, onlyKind, sortedNodesIn} from '../reading/lines.ts';
+import {asFirstCause, incidentStory, stepOfSuspicion} from './story-parts.ts';
 
 const LOSSES_MAX = 6;
 
@@ -25,7 +27,7 @@ export function storageStory(
 	log: ClusterLog,
 	suspicions: readonly Suspicion[],
 ): OutageStory {
-	const {fromMs, toMs, lines} = incident;
+	const {toMs, lines} = incident;
 	const first = firstCauseOf(incident, log, suspicions);
 	const steps = uniqBy(lines, ({kind}) => kind)
 		.filter(({quote, kind}) => quote.line !== first.quote?.line && kind !== first.cause)
@@ -33,17 +35,12 @@ export function storageStory(
 		.filter(({kind, atMs}) => kind !== 'storage-back' || atMs >= toMs);
 	const lead = leadOf(incident);
 	const isOfDrbd = first.cause === 'storage-away' && lead.first.detail === 'drbd';
-	return {
-		fromMs,
-		toMs,
+	return incidentStory(log, incident, {
 		lost: describeStorageIncidentLosses(incident, log),
 		first,
-		runnersUp: [],
 		chain: steps.map(line => stepOf(log, line)),
 		nextTime: isOfDrbd ? [drbdRemedy(lead, log)] : findCauseRemedies(first, log),
-		besides: [],
-		timeline: describeLogEntries(log, lines),
-	};
+	});
 }
 
 /** Picks the interruption that began the incident. A lost path explains the loss of its storage, but an offline backup server explains nothing. */
@@ -66,39 +63,32 @@ function firstCauseOf(
 	suspicions: readonly Suspicion[],
 ): FirstCause {
 	const lead = leadOf(incident);
-	const clause = describeObservation(lead.first, log.nodelist);
+	const clause = describeObservation(lead.first, log);
 	const behind = findStorageCause(lead, suspicions, log);
 	if (behind !== null) {
-		const {cause, node, fromMs, quote, text} = behind.fault;
-		return {
-			atMs: fromMs,
-			quote,
-			cause,
-			certainty: behind.isSure ? 'sure' : 'likely',
-			pattern: null,
-			nodes: [node],
-			text: `${capitalizeClause(log, text())}; then ${clause}.`,
-			where: null,
-		};
+		const {fault, isSure} = behind;
+		return asFirstCause(
+			stepOfSuspicion(log, fault, `; then ${clause}`),
+			[fault.cause, isSure ? 'sure' : 'likely'],
+			[fault.node],
+		);
 	}
 	const isStated = !isLocal(lead);
 	const lostPeers = peerLossOf(lead, log);
-	const nodes = uniq(
-		incident.interruptions
-			.filter(({first}) => first.kind === lead.first.kind)
-			.map(({first}) => first.node),
-	).sort();
-	return {
+	const nodes = sortedNodesIn(onlyKind(firstLines(incident.interruptions), lead.first.kind));
+	const step = {
 		atMs: lostPeers?.first.atMs ?? lead.fromMs,
 		quote: (lostPeers ?? lead).first.quote,
-		cause: isStated ? lead.first.kind : null,
-		certainty: isStated ? 'sure' : 'cannot-tell',
-		pattern: null,
-		nodes,
 		text: `${capitalizeClause(log, lostPeers === null ? clause : `${lostPeers.clause}; then ${clause}`)}.`,
+	};
+	return {
+		...asFirstCause(step, [lead.first.kind, isStated ? 'sure' : 'cannot-tell'], nodes),
 		where: isStated ? placeText(lead, nodes) : null,
 	};
 }
+
+const firstLines = (interruptions: readonly StorageInterruption[]): readonly Observation[] =>
+	interruptions.map(({first}) => first);
 
 function placeText({first}: StorageInterruption, nodes: readonly string[]): string {
 	if (first.detail === 'drbd') {
@@ -115,20 +105,18 @@ const PATH_LAYERS: readonly PathProtocol[] = ['iscsi', 'nvme', 'fc', 'multipath'
 function withOneLayerPerNode(
 	interruptions: readonly StorageInterruption[],
 ): readonly StorageInterruption[] {
-	return [...groupBy(interruptions, ({first}) => first.node).values()].flatMap(
-		nodeInterruptions => {
-			const layer = PATH_LAYERS.find(protocol =>
-				nodeInterruptions.some(
-					interruption => isOfPath(interruption) && interruption.first.detail === protocol,
-				),
-			);
-			return nodeInterruptions.filter(interruption =>
-				isOfPath(interruption)
-					? interruption.first.detail === layer
-					: interruption.first.kind !== 'connect-failed' || layer === undefined,
-			);
-		},
-	);
+	return groupsOf(interruptions, ({first}) => first.node).flatMap(nodeInterruptions => {
+		const layer = PATH_LAYERS.find(protocol =>
+			nodeInterruptions.some(
+				interruption => isOfPath(interruption) && interruption.first.detail === protocol,
+			),
+		);
+		return nodeInterruptions.filter(interruption =>
+			isOfPath(interruption)
+				? interruption.first.detail === layer
+				: interruption.first.kind !== 'connect-failed' || layer === undefined,
+		);
+	});
 }
 
 export function describeStorageIncidentLosses(
@@ -139,22 +127,19 @@ export function describeStorageIncidentLosses(
 	const shown = withOneLayerPerNode(losses.length > 0 ? losses : interruptions);
 	const subjects = [...groupBy(shown, ({first}) => lostStorageClause(first)).entries()];
 	const sentences = subjects.slice(0, LOSSES_MAX).map(([clause, group]) => {
-		const nodes = uniq(group.map(({first}) => first.node)).sort();
+		const nodes = sortedNodesIn(firstLines(group));
 		return `${formatNameList(nodes)} ${clause}${lengthText(group, log)}.`;
 	});
 	const more = subjects.length - sentences.length;
-	const failedOn = uniq(failures.map(({node}) => node)).sort();
-	return [
+	const failedOn = sortedNodesIn(failures);
+	return compact([
 		...sentences,
 		...(losses.some(loss => !isProbed(loss) && !isLocal(loss)) ? [BEGAN_EARLIER] : []),
-		...(more > 0 ? [`The logs show ${more} more such losses at that time.`] : []),
-		...(failedOn.length > 0
-			? [
-					`Reads or writes failed on ${listed(failedOn)}, so check the file systems on that storage.`,
-				]
-			: []),
+		more > 0 && `The logs show ${more} more such losses at that time.`,
+		failedOn.length > 0 &&
+			`Reads or writes failed on ${listed(failedOn)}, so check the file systems on that storage.`,
 		...(losses.length === 0 && shown.some(isOfPath) ? [remainingPathsText(incident)] : []),
-	];
+	]);
 }
 
 const BEGAN_EARLIER =
@@ -180,10 +165,9 @@ const remainingPathsText = ({lines}: StorageIncident): string =>
 const MEASURABLE_MS = 1000;
 
 function lengthText(interruptions: readonly StorageInterruption[], {isTimed}: ClusterLog): string {
-	const byNode = [...groupBy(interruptions, ({first}) => first.node).values()];
+	const byNode = groupsOf(interruptions, ({first}) => first.node);
 	const times = maxOf(byNode.map(nodeInterruptions => nodeInterruptions.length));
-	const lengthMs =
-		maxOf(interruptions.map(({toMs}) => toMs)) - minOf(interruptions.map(({fromMs}) => fromMs));
+	const lengthMs = latestMs(interruptions) - earliestMs(interruptions);
 	const length = isTimed && lengthMs >= MEASURABLE_MS ? formatDurationMs(lengthMs) : null;
 	const isBack = byNode.every(nodeInterruptions => nodeInterruptions.at(-1)?.isBack === true);
 	const end = isBack || interruptions.every(isProbed) ? '' : '; the logs do not show a return';
@@ -204,8 +188,7 @@ function peerLines({first, fromMs}: StorageInterruption, log: ClusterLog, sinceM
 	return lines.filter(({what}) => what === first.what);
 }
 
-const peersIn = (lines: readonly Observation[]): readonly string[] =>
-	uniq(lines.flatMap(({names = []}) => names)).sort();
+const peersIn = (lines: readonly Observation[]): readonly string[] => namesIn(lines).sort();
 
 /** Returns the first line about the named peers that were lost right before, or `null` if there is none. */
 function peerLossOf(

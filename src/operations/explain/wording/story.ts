@@ -13,13 +13,15 @@ import {type ReconstructedCluster, type Onset, findOnset} from '../timeline/onse
 import type {Outage} from '../timeline/outages.ts';
 import {findCauseRemedies} from './remedies.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {describeLogEntries, stepOf} from './describe.ts';
+import {stepOf, stepAt} from './describe.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import {findLoggedTrouble} from '../weighing/trouble.ts';
 import {weighSuspicions} from '../weighing/weigh.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {fenceAgentError} from './fencing.ts';
 import {portTroubles} from './ports.ts';
+import {byTime} from '../reading/lines.ts';
+import {incidentStory} from './story-parts.ts';
 
 type Diagnosis = CauseRanking & {readonly onset: Onset};
 
@@ -30,7 +32,7 @@ export function outageStory(
 ): OutageStory {
 	const {losses, fromMs, toMs, nobodySinceMs} = outage;
 	// No node is lost in a split brain, but every running node is cut off from some other.
-	const sides: readonly Absence[] = state.log.nodelist.members.map(({name}) => ({
+	const sides: readonly Absence[] = state.log.members.map(({name}) => ({
 		node: name,
 		fromMs,
 		toMs,
@@ -64,16 +66,12 @@ export function outageStory(
 	const facts = factsOf(outage, main, state);
 	const story = storyOf(facts, main, describeOutageLosses(facts));
 	const causes = further.flatMap(({first}) => first ?? []);
-	const steps = uniqBy(causes, ({quote}) => quote).map(({atMs, text, quote}) => ({
-		atMs,
-		text,
-		quote,
-	}));
+	const steps = uniqBy(causes, ({quote}) => quote).map(first => stepAt(first, first.text));
 	return {
 		...story,
 		// Failed fencing is reported as a loss, and not as a possible cause.
 		runnersUp: story.runnersUp.filter(({cause}) => cause !== 'fence-failed'),
-		chain: [...story.chain, ...steps].sort((a, b) => a.atMs - b.atMs),
+		chain: [...story.chain, ...steps].sort(byTime),
 		nextTime: uniq([
 			...story.nextTime,
 			...further.flatMap(({first}) => findCauseRemedies(first, facts)),
@@ -112,7 +110,6 @@ export function troubleStory(
 		return null;
 	}
 	const {sentences, onset, weighed, sign, fromMs, toMs} = unrest;
-	const verdict = rankCauses(weighed, {onset, log: state.log, sign});
 
 	const outage = {
 		fromMs,
@@ -123,7 +120,7 @@ export function troubleStory(
 		nobodySinceMs: null,
 		isSplit: false,
 	};
-	const diagnosis = {...verdict, onset};
+	const diagnosis = {...rankCauses(weighed, {onset, log: state.log, sign}), onset};
 	return storyOf(factsOf(outage, diagnosis, state), diagnosis, [
 		...sentences,
 		...ports.map(({text}) => text),
@@ -142,7 +139,7 @@ function factsOf(
 		...log,
 		outage,
 		ends,
-		reach: onset.reach,
+
 		isRestQuorate: [...timelines.values()].some(states => {
 			const since = states.slice(
 				Math.max(0, indexAt(states, fromMs) - 1),
@@ -170,22 +167,21 @@ function storyOf(
 	const firstMs = Math.min(first?.atMs ?? fromMs, fromMs);
 	const around = facts.between(firstMs - 60_000, toMs + 30_000);
 	const quoted = new Set([first, ...runnersUp, fenceAgentError(facts)].map(cited => cited?.quote));
-	return {
-		fromMs,
-		toMs,
-		lost,
-		first,
-		runnersUp,
-		chain: describeEventChain(facts).filter(
-			({quote, text}) => text !== first?.text && (quote === null || quote !== first?.quote),
-		),
-		nextTime: uniq([...findCauseRemedies(first, facts), ...listPreventionAdvice(facts, first)]),
-		besides: besidesOf(facts, firstMs).filter(({quote}) => !quoted.has(quote)),
-		timeline: describeLogEntries(
-			facts,
-			around.filter(({kind}) => !NOT_IN_TIMELINE.has(kind)),
-		),
-	};
+	const lines = around.filter(({kind}) => !NOT_IN_TIMELINE.has(kind));
+	return incidentStory(
+		facts,
+		{fromMs, toMs, lines},
+		{
+			lost,
+			first,
+			runnersUp,
+			chain: describeEventChain(facts).filter(
+				({quote, text}) => text !== first?.text && (quote === null || quote !== first?.quote),
+			),
+			nextTime: uniq([...findCauseRemedies(first, facts), ...listPreventionAdvice(facts, first)]),
+			besides: besidesOf(facts, firstMs).filter(({quote}) => !quoted.has(quote)),
+		},
+	);
 }
 
 /** How far before the first event other activity is quoted. An administrator would look back about as far. */
@@ -204,9 +200,7 @@ function besidesOf(facts: OutageFacts, firstMs: number): readonly ChainStep[] {
 	const errors = between(firstMs - BESIDES_MS, outage.fromMs + ERRORS_MS)
 		.filter(({kind, lastMs}) => kind === 'unknown-error' && lastMs >= firstMs - ERRORS_MS)
 		.sort((a, b) => Math.abs(a.atMs - firstMs) - Math.abs(b.atMs - firstMs));
-	return [...firstFew(before), ...firstFew(errors)]
-		.sort((a, b) => a.atMs - b.atMs)
-		.map(line => stepOf(facts, line));
+	return [...firstFew(before), ...firstFew(errors)].sort(byTime).map(line => stepOf(facts, line));
 }
 
 const NOT_IN_TIMELINE: ReadonlySet<LogEventKind> = new Set([
