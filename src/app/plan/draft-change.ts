@@ -1,7 +1,6 @@
 /** Drafts the plan from one design of a cluster to another, before the simulator has run it. */
 import {invalid} from '../../core/errors.ts';
 import {specOf} from '../../model/design/load-design.ts';
-import {checksBeforeEmptying} from '../../operations/plan/state/on-change.ts';
 import type {PlanStart} from '../../operations/plan/state/start.ts';
 import {planChange} from '../../operations/plan/change/plan-change.ts';
 import type {ChangeSide} from '../../operations/plan/change/scope.ts';
@@ -11,13 +10,10 @@ import type {Design} from '../design/design.ts';
 
 /** @throws RingproofError (65) for a design without a cluster */
 export function draftChange(old: Design, next: Design, start: PlanStart): Plan {
-	const {down, live} = start;
 	return planChange({
 		old: sideOf(old),
-		next: {...sideOf(next), cluster: sideOf(asOfRelease(next, old)).cluster},
-		down,
-		lacksDisarmCommand: live?.lacksDisarmCommand ?? false,
-		checksBeforeEmptying: node => checksBeforeEmptying(node, start, next.network),
+		next: {...sideOf(next), corosync: sideOf(asOfRelease(next, old)).corosync},
+		start,
 		compile: patch => patchedDesign(next, patch).network,
 	});
 }
@@ -39,5 +35,5 @@ function sideOf({file, text, network}: Design): ChangeSide {
 		const message = `${file} has no corosync cluster, so there is no change to plan.`;
 		throw invalid('nothing-to-plan', message, 'Give both designs a `stack.preset` with corosync.');
 	}
-	return {file, spec: specOf(text), network, cluster: network.cluster};
+	return {...network, file, spec: specOf(text), corosync: network.cluster};
 }

@@ -1,7 +1,13 @@
 /** Plans work on a running cluster: whether it is safe, and which steps it takes. It changes nothing on the cluster. */
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
 import type {InputFile} from '../../operations/import/import.ts';
-import {findPart, formatPartNames, uniqueParts} from '../../operations/plan/parts.ts';
+import {
+	findPart,
+	formatPartNames,
+	uniqueParts,
+	includesPart,
+	isLostWith,
+} from '../../operations/plan/parts.ts';
 import type {Plan} from '../../operations/plan/plan.types.ts';
 import {EXPERIMENTAL} from '../../operations/plan/render/words.ts';
 import {formatPlanScenario} from '../../operations/plan/render/scenario.ts';
@@ -11,7 +17,7 @@ import {dependsOnTimers, withoutProof, withProof} from '../../operations/plan/si
 import {withoutStaleCondition} from '../../operations/plan/state/condition.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {withStateRead} from '../../operations/plan/state/on-change.ts';
-import {givenOf, type PlanStart, startOf} from '../../operations/plan/state/start.ts';
+import {type PlanStart, startAsRead} from '../../operations/plan/state/start.ts';
 import {planStop} from '../../operations/plan/stop/plan-stop.ts';
 import {type Design, type DesignSource, openDesign} from '../design/design.ts';
 import {isImported} from '../design/is-imported.ts';
@@ -49,7 +55,7 @@ export type PlanOptions = {
 /** @throws RingproofError with every mistake of the text (65), or for a part that the design lacks (64) */
 export async function plan(source: DesignSource, options: PlanOptions = {}): Promise<Plan> {
 	// oxlint-disable-next-line ringproof/deterministic -- This is only the default of the argument `now`.
-	const {rolling, shutdown = false, reports, simulate, signal, now = new Date()} = options;
+	const {rolling, shutdown = false, reports, now = new Date()} = options;
 	const design = openDesign(source, options.file);
 	const {network, file} = design;
 	const partsOf = (names: PlanOptions['stop'] = []): readonly Failure[] =>
@@ -61,7 +67,7 @@ export async function plan(source: DesignSource, options: PlanOptions = {}): Pro
 		reports === undefined
 			? null
 			: (await import('../../operations/plan/state/read-live.ts')).readLive(network, reports);
-	const start = startOf(givenOf({design: network, file, down, live}));
+	const start = startAsRead({design: network, file, down, live});
 	const next = options.to === undefined ? null : openDesign(options.to, 'new.yaml');
 	const forecast =
 		next === null
@@ -80,19 +86,14 @@ export async function plan(source: DesignSource, options: PlanOptions = {}): Pro
 	if (next !== null && draft.steps.length === 0) {
 		return draft;
 	}
-	const planned = await simulatedOrAssumed(draft, {
-		design: next ?? design,
-		network,
-		parts,
-		simulate,
-		signal,
-	});
+	const isTimed = dependsOnTimers(network, parts);
+	const planned = await simulatedOrAssumed(draft, next ?? design, {...options, isTimed});
 	const stoppedNodes = memberIds(network).filter(
 		node =>
 			rolling === 'nodes' ||
 			shutdown ||
 			(next !== null && !memberIds(next.network).includes(node)) ||
-			parts.some(({dead}) => dead.has(node)),
+			isLostWith(parts, node),
 	);
 	const guessed = isImported(design)
 		? withPossibleGuestServers(planned, start, stoppedNodes)
@@ -141,7 +142,7 @@ function requireOneQuestion(asked: readonly boolean[]): void {
 }
 
 function requireNotDown(parts: readonly Failure[], down: readonly Failure[]): void {
-	const both = parts.filter(({id}) => down.some(part => part.id === id));
+	const both = parts.filter(part => includesPart(down, part));
 	if (both.length > 0) {
 		throw usage(
 			'usage',
@@ -151,21 +152,12 @@ function requireNotDown(parts: readonly Failure[], down: readonly Failure[]): vo
 	}
 }
 
-type Simulation = {
-	/** The design that the simulator runs. For a change, this is the new design. */
-	readonly design: Design;
-	/** The network that the stopped parts belong to. */
-	readonly network: Design['network'];
-	readonly parts: readonly Failure[];
-	readonly simulate: boolean | undefined;
-	readonly signal: AbortSignal | undefined;
-};
-
+/** @param design the design that the simulator runs, which for a change is the new one */
 async function simulatedOrAssumed(
 	forecast: Plan,
-	{design, network, parts, simulate, signal}: Simulation,
+	design: Design,
+	{isTimed, simulate, signal}: PlanOptions & {readonly isTimed: boolean},
 ): Promise<Plan> {
-	const isTimed = parts.length === 0 || dependsOnTimers(network, parts);
 	return (simulate ?? (isTimed && forecast.answer !== 'no'))
 		? simulated(design, simulate === true ? withEveryTurn(forecast) : forecast, signal)
 		: withTimersAssumed(forecast, isTimed);

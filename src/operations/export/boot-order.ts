@@ -6,6 +6,7 @@ import {overlayMemberOf} from '../../model/overlays/_common.ts';
 import {overlayKindOf} from '../../model/overlays/index.ts';
 import {fileText, when} from '../procedures/blocks.ts';
 import type {ServerFile} from './export.types.ts';
+import {linkEndsOf} from '../procedures/servers.ts';
 
 /** How long corosync waits at boot for a tunnel whose peer may be down. */
 const WAIT_SECONDS = 60;
@@ -77,9 +78,7 @@ const afterNetwork = (overlay: Overlay): readonly DropIn[] =>
  * meanwhile. The older transports need their address, and a tunnel's unit is active before that exists.
  */
 function corosync(network: Network, device: DeviceId, overlays: readonly Overlay[]): DropIn {
-	const rings = network.cluster?.transport === 'knet' ? [] : (network.cluster?.rings ?? []);
-	const waits = rings
-		.flatMap(({addresses}) => addresses)
+	const waits = (network.cluster?.transport === 'knet' ? [] : linkEndsOf(network))
 		.filter(end => end.device === device && makersOf(network, end).length > 0)
 		.map(
 			({address}) =>

@@ -1,11 +1,11 @@
 /** Writes a server's /etc/network/interfaces for ifupdown2, with Open vSwitch where the design has it. */
-import {difference} from 'es-toolkit/array';
+import {difference, compact} from 'es-toolkit/array';
 import {addressBits} from '../../core/address-family.ts';
 import type {ServerSpec} from '../../model/design/design.types.ts';
 import {USUAL_MIIMON_MS} from '../../model/network/bond-timing.ts';
 import {readCopiedLines} from '../../model/network/copied/lines.ts';
 import {interfaceLinesOf, ovsWordsOf, spelledAlike} from '../../model/network/copied/syntax.ts';
-import type {BondPort, BridgePort, PortStack, PortVlans} from '../../model/network/layer2.types.ts';
+import type {BondPort, BridgePort, PortVlans} from '../../model/network/layer2.types.ts';
 import type {Network, Port, Server} from '../../model/network/network.types.ts';
 import {routedKernel} from '../../model/network/queries/routed-hops.ts';
 import {serversWithStrictArp} from '../../model/network/queries/shared-segments.ts';
@@ -13,7 +13,7 @@ import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {routeCommands} from '../../model/overlays/_common.ts';
 import {isProxmoxNode} from '../procedures/servers.ts';
 import {addressStanzas, isAddress} from './address-stanzas.ts';
-import {lastingSpelling} from './proxmox-ports.ts';
+import {lastingSpelling, isOvs} from './proxmox-ports.ts';
 import {mainFileStanzas} from './tunnel-stanzas.ts';
 
 /** The line that includes the files of the tunnels and of Proxmox VE's SDN. */
@@ -76,8 +76,8 @@ function routedOptions(network: Network, server: Server, {name}: Port): readonly
 		network.routing?.servers.find(({device}) => device === server.id)?.address ?? '';
 	const hasStrictArp = serversWithStrictArp(network).has(server.id);
 	const {borrowing, fixed} = routedKernel(network, server, hasStrictArp);
-	return [
-		...(borrowing.includes(name) ? [`address ${routedAddress}/${addressBits(routedAddress)}`] : []),
+	return compact([
+		borrowing.includes(name) && `address ${routedAddress}/${addressBits(routedAddress)}`,
 		...fixed
 			.filter(({port}) => port === name)
 			.map(
@@ -85,7 +85,7 @@ function routedOptions(network: Network, server: Server, {name}: Port): readonly
 					`up ip route replace ${address}/${addressBits(address)} dev ${name} src ${routedAddress}`,
 			),
 		...routeCommands(network, {device: server.id, port: name}).map(command => `up ${command}`),
-	];
+	]);
 }
 
 const addressOptions = (port: Port | undefined): readonly string[] =>
@@ -95,12 +95,12 @@ function portOptions(port: Port, all: readonly Port[]): readonly string[] {
 	const {gateway, mtuBytes} = port;
 	const bridge = ovsBridgeOf(port, all);
 	const mtu = bridge === undefined ? 'mtu' : 'ovs_mtu';
-	return [
+	return compact([
 		...addressOptions(port),
-		...(gateway === null ? [] : [`gateway ${gateway}`]),
-		...(needsMtu(port, all) ? [`${mtu} ${mtuBytes}`] : []),
+		gateway !== null && `gateway ${gateway}`,
+		needsMtu(port, all) && `${mtu} ${mtuBytes}`,
 		...(bridge === undefined ? kernelOptions(port, all) : ovsPortOptions(port, bridge)),
-	];
+	]);
 }
 
 /** Options that the export sets though no design asks for their value. */
@@ -172,9 +172,6 @@ function ovsBridgeOf({name, over}: Port, all: readonly Port[]): string | undefin
 	)?.name;
 }
 
-const isOvs = (over: PortStack | null): over is BridgePort =>
-	over?.kind === 'bridge' && over.implementation === 'openvswitch';
-
 function kernelOptions({name, over, vlans}: Port, all: readonly Port[]): readonly string[] {
 	const filter = vlans === null ? [] : filterOptions(vlans);
 	switch (over?.kind) {
@@ -200,37 +197,31 @@ function filterOptions({untagged, tagged}: PortVlans): readonly string[] {
 	];
 }
 
-const bondOptions = ({
-	ports,
-	mode,
-	lacpRate,
-	miimonMs,
-	downdelayMs,
-}: BondPort): readonly string[] => [
-	`bond-slaves ${ports.join(' ')}`,
-	`bond-mode ${mode}`,
-	`bond-miimon ${miimonMs ?? USUAL_MIIMON_MS}`,
-	...(downdelayMs === undefined ? [] : [`bond-downdelay ${downdelayMs}`]),
-	...(lacpRate === null ? [] : [`bond-lacp-rate ${lacpRate}`]),
-];
+const bondOptions = ({ports, mode, lacpRate, miimonMs, downdelayMs}: BondPort): readonly string[] =>
+	compact([
+		`bond-slaves ${ports.join(' ')}`,
+		`bond-mode ${mode}`,
+		`bond-miimon ${miimonMs ?? USUAL_MIIMON_MS}`,
+		downdelayMs !== undefined && `bond-downdelay ${downdelayMs}`,
+		lacpRate !== null && `bond-lacp-rate ${lacpRate}`,
+	]);
 
 export const isVlanAware = ({over}: Pick<Port, 'over'>, all: readonly Port[]): boolean =>
 	over?.kind === 'bridge' &&
 	over.implementation === 'linux-bridge' &&
 	all.some(({name, vlans}) => vlans !== null && over.ports.includes(name));
 
-const bridgeOptions = (over: BridgePort, all: readonly Port[]): readonly string[] => [
-	...(over.spanningTree === 'rstp'
-		? ['# RSTP needs the package mstpd; without it this is STP.']
-		: []),
-	// Without `bridge-vlan-aware`, the kernel ignores the VLAN settings of the ports.
-	...(isVlanAware({over}, all) ? ['bridge-vlan-aware yes', 'bridge-vids 2-4094'] : []),
-	`bridge-ports ${over.ports.length === 0 ? 'none' : over.ports.join(' ')}`,
-	`bridge-stp ${over.spanningTree === 'none' ? 'off' : 'on'}`,
-	...(over.spanningTree === 'none' ? ['bridge-fd 0'] : [`bridge-bridgeprio ${over.priority}`]),
-	`bridge-mcsnoop ${over.igmpSnooping ? '1' : '0'}`,
-	...(over.igmpQuerier ? ['bridge-mcquerier 1'] : []),
-];
+const bridgeOptions = (over: BridgePort, all: readonly Port[]): readonly string[] =>
+	compact([
+		over.spanningTree === 'rstp' && '# RSTP needs the package mstpd; without it this is STP.',
+		// Without `bridge-vlan-aware`, the kernel ignores the VLAN settings of the ports.
+		...(isVlanAware({over}, all) ? ['bridge-vlan-aware yes', 'bridge-vids 2-4094'] : []),
+		`bridge-ports ${over.ports.length === 0 ? 'none' : over.ports.join(' ')}`,
+		`bridge-stp ${over.spanningTree === 'none' ? 'off' : 'on'}`,
+		...(over.spanningTree === 'none' ? ['bridge-fd 0'] : [`bridge-bridgeprio ${over.priority}`]),
+		`bridge-mcsnoop ${over.igmpSnooping ? '1' : '0'}`,
+		over.igmpQuerier && 'bridge-mcquerier 1',
+	]);
 
 /** Returns the options of an Open vSwitch bridge. The server's VLAN interfaces on the bridge count as its ports. */
 function ovsBridgeOptions(
@@ -246,12 +237,12 @@ function ovsBridgeOptions(
 		stp: `stp_enable=true other_config:stp-priority=${priority}`,
 		rstp: `rstp_enable=true other_config:rstp-priority=${priority}`,
 	}[spanningTree];
-	return [
+	return compact([
 		'ovs_type OVSBridge',
 		`ovs_ports ${[...ports, ...inner].join(' ')}`,
-		...(tree === null ? [] : [`ovs_extra set Bridge ${name} ${tree}`]),
-		...(igmpSnooping ? [`ovs_extra set Bridge ${name} mcast_snooping_enable=true`] : []),
-	];
+		tree !== null && `ovs_extra set Bridge ${name} ${tree}`,
+		igmpSnooping && `ovs_extra set Bridge ${name} mcast_snooping_enable=true`,
+	]);
 }
 
 /** Returns the options of a NIC, bond or VLAN interface on an Open vSwitch bridge. */
@@ -282,9 +273,9 @@ function vlanWords(vlans: Port['vlans']): readonly string[] {
 	}
 	const {untagged, tagged} = vlans;
 	const isTrunk = tagged === 'all' || tagged.length > 0;
-	return [
-		...(untagged === null ? [] : [`tag=${untagged}`]),
-		...(untagged !== null && isTrunk ? ['vlan_mode=native-untagged'] : []),
+	return compact([
+		untagged !== null && `tag=${untagged}`,
+		untagged !== null && isTrunk && 'vlan_mode=native-untagged',
 		...(tagged === 'all' || tagged.length === 0 ? [] : [`trunks=${tagged.join(',')}`]),
-	];
+	]);
 }

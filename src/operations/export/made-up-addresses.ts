@@ -15,6 +15,7 @@ import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {isInSubnet} from '../../model/network/subnet.ts';
 import {serversWithoutHbas} from '../procedures/servers.ts';
+import {sentences} from '../procedures/blocks.ts';
 
 type MadeUpAddress = {
 	readonly server: DeviceId;
@@ -67,11 +68,10 @@ export function madeUpAddressesText(network: Network): string | null {
 	}
 	const names = all.map(({server, address}) => `${address} (${server})`);
 	const mayBeRight = all.some(({address}) => isInSubnet(address, DRAFT_LAN));
-	return [
+	return sentences(
 		`Made-up addresses: ${listed(names, NAMED_MAX)}.`,
 		`Enter the real \`address\` and \`gateway\` in the design, at \`${first.key}\`${all.length > 1 ? ' and so on' : ''}, and export again.`,
-		...(mayBeRight
-			? [`If those in ${DRAFT_LAN} are right, delete their question under \`assumptions\`.`]
-			: []),
-	].join(' ');
+		mayBeRight &&
+			`If those in ${DRAFT_LAN} are right, delete their question under \`assumptions\`.`,
+	);
 }

@@ -1,6 +1,8 @@
 /** Proxmox VE takes an interface's kind from its name when it rewrites a node's network (pve-common, Network/Interfaces.pm). */
 import type {Port, Server} from '../../model/network/network.types.ts';
 import {namesBelow} from '../../model/network/queries/lookup.ts';
+import type {BridgePort, PortStack} from '../../model/network/layer2.types.ts';
+import {namesOf} from '../procedures/servers.ts';
 
 const isUnknownBond = ({name, over}: Port): boolean =>
 	over?.kind === 'bond' && !/^bond\d+$/.test(name);
@@ -20,17 +22,20 @@ export function lastingSpelling(port: Port, option: string): string {
 
 /** Returns the bonds and VLANs whose names make Proxmox VE refuse to write the file at all. */
 export function misnamedPorts({ports}: Server): readonly string[] {
-	const isOvs = ({over}: Port): boolean =>
-		over?.kind === 'bridge' && over.implementation === 'openvswitch';
 	const isRefused = (port: Port): boolean => {
 		if (isUnknownBond(port))
 			return ports.some(
 				above =>
 					namesBelow(above.over).includes(port.name) &&
-					(above.over?.kind !== 'bridge' || isOvs(above)),
+					(above.over?.kind !== 'bridge' || isOvs(above.over)),
 			);
 		const [, parent] = /^(.+)\.\d+$/.exec(port.name) ?? [];
-		return parent !== undefined && !ports.some(other => other.name === parent && !isOvs(other));
+		return (
+			parent !== undefined && !ports.some(other => other.name === parent && !isOvs(other.over))
+		);
 	};
-	return ports.filter(isRefused).map(({name}) => name);
+	return namesOf(ports.filter(isRefused));
 }
+
+export const isOvs = (over: PortStack | null): over is BridgePort =>
+	over?.kind === 'bridge' && over.implementation === 'openvswitch';

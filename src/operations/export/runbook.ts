@@ -6,6 +6,7 @@ import type {Commands} from '../procedures/step.types.ts';
 import type {SetupStep, RunbookTable} from './export.types.ts';
 import {madeUpAddresses, madeUpAddressesText} from './made-up-addresses.ts';
 import {type Takeover, takeoversOf} from './takeover.ts';
+import {maxOf} from '../../core/lists.ts';
 
 export function runbook(network: Network, all: readonly SetupStep[]): string {
 	const steps = all.filter(({commands, tables = []}) => commands.length + tables.length > 0);
@@ -91,7 +92,10 @@ function table({head, rows}: RunbookTable): string {
 		.map((title, index) => [title, ...rows.map(row => escapeMarkdown(row[index] ?? ''))])
 		.filter(cells => cells.slice(1).some(cell => cell !== ''))
 		.map(([title = '', ...cells]) => {
-			const width = cells.reduce((most, cell) => Math.max(most, cell.length), title.length);
+			const width = maxOf(
+				cells.map(({length}) => length),
+				title.length,
+			);
 			return [title, '-'.repeat(width), ...cells].map(cell => cell.padEnd(width));
 		});
 	return Array.from(

@@ -1,4 +1,5 @@
 /** The stanzas of tunnels for ifupdown2, and where they stand so that Proxmox VE can still save a node's network. */
+import {compact} from 'es-toolkit/array';
 import type {Network, Overlay, OverlayMember, Server} from '../../model/network/network.types.ts';
 import {namesBelow} from '../../model/network/queries/lookup.ts';
 import {bridgeOf, routeCommands} from '../../model/overlays/_common.ts';
@@ -15,12 +16,15 @@ export function tunnelStanza(network: Network, overlay: Overlay, me: OverlayMemb
 		return bridgedTap(network, overlay, me);
 	}
 	const [, prefixLength = ''] = subnet?.split('/') ?? [];
-	return written(me, [
-		...(me.address === null ? [] : [`address ${me.address}/${prefixLength}`]),
-		`${isOpenVswitchPort(overlay) ? 'ovs_mtu' : 'mtu'} ${innerMtuBytes}`,
-		...made,
-		...routeCommands(network, me).map(command => `up ${command}`),
-	]);
+	return written(
+		me,
+		compact([
+			me.address !== null && `address ${me.address}/${prefixLength}`,
+			`${isOpenVswitchPort(overlay) ? 'ovs_mtu' : 'mtu'} ${innerMtuBytes}`,
+			...made,
+			...routeCommands(network, me).map(command => `up ${command}`),
+		]),
+	);
 }
 
 /** Creates a tap device for the daemon to attach to. ifupdown2 fails on a bridge whose port does not exist. */

@@ -9,6 +9,8 @@ import {guestFates} from '../../model/workload/placement.ts';
 import type {PlacementRefusal} from '../../model/workload/placement.types.ts';
 import {explainRefusal} from '../../model/workload/refusal-text.ts';
 import type {SurvivingState} from '../../outcome/forecast/surviving-state.types.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {guestsOf} from '../procedures/servers.ts';
 
 export type Evacuation = {
 	readonly moves: ReadonlyMap<Guest, DeviceId>;
@@ -48,13 +50,13 @@ export function planEvacuation(
 	const moves = new Map<Guest, DeviceId>();
 	const pinned: Guest[] = [];
 	const stuck: Evacuation['stuck'][number][] = [];
-	for (const guest of network.workload.services) {
+	for (const guest of guestsOf(network)) {
 		const target = fates.get(guest)?.target;
 		if (target === undefined || !nodes.includes(guest.server) || off.has(guest.name)) {
 			continue;
 		}
-		const isInCluster = network.cluster?.members.some(({device}) => device === guest.server);
-		if (target.kind === 'pinned' || isInCluster !== true || tied?.has(guest.name) === true) {
+		const isInCluster = memberIds(network).includes(guest.server);
+		if (target.kind === 'pinned' || !isInCluster || tied?.has(guest.name) === true) {
 			pinned.push(guest);
 		} else if (target.kind === 'node') {
 			moves.set(guest, target.node);
@@ -65,10 +67,10 @@ export function planEvacuation(
 	return {moves, pinned, stuck};
 }
 
-export function withoutGuests(network: Network, names: readonly string[]): Network {
-	const services = network.workload.services.filter(({name}) => !names.includes(name));
-	return {...network, workload: {...network.workload, services}};
-}
+export const withGuests = (network: Network, services: readonly Guest[]): Network => ({
+	...network,
+	workload: {...network.workload, services},
+});
 
 /** Whether a node has a guest that the HA rules keep apart from this one, or from one that moves with it. */
 export function isKeptApartFrom(network: Network, name: string, node: DeviceId): boolean {
@@ -79,13 +81,9 @@ export function isKeptApartFrom(network: Network, name: string, node: DeviceId):
 
 /** Returns the network with HA disarmed, so that no watchdog resets a node and nothing restarts a guest. */
 export function withHaDisarmed(network: Network): Network {
-	const {cluster, workload} = network;
-	const guests = workload.services.map(guest => ({...guest, highlyAvailable: false}));
-	return {
-		...network,
-		cluster: cluster && {...cluster, haFencing: false},
-		workload: {...workload, services: guests},
-	};
+	const {cluster} = network;
+	const guests = guestsOf(network).map(guest => ({...guest, highlyAvailable: false}));
+	return {...withGuests(network, guests), cluster: cluster && {...cluster, haFencing: false}};
 }
 
 /** Whether a guest restarts when it moves. Containers have no live migration, and Pacemaker stops and starts its resources. */
@@ -122,3 +120,6 @@ const whyNoNode = ({name, server, replication}: Guest): string =>
 
 const pickedWithoutDisk = ({name, storage}: Guest, node: DeviceId): string =>
 	`the HA manager can pick ${node} for ${name}, which ${storage === 'local' ? 'has no replica' : 'does not reach its disk'} there`;
+
+export const guestNamesIn = (entries: readonly {readonly guest: Guest}[]): readonly string[] =>
+	entries.map(({guest}) => guest.name);

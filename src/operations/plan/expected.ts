@@ -1,4 +1,5 @@
 /** Describes the state in which a plan expects to start, as checks for the admin and as scenario steps. */
+import {compact} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -9,14 +10,21 @@ import type {Instruction, PlanStep, ScenarioStep} from '../procedures/step.types
 import type {ScenarioFrame} from './plan.types.ts';
 import {hangingGuests, type PlanStart} from './state/start.ts';
 import {disarmedHa} from '../procedures/ha.ts';
-import {type Bracket, checkStep, mergeCommandBlocks, nodeSelector} from '../procedures/shell.ts';
+import {
+	type Bracket,
+	mergeCommandBlocks,
+	nodeSelector,
+	instruction,
+	planStep,
+} from '../procedures/shell.ts';
 import {guestsCheck, redundancyCheck} from '../procedures/health.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Failure} from '../../outcome/catalogue/failure.types.ts';
-import type {SurvivingState} from '../../outcome/forecast/surviving-state.types.ts';
+import {guestsOf, namesOf} from '../procedures/servers.ts';
+import {type WithState, isPowered, isQuorate, reachesStore} from './surviving.ts';
 
-export const runningMembers = ({design, surviving}: PlanStart): readonly DeviceId[] =>
-	memberIds(design).filter(node => surviving.quorate?.has(node) === true);
+export const runningMembers = (start: PlanStart): readonly DeviceId[] =>
+	memberIds(start.design).filter(node => isQuorate(start, node));
 
 type CheckScope = {
 	readonly isNetwork: boolean;
@@ -32,20 +40,20 @@ export function healthCheck(start: PlanStart, {isNetwork, without = []}: CheckSc
 		off,
 		isNetwork,
 	});
-	const missing = [...(down.length === 0 ? [] : ['what is down already']), ...without];
+	const missing = compact([down.length > 0 && 'what is down already', ...without]);
 	const lead = missing.length === 0 ? 'Go on when' : `Apart from ${joined(missing)}, go on when`;
-	return {text: `${lead} ${text}.`, commands};
+	return instruction(`${lead} ${text}.`, commands);
 }
 
 export function healthStep(start: PlanStart, looking: CheckScope): PlanStep {
 	const checks = [healthCheck(start, looking), guestsCheck(start.design, runningMembers(start))];
-	return checkStep({
+	return planStep({
 		title: 'Check that no redundancy is missing',
 		text: 'Make sure that you can reach every console without this network, and that no backup job runs or starts meanwhile.',
-		check: {
-			text: checks.map(({text}) => text).join(''),
-			commands: mergeCommandBlocks(checks.flatMap(({commands}) => commands)),
-		},
+		check: instruction(
+			checks.map(({text}) => text).join(''),
+			mergeCommandBlocks(checks.flatMap(({commands}) => commands)),
+		),
 		ifFails: 'Do not begin. Repair what is missing, or ask again with `--down`.',
 	});
 }
@@ -75,20 +83,16 @@ export function expectStep(
 		: {expect: {...expect, ...(isReturn === true && {within: RETURN_LIMIT})}};
 }
 
-/** Whether every running server that had its storage in `before` has it in `after`. */
-export const keepsStorage = (before: SurvivingState, after: SurvivingState): boolean =>
-	[...before.users].every(([store, users]) =>
-		[...users].every(
-			user => !after.powered.has(user) || after.users.get(store)?.has(user) === true,
-		),
-	);
+/** Whether each of these servers has the store, unless it is off. */
+const allReach = (state: WithState, store: string, servers: Iterable<DeviceId>): boolean =>
+	[...servers].every(server => !isPowered(state, server) || reachesStore(state, store, server));
 
-export const hasAllStorage = ({design, surviving}: PlanStart): boolean =>
-	sharedStores(design).every(({name, status}) =>
-		status.nodes.every(
-			node => !surviving.powered.has(node) || surviving.users.get(name)?.has(node) === true,
-		),
-	);
+/** Whether every running server that had its storage at the start still has it. */
+export const keepsStorage = ({surviving}: PlanStart, during: WithState): boolean =>
+	[...surviving.users].every(([store, users]) => allReach(during, store, users));
+
+export const hasAllStorage = (start: PlanStart): boolean =>
+	sharedStores(start.design).every(({name, status}) => allReach(start, name, status.nodes));
 
 export const backAsBefore = (start: PlanStart): ScenarioStep =>
 	expectStep(start.design, {
@@ -106,11 +110,11 @@ export const faultSteps = ({steps}: Failure): readonly ScenarioStep[] =>
  */
 function guestsAsRead(start: PlanStart): readonly ScenarioStep[] {
 	const {design, live} = start;
-	const hanging = new Set(hangingGuests(start).map(({name}) => name));
-	return design.workload.services.flatMap((guest): readonly ScenarioStep[] => {
+	const hanging = namesOf(hangingGuests(start));
+	return guestsOf(design).flatMap((guest): readonly ScenarioStep[] => {
 		const {name, server, highlyAvailable, machine} = guest;
 		const [target, node] = [`node:${server}`, live?.guests.get(name)];
-		if ((node === null || hanging.has(name)) && machine === null) {
+		if ((node === null || hanging.includes(name)) && machine === null) {
 			return [{fault: 'guests-stop', target, guests: [name]}];
 		}
 		const isMoved = node !== undefined && node !== null && node !== server && !highlyAvailable;
@@ -167,7 +171,7 @@ export function frameOf(
 			? {expect: {reset: 'none'}}
 			: expectStep(design, {quorate, hasStorage: false});
 	const expect = {
-		...(design.workload.services.length > 0 && {
+		...(guestsOf(design).length > 0 && {
 			downtimeMax: hasRestarts ? '1min' : '0s',
 			stallMax: '30s',
 		}),
@@ -182,9 +186,9 @@ export function frameOf(
 }
 
 /** Disarms HA on the members that run, in the way that their release allows. */
-export const disarming = (start: PlanStart, id = 'disarm'): Bracket =>
-	disarmedHa(start.design, {
-		nodes: runningMembers(start),
-		id,
-		lacksCommand: start.live?.lacksDisarmCommand ?? false,
-	});
+export const disarming = (
+	start: PlanStart,
+	id = 'disarm',
+	nodes = runningMembers(start),
+): Bracket =>
+	disarmedHa(start.design, {nodes, id, lacksCommand: start.live?.lacksDisarmCommand ?? false});

@@ -1,5 +1,5 @@
 /** A plan cannot promise that a migration works. Each one is a condition of the answer "yes", and a step asks Proxmox VE before the guest moves. */
-import {uniq} from 'es-toolkit/array';
+import {uniq, compact} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
@@ -12,8 +12,10 @@ import {isProxmoxNode, proxmoxVersion} from '../procedures/servers.ts';
 import type {PlanStep} from '../procedures/step.types.ts';
 import type {Plan} from './plan.types.ts';
 import {withCondition} from './state/condition.ts';
-import type {Live} from './state/live.types.ts';
+import type {Live, MigrationTarget} from './state/live.types.ts';
 import type {PlanStart} from './state/start.ts';
+import {planSection, withSection} from './draft.ts';
+import {guestNamesIn} from './evacuation.ts';
 
 export type PlannedMigration = {
 	readonly guest: Guest;
@@ -31,9 +33,6 @@ const IF_IT_STAYS = {
 		'If Proxmox VE refuses that too, restore it from a backup on another node. Keep its node until it runs there.',
 };
 
-const namesOf = (migrations: readonly PlannedMigration[]): readonly string[] =>
-	migrations.map(({guest}) => guest.name);
-
 export function withMigrationCondition(
 	plan: Plan,
 	start: PlanStart,
@@ -48,31 +47,28 @@ export function withMigrationCondition(
 		return plan;
 	}
 	const obstacles = obstacleLines(migrations, live);
-	const unread = namesOf(migrations).filter(name => live?.migratability.has(name) !== true);
-	const lines = [
+	const unread = guestNamesIn(migrations).filter(name => live?.migratability.has(name) !== true);
+	const lines = compact([
 		proxmoxVersion(design) === 0
 			? 'No migration is promised. Try each before the work, and shut down a guest that stays.'
 			: 'No migration is promised. A step asks Proxmox VE first, and says what to do with a guest that stays.',
 		...obstacles,
-		...(unread.length === 0
-			? []
-			: [
-					`The configuration of ${guestsText(design, unread)} was not read, and a design does not show what ties a guest to its node.`,
-				]),
-	];
-	const doubted = namesOf(migrations.filter(migration => doubtsAbout(migration, live).length > 0));
+		unread.length > 0 &&
+			`The configuration of ${guestsText(design, unread)} was not read, and a design does not show what ties a guest to its node.`,
+	]);
+	const doubted = guestNamesIn(
+		migrations.filter(migration => doubtsAbout(migration, live).length > 0),
+	);
 	const conditional = withCondition(plan, {
-		onlyIf: `${guestsText(design, namesOf(migrations))} can migrate`,
+		onlyIf: `${guestsText(design, guestNamesIn(migrations))} can migrate`,
 		...(doubted.length > 0 && {
 			reason: `the reports show an obstacle for ${guestsText(design, doubted)}`,
 		}),
 	});
-	const sections = [{id: 'migrations', title: 'Migrations', lines}];
-	return {
-		...conditional,
-		sections:
-			plan.answer === 'yes' ? [...sections, ...plan.sections] : [...plan.sections, ...sections],
-	};
+	const section = planSection('migrations', 'Migrations', lines);
+	return plan.answer === 'yes'
+		? {...conditional, sections: [section, ...plan.sections]}
+		: withSection(plan, section);
 }
 
 function doubtsAbout({guest, targets}: PlannedMigration, live: Live | null): readonly string[] {
@@ -91,7 +87,7 @@ function obstacleLines(
 		doubtsAbout(migration, live).map(why => ({...migration, why})),
 	);
 	return [...groupBy(pairs, ({why}) => why)].map(
-		([why, same]) => `${formatNameList(namesOf(same))} may not migrate: ${why}.`,
+		([why, same]) => `${formatNameList(guestNamesIn(same))} may not migrate: ${why}.`,
 	);
 }
 
@@ -113,8 +109,15 @@ export function checkOfMigrations(
 }
 
 /** Why this guest cannot go to that node, as the cluster is now. */
-export function refusalAt({migratability}: Live, name: string, node: DeviceId): string | null {
-	const target = migratability.get(name)?.targetAt(node);
+export function refusalAt(live: Live, name: string, node: DeviceId): string | null {
+	const target = migrationTarget(live, name, node);
 	const noReplica = target?.needsReplica === true ? 'that is no target of its replication' : null;
 	return target?.refusal ?? noReplica;
 }
+
+/** What the reports show about a guest's migration to one node, if its configuration was read. */
+export const migrationTarget = (
+	live: Live | null,
+	name: string,
+	node: DeviceId,
+): MigrationTarget | undefined => live?.migratability.get(name)?.targetAt(node);

@@ -1,4 +1,5 @@
 /** The parts that people stop, found by their names in the design. */
+import {uniqBy} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
 import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
@@ -9,9 +10,12 @@ import {chassisName} from '../../model/design/arrays.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 import {combineFailures} from '../../outcome/catalogue/combine.ts';
 import type {Failure} from '../../outcome/catalogue/failure.types.ts';
-import {findFailure} from '../../outcome/catalogue/failures.ts';
+import {findFailure, tableFailuresOf} from '../../outcome/catalogue/failures.ts';
 import {failureFrom} from '../../outcome/catalogue/small-parts.ts';
 import {stepsOfDomain} from '../../outcome/catalogue/steps.ts';
+import {portKey} from '../../model/network/queries/lookup.ts';
+import type {Removal} from '../../model/network/queries/removal.ts';
+import {removalOfDamage} from '../../outcome/forecast/damage.ts';
 
 export const formatPartNames = (parts: readonly Failure[]): string => joined(parts.map(nameInId));
 
@@ -52,7 +56,7 @@ export const serverPart = (network: Network, server: DeviceId): Failure =>
 	findPart(network, `server:${server}`);
 
 function cableAt({cables, failureDomains}: Network, nic: string): readonly FailureDomain[] {
-	const cable = cables.find(({a, b}) => [a, b].some(end => `${end.device}.${end.port}` === nic));
+	const cable = cables.find(({a, b}) => [a, b].some(end => portKey(end) === nic));
 	return failureDomains.filter(({id}) => cable !== undefined && id === `${cable.kind}:${cable.id}`);
 }
 
@@ -81,6 +85,19 @@ export function combineParts(network: Network, [first, ...others]: readonly Fail
 	return others.length === 0 ? first : combineFailures(network, first, others);
 }
 
-export const uniqueParts = (parts: readonly Failure[]): readonly Failure[] => [
-	...new Map(parts.map(part => [part.id, part])).values(),
-];
+export const uniqueParts = (parts: readonly Failure[]): readonly Failure[] =>
+	uniqBy(parts, ({id}) => id);
+
+export const includesPart = (parts: readonly Failure[], {id}: Failure): boolean =>
+	parts.some(part => part.id === id);
+
+export const isLostWith = (parts: readonly Failure[], device: DeviceId): boolean =>
+	parts.some(({dead}) => dead.has(device));
+
+/** The network's devices and cables that are missing without these parts. */
+export const removalOf = (network: Network, parts: readonly Failure[]): Removal =>
+	removalOfDamage([combineParts(network, parts).damage]);
+
+/** The failures of the impact table, apart from these parts. */
+export const otherFailures = (network: Network, parts: readonly Failure[]): readonly Failure[] =>
+	tableFailuresOf(network).filter(failure => !includesPart(parts, failure));

@@ -1,22 +1,22 @@
 /** Plans a rolling update, which reboots all nodes or all switches one after the other. A turn is the stop of one of them. */
-import {uniq} from 'es-toolkit/array';
+import {sumBy} from 'es-toolkit/math';
+import {uniq, compact} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
 import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
-import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {guestsStayingAway, withGuestsAt} from '../../model/workload/maintenance.ts';
 import {formatNameList} from '../../engines/readings/words.ts';
 import {hasMaintenanceMode} from '../procedures/ha.ts';
 import {durationSection} from './duration.ts';
-import {findPart, serverPart, uniqueParts} from './parts.ts';
+import {findPart, serverPart, uniqueParts, formatPartNames, isLostWith} from './parts.ts';
 import type {Plan} from './plan.types.ts';
 import type {PlanStart} from './state/start.ts';
 import {disarming, frameOf, healthStep} from './expected.ts';
 import {nested} from '../procedures/shell.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
+import {memberIds, switchesOf} from '../../model/network/queries/lookup.ts';
 import {assessStop, type StopAssessment, needsDisarming} from './stop/assess.ts';
 import {withMigrationCondition} from './migrations.ts';
 import {listPlannedMigrations} from './stop/guest-doubts.ts';
@@ -26,6 +26,15 @@ import {listStopAssumptions, costLines, keptText, restartedGuestsOf} from './sto
 import {sampleTurns, sampleSections} from './sample-turns.ts';
 import type {Failure} from '../../outcome/catalogue/failure.types.ts';
 import {severityOf} from '../../outcome/severity.ts';
+import {
+	addressHoldersOf,
+	guestsOf,
+	homesOf,
+	monitorHostsOf,
+	namesOf,
+} from '../procedures/servers.ts';
+import {planSection, forecastOnly} from './draft.ts';
+import {isQuorate} from './surviving.ts';
 
 export const ROLLING_KINDS = ['nodes', 'switches'] as const;
 
@@ -42,17 +51,14 @@ export function planRolling(start: PlanStart, kind: RollingKind): Plan {
 	const sample = sampleTurns(turns, kind);
 	const {steps, repeated} = rollingSteps(start, {turns, sample}, kind);
 	const alsoRefused = refused.slice(1).map(({turn}) => turnName(turn));
-	const plan: Plan = {
-		schemaVersion: 1,
+	const plan = forecastOnly(start, {
 		name: `rolling-${kind}`,
 		title: `Reboot all ${kind}, one after the other`,
-		design: start.file,
 		answer: decisive?.answer ?? 'yes',
 		reason:
 			decisive === undefined
 				? keptText(turns)
 				: `without ${turnName(decisive.turn)}, ${decisive.reason ?? ''}`,
-		evidence: 'static',
 		sections: [
 			...(decisive?.sections ?? []),
 			lostSection(start),
@@ -67,7 +73,7 @@ export function planRolling(start: PlanStart, kind: RollingKind): Plan {
 			...frameOf(start, {hasRestarts: turns.some(turn => restartedGuestsOf(turn).length > 0)}),
 			repeated,
 		},
-	};
+	});
 	return withMigrationCondition(plan, start, turns.flatMap(listPlannedMigrations));
 }
 
@@ -76,8 +82,8 @@ function turnsOf(
 	kind: RollingKind,
 ): readonly [StopAssessment, ...StopAssessment[]] {
 	const {design, down} = start;
-	const parts = (kind === 'switches' ? switchesOf(design) : nodesOf(design)).filter(
-		({dead}) => ![...dead].every(device => down.some(part => part.dead.has(device))),
+	const parts = (kind === 'switches' ? switchTurns(design) : nodesOf(design)).filter(
+		({dead}) => ![...dead].every(device => isLostWith(down, device)),
 	);
 	const turns: StopAssessment[] = [];
 	for (const part of parts) {
@@ -97,9 +103,8 @@ function turnsOf(
 
 /** The state after a turn. Its steps bring back the guests that they moved by hand, but the HA manager may leave its own where they are. */
 function startAfter({start, moves}: StopAssessment): PlanStart {
-	const {design, network, surviving, maintenance} = start;
-	const isOnline = (node: DeviceId): boolean =>
-		surviving.quorate?.has(node) === true && !maintenance.has(node);
+	const {design, network, maintenance} = start;
+	const isOnline = (node: DeviceId): boolean => isQuorate(start, node) && !maintenance.has(node);
 	const away = guestsStayingAway(network, moves, isOnline);
 	return away.size === 0 || !hasMaintenanceMode(design)
 		? start
@@ -108,10 +113,10 @@ function startAfter({start, moves}: StopAssessment): PlanStart {
 
 /** Names the guests that some turn finds on another node than the first did. */
 function displacedGuests(turns: readonly StopAssessment[]): readonly string[] {
-	const [first = [], ...later] = turns.map(({start}) => start.network.workload.services);
-	return first
-		.filter(({server}, index) => later.some(guests => guests[index]?.server !== server))
-		.map(({name}) => name);
+	const [first = [], ...later] = turns.map(({start}) => guestsOf(start.network));
+	return namesOf(
+		first.filter(({server}, index) => later.some(guests => guests[index]?.server !== server)),
+	);
 }
 
 function rollingSteps(
@@ -142,59 +147,51 @@ function orderSection(
 	alsoRefused: readonly string[],
 ): Plan['sections'][number] {
 	const displaced = displacedGuests(turns);
-	return {
-		id: 'order',
-		title: 'Order',
-		lines: [
+	return planSection(
+		'order',
+		'Order',
+		compact([
 			`${turns.map(turnName).join(', ')}. Finish each, with its checks, before the next.`,
-			...(displaced.length === 0
-				? []
-				: [
-						`The HA manager does not bring ${formatNameList(displaced)} back after maintenance, so later turns have less room. ` +
-							'Migrate guests back after each turn to regain it.',
-					]),
-			...(alsoRefused.length === 0 ? [] : [`The answer is also no for ${joined(alsoRefused)}.`]),
-		],
-	};
+			displaced.length > 0 &&
+				`The HA manager does not bring ${formatNameList(displaced)} back after maintenance, so later turns have less room. ` +
+					'Migrate guests back after each turn to regain it.',
+			alsoRefused.length > 0 && `The answer is also no for ${joined(alsoRefused)}.`,
+		]),
+	);
 }
 
 function worstMomentSections(worst: StopAssessment, unforeseen: string | null): Plan['sections'] {
 	return [
-		{
-			id: 'worst-moment',
-			title: `Worst moment: while ${turnName(worst)} is down`,
-			lines: costLines(worst, unforeseen),
-		},
+		planSection(
+			'worst-moment',
+			`Worst moment: while ${turnName(worst)} is down`,
+			costLines(worst, unforeseen),
+		),
 		...(unforeseen === null ? [oneMoreSection(worst, 'One more failure at that moment')] : []),
 	];
 }
 
-const turnName = ({parts}: StopAssessment): string => parts.map(nameInId).join(' and ');
+const turnName = ({parts}: StopAssessment): string => formatPartNames(parts);
 
 /** Returns the nodes and storage servers in the order of their turns. Ceph's monitors must be upgraded before its OSDs. */
 function nodesOf(design: Network): readonly Failure[] {
 	const hosts = sharedStores(design).flatMap(store => (store.isReplicated ? store.dataHosts : []));
-	const monitors = design.workload.ceph?.monitors.map(({device}) => device) ?? [];
-	const unclustered = [
-		...design.workload.services.map(({server}) => server),
-		...design.workload.addresses.flatMap(({holders}) => holders.map(({device}) => device)),
-	];
+	const unclustered = [...homesOf(guestsOf(design)), ...addressHoldersOf(design)];
 	const others = [
 		...(design.cluster === null ? unclustered : memberIds(design)),
 		...hosts,
 	].toSorted(naturalOrder);
-	return uniq([...monitors.toSorted(naturalOrder), ...others]).map(node =>
+	return uniq([...monitorHostsOf(design).toSorted(naturalOrder), ...others]).map(node =>
 		serverPart(design, node),
 	);
 }
 
 /** Returns the switches to reboot. A stack restarts as one, and a provider's switches are left out. */
-function switchesOf(design: Network): readonly Failure[] {
+function switchTurns(design: Network): readonly Failure[] {
 	const isOwn = (id: DeviceId): boolean =>
 		design.failureDomains.some(domain => domain.id === `switch:${id}`);
 	return uniqueParts(
-		design.devices
-			.filter(device => device.kind === 'switch')
+		switchesOf(design)
 			.filter(({id}) => isOwn(id))
 			.map(({id, union}) =>
 				findPart(
@@ -216,7 +213,7 @@ function severityFigures(turn: StopAssessment): readonly number[] {
 	const {losses, pinned, moves, halted, network, failure} = turn;
 	const daemons = sharedStores(network).flatMap(({serverDaemons}) => serverDaemons);
 	return [
-		losses.reduce((sum, loss) => sum + severityOf(loss), 0),
+		sumBy(losses, severityOf),
 		pinned.length,
 		restartedGuestsOf(turn).length,
 		daemons.filter(({device}) => halted.includes(device)).length,

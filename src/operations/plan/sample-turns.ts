@@ -1,7 +1,7 @@
 /** A turn of a rolling update stops one node or switch. In a large cluster most turns are equivalent, and the simulator runs one of each kind. */
 import {uniq} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
-import {groupBy} from '../../core/group-by.ts';
+import {groupsOf} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import type {Plan, Section} from './plan.types.ts';
 import type {StopAssessment} from './stop/assess.ts';
@@ -9,6 +9,8 @@ import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {topicOf} from '../../outcome/disruptions.ts';
 import {consequenceOf} from '../../outcome/severity.ts';
+import {guestsOf} from '../procedures/servers.ts';
+import {planSection} from './draft.ts';
 
 /** The largest number of nodes for which every turn is simulated. */
 const FULLY_SIMULATED_MAX = 6;
@@ -24,14 +26,14 @@ export function sampleTurns(
 	const [{start}] = turns;
 	const dependsOnEarlierTurns =
 		turns.some(turn => turn.start !== start) ||
-		start.network.workload.services.some(
+		guestsOf(start.network).some(
 			({isFailbackOff, apartFrom, togetherWith}) =>
 				isFailbackOff || apartFrom.length + togetherWith.length > 0,
 		);
 	if (kind === 'switches' || turns.length <= FULLY_SIMULATED_MAX || dependsOnEarlierTurns) {
 		return turns;
 	}
-	return [...groupBy(turns, similarityKey).values()].map(similarTurns =>
+	return groupsOf(turns, similarityKey).map(similarTurns =>
 		similarTurns.reduce((a, b) => (b.moves.size > a.moves.size ? b : a)),
 	);
 }
@@ -83,7 +85,7 @@ export function sampleSections(
 		`The other nodes are cabled and used like one of these, and their turns are forecast; \`--simulate\` runs them all.`;
 	return sample.length === turns.length
 		? []
-		: [{id: SECTION_ID, title: 'Equivalent nodes', lines: [line]}];
+		: [planSection(SECTION_ID, 'Equivalent nodes', [line])];
 }
 
 export const withEveryTurn = ({sections, scenario: {before, keys}, ...plan}: Plan): Plan => ({

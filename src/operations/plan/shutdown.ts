@@ -1,12 +1,19 @@
 /** Plans shutting the whole cluster down, and starting it again (pve-docs, pveceph, "Shutdown Proxmox VE + Ceph HCI Cluster"). */
-import {uniq} from 'es-toolkit/array';
+import {uniq, compact, difference, intersection} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {formatCommand} from '../../core/design-commands.ts';
 import {capital, joined} from '../../core/text.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {idsOf, proxmoxVersion, serversWithoutHbas} from '../procedures/servers.ts';
+import {
+	proxmoxVersion,
+	addressHoldersOf,
+	guestsOf,
+	homesOf,
+	monitorHostsOf,
+	namesOf,
+	osdHostsOf,
+} from '../procedures/servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {haManagerOf, movedGuests, hasWatchdogs} from '../../model/network/queries/moved-guests.ts';
@@ -35,35 +42,36 @@ import {
 import {type Checkpoint, mayGoDown, serversOff} from '../procedures/power.ts';
 import {lostAlready} from './stop/judge.ts';
 import {mlagHoldMs} from './stop/part-off.ts';
-import {BY_HAND, nested} from '../procedures/shell.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
+import {nested, instruction, manualStep} from '../procedures/shell.ts';
+import {memberIds, serverIds} from '../../model/network/queries/lookup.ts';
 import {assessStop} from './stop/assess.ts';
 import {lostSection, type StopAnswer, verdictOn} from './stop/plan-stop.ts';
 import {listStopAssumptions} from './stop/words.ts';
 import {lockAmong} from './stop/objections.ts';
 import {describeHarm} from '../../report/failures/harm.ts';
 import {rootOf} from '../../outcome/causes.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
+import {formatNameRanges} from '../procedures/blocks.ts';
+import {answerNo, cannotTell, planSection, forecastOnly} from './draft.ts';
 
 export function planShutdown(start: PlanStart): Plan {
-	const {design, network, file, off, isHaDisarmed} = start;
+	const {design, network, off, isHaDisarmed} = start;
 	const waves = wavesOf(start);
-	const running = network.workload.services.filter(({name}) => !off.has(name));
+	const running = guestsOf(network).filter(({name}) => !off.has(name));
 	const servers = waves.flatMap(wave => wave.servers);
-	const homes = servers.filter(
-		server => memberIds(design).includes(server) || running.some(guest => guest.server === server),
-	);
+	const homes = intersection(servers, [...memberIds(design), ...homesOf(running)]);
 	// A bracket is a step and the step that undoes it. `nested` opens them in this order, and closes them in reverse.
 	const brackets = [
 		...guestsOff(design, homes, running),
 		hasWatchdogs(design) && (!isHaDisarmed || isFrozen(start)) ? disarming(start) : null,
-		noout(design, design.workload.ceph?.osdHosts.map(({device}) => device) ?? []),
+		noout(design, osdHostsOf(design)),
 		mayGoDown(design, homes),
 		...waves.map(({servers: some, text}, index) =>
 			serversOff(design, {
 				servers: some,
 				text,
 				cost: null,
-				during: {check: {text: 'They are off.', commands: []}, expect: {wait: 'settled'}},
+				during: {check: instruction('They are off.'), expect: {wait: 'settled'}},
 				after: index === 0 ? healthyAgain(start) : PARTLY_BACK,
 			}),
 		),
@@ -77,27 +85,20 @@ export function planShutdown(start: PlanStart): Plan {
 	const lengthOf = (half: 'open' | 'close'): string =>
 		roundedDuration(sum(brackets.map(part => ('open' in part ? (part[half].durationMs ?? 0) : 0))));
 	const duration = durationSection(network, steps);
-	return {
-		schemaVersion: 1,
+	return forecastOnly(start, {
 		name: 'shutdown',
 		title: 'Shut the cluster down, and start it again',
-		design: file,
 		answer,
 		reason:
 			reason ??
 			`in this order ${running.length === 0 ? '' : 'the guests stop before their servers and storage, and '}no node is reset`,
-		evidence: 'static',
 		sections: [
 			...sections,
 			lostSection(start),
-			{
-				id: 'order',
-				title: 'Order',
-				lines: [
-					`Down: ${[...(running.length > 0 ? ['the guests'] : []), ...waves.map(wave => joined(nameRanges(wave.servers)))].join('; then ')}. ` +
-						'Up: the opposite order.',
-				],
-			},
+			planSection('order', 'Order', [
+				`Down: ${compact([running.length > 0 && 'the guests', ...waves.map(wave => formatNameRanges(wave.servers))]).join('; then ')}. ` +
+					'Up: the opposite order.',
+			]),
 			{
 				...duration,
 				lines: [
@@ -105,12 +106,12 @@ export function planShutdown(start: PlanStart): Plan {
 					...duration.lines.slice(1),
 				],
 			},
-			{id: 'worst-moment', title: 'Worst moment', lines: worstMoment(start)},
+			planSection('worst-moment', 'Worst moment', worstMoment(start)),
 		],
 		steps,
 		assumptions: listStopAssumptions(start, []),
 		scenario: frameOf(start, {hasRestarts: false, isShutdown: true}),
-	};
+	});
 }
 
 /** Whether the HA manager is disarmed, so that it has frozen its guests and ignores requests to stop them. */
@@ -149,33 +150,27 @@ function neededLast(guests: readonly Guest[], design: Network): readonly Guest[]
 }
 
 function powerCut(design: Network): PlanStep {
-	const heldMs = mlagHoldMs(design, new Set(design.devices.map(({id}) => id)));
+	const heldMs = mlagHoldMs(design);
 	const held = ` MLAG ports stay down for up to ${formatDurationMs(heldMs)} after the boot.`;
-	return {
+	return manualStep({
 		title: 'Switch off the network and the power, and later switch them on',
 		text: `Switches and routers go last, and come back first.${heldMs > 0 ? held : ''}`,
-		commands: [],
-		check: {
-			text: 'Every switch has booted and forwards traffic before the first server starts.',
-			commands: [],
-		},
-		wayBack: null,
-		...BY_HAND,
-	};
+
+		check: instruction(
+			'Every switch has booted and forwards traffic before the first server starts.',
+		),
+	});
 }
 
 const PARTLY_BACK: Checkpoint = {
-	check: {
-		text: 'They have booted. Quorum and storage may have to wait for the next step.',
-		commands: [],
-	},
+	check: instruction('They have booted. Quorum and storage may have to wait for the next step.'),
 	expect: {wait: '2min'},
 };
 
 const healthyAgain = (start: PlanStart): Checkpoint => ({
 	check: healthCheck(start, {
 		isNetwork: true,
-		without: guestMachines(start.design).map(({name}) => name),
+		without: namesOf(guestMachines(start.design)),
 	}),
 	// Storage that a guest serves is not back yet.
 	expect:
@@ -192,25 +187,23 @@ type Wave = {readonly servers: readonly DeviceId[]; readonly text: string};
 
 /** Groups the machines in shutdown order, so that those that others depend on stop last. Virtual ones stop with the guests. */
 function wavesOf({design, surviving}: PlanStart): readonly Wave[] {
-	const {cluster, workload} = design;
+	const {cluster} = design;
 	const stores = sharedStores(design);
 	const virtual = new Set(guestMachines(design).map(({machine}) => machine));
 	const isUp = (server: DeviceId): boolean => surviving.powered.has(server) && !virtual.has(server);
-	const monitors = (workload.ceph?.monitors ?? []).map(({device}) => device);
+	const monitors = monitorHostsOf(design);
 	const nodes = uniq([
 		...memberIds(design),
-		...workload.services.map(({server}) => server),
-		...(workload.ceph?.osdHosts ?? []).map(({device}) => device),
+		...homesOf(guestsOf(design)),
+		...osdHostsOf(design),
 		...monitors,
-		...workload.addresses.flatMap(({holders}) =>
-			cluster === null ? holders.map(({device}) => device) : [],
-		),
+		...(cluster === null ? addressHoldersOf(design) : []),
 	]).filter(isUp);
 	// Pacemaker fences or stops a minority, so its nodes go together.
 	const stopsMonitorsLast = monitors.length > 0 && haManagerOf(design) !== 'pacemaker';
 	const arbiter = cluster?.qdevice?.device;
 	const supporting = uniq([
-		...stores.flatMap(({ends, dataHosts}) => [...dataHosts, ...ends.map(({device}) => device)]),
+		...stores.flatMap(({ends, dataHosts}) => [...dataHosts, ...devicesOfEnds(ends)]),
 		...(arbiter === undefined ? [] : [arbiter]),
 	]).filter(server => isUp(server) && !nodes.includes(server));
 	return [
@@ -224,9 +217,7 @@ function wavesOf({design, surviving}: PlanStart): readonly Wave[] {
 		},
 		{servers: supporting, text: 'The nodes depend on these for storage or a vote.'},
 		{
-			servers: idsOf(serversWithoutHbas(design)).filter(
-				server => isUp(server) && !nodes.includes(server) && !supporting.includes(server),
-			),
+			servers: difference(serverIds(design), [...nodes, ...supporting]).filter(isUp),
 			text: 'These are the design’s other servers. Leave on those that keep their power, and take routers last.',
 		},
 	].filter(({servers}) => servers.length > 0);
@@ -235,18 +226,13 @@ function wavesOf({design, surviving}: PlanStart): readonly Wave[] {
 function verdictOnShutdown(start: PlanStart): StopAnswer {
 	const reason = whyNot(start);
 	if (reason !== null) {
-		return {answer: 'no', reason, sections: []};
+		return {...answerNo(reason), sections: []};
 	}
 	// A stop of no parts finds the objections and doubts that apply to any work.
 	const general = verdictOn(assessStop(start, []));
-	if (general.answer === 'yes' && isCephUnread(start)) {
-		return {
-			answer: 'cannot-tell',
-			reason: 'Ceph’s health was not read (`ceph status`)',
-			sections: [],
-		};
-	}
-	return general;
+	return general.answer === 'yes' && isCephUnread(start)
+		? {...cannotTell('Ceph’s health was not read (`ceph status`)'), sections: []}
+		: general;
 }
 
 /**
@@ -270,7 +256,7 @@ function whyNot(start: PlanStart): string | null {
 	if (unclean.length > 0 && down.length === 0) {
 		return `Ceph has placement groups that are not clean (${unclean.slice(0, 2).join(', ')}). Wait until all are \`active+clean\``;
 	}
-	const lock = live && lockAmong(network.workload.services, live);
+	const lock = live && lockAmong(guestsOf(network), live);
 	return lock && `${lock.reason}. ${capital(lock.first ?? '')}`;
 }
 
@@ -278,8 +264,8 @@ const isCephUnread = ({network, live}: PlanStart): boolean =>
 	network.workload.ceph !== null && live?.ceph === null;
 
 function worstMoment({design, down}: PlanStart): readonly string[] {
-	const needed = guestMachines(design).map(({name}) => name);
-	return [
+	const needed = namesOf(guestMachines(design));
+	return compact([
 		...(design.cluster === null
 			? ['While the servers go down, storage and addresses end. No guest may run by then.']
 			: [
@@ -287,18 +273,12 @@ function worstMoment({design, down}: PlanStart): readonly string[] {
 						? 'The last nodes lose quorum while they shut down. A node with an HA guest that still ran would be reset, and would boot again.'
 						: 'The last nodes lose quorum while they shut down, and cannot start or change a guest from then on.',
 				]),
-		...(proxmoxVersion(design) > 0 &&
-		design.workload.services.length > 0 &&
-		sharedStores(design).length > 0
-			? [
-					'At the start, guests with `onboot` wait for quorum only, and hang if their storage is not back yet.',
-				]
-			: []),
-		...(needed.length === 0
-			? []
-			: [
-					`The cluster itself depends on ${joined(needed)}, which cannot start without it. \`${formatCommand('check', design)}\` says whether it starts from cold.`,
-				]),
-		...(down.length === 0 ? [] : ['What is down now will be missing at the start too.']),
-	];
+		proxmoxVersion(design) > 0 &&
+			guestsOf(design).length > 0 &&
+			sharedStores(design).length > 0 &&
+			'At the start, guests with `onboot` wait for quorum only, and hang if their storage is not back yet.',
+		needed.length > 0 &&
+			`The cluster itself depends on ${joined(needed)}, which cannot start without it. \`${formatCommand('check', design)}\` says whether it starts from cold.`,
+		down.length > 0 && 'What is down now will be missing at the start too.',
+	]);
 }

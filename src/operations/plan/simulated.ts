@@ -9,20 +9,24 @@ import type {Network} from '../../model/network/network.types.ts';
 import {switchGroups} from '../../model/network/queries/mlag.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {isServer} from './parts.ts';
+import {isServer, isLostWith} from './parts.ts';
 import type {Plan} from './plan.types.ts';
 import type {Failure} from '../../outcome/catalogue/failure.types.ts';
 import {readOutcome} from '../../outcome/history/read.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {addressHoldersOf} from '../procedures/servers.ts';
+import {answerNo, cannotTell, planSection, withSection} from './draft.ts';
 
 /**
  * Whether stopping these parts starts a failover that waits for timers. The forecast knows only the state after a failover, not how long it takes.
  * A bond or corosync notices a link that goes down at once. Routing, tunnels and spanning trees take time, and so does moving an address
  * or storage other than Ceph. Bond delays and LACP renegotiation matter only if something other than a node stops.
+ * Work that names no parts, such as a rolling update, always counts as timed.
  */
 export function dependsOnTimers(network: Network, parts: readonly Failure[]): boolean {
-	const {devices, routing, overlays, workload, cluster} = network;
+	const {devices, routing, overlays, workload} = network;
 	const isNode = (part: Failure): boolean =>
-		isServer(part) && cluster?.members.some(({device}) => part.dead.has(device)) === true;
+		isServer(part) && memberIds(network).some(node => part.dead.has(node));
 	const hasTimedNetwork =
 		routing !== null ||
 		overlays.length > 0 ||
@@ -32,17 +36,18 @@ export function dependsOnTimers(network: Network, parts: readonly Failure[]): bo
 				device.ports.some(({over}) => over?.kind === 'bridge' && over.ports.length > 1),
 		);
 	const hasTimedStorage =
-		sharedStores({workload}).some(({name}) => name !== 'ceph') || workload.addresses.length > 0;
+		sharedStores(network).some(({name}) => name !== 'ceph') || workload.addresses.length > 0;
 	const hasSlowBond = devices.some(({ports}) =>
 		ports.some(({over}) => over?.kind === 'bond' && carrierDelayMs(over) > 0),
 	);
 	const renegotiates = switchGroups(network).some(({lacpIdFallback}) => lacpIdFallback);
 	const holders = [
-		...sharedStores({workload}).flatMap(({name, dataHosts}) => (name === 'ceph' ? [] : dataHosts)),
-		...workload.addresses.flatMap(address => address.holders.map(({device}) => device)),
+		...sharedStores(network).flatMap(({name, dataHosts}) => (name === 'ceph' ? [] : dataHosts)),
+		...addressHoldersOf(network),
 	];
-	const stopsHolder = parts.some(({dead}) => holders.some(holder => dead.has(holder)));
+	const stopsHolder = holders.some(holder => isLostWith(parts, holder));
 	return (
+		parts.length === 0 ||
 		hasTimedNetwork ||
 		stopsHolder ||
 		(!parts.every(isNode) && (hasTimedStorage || hasSlowBond || renegotiates))
@@ -59,14 +64,10 @@ export function withProof(plan: Plan, {network, test, run}: Proof): Plan {
 	const stall = outcome === 'passed' ? longestStall(network, run) : null;
 	const wrong = claims.filter(({status}) => status === (outcome === 'failed' ? 'fail' : 'unknown'));
 	const lines = outcome === 'passed' ? [passedLine(stall)] : wrongLines(wrong, cause);
-	const simulated: Plan = {
-		...plan,
-		evidence: 'simulated',
-		sections: [...plan.sections, {id: 'simulation', title: 'In the simulator', lines}],
-	};
-	const found = firstFinding(wrong, reason);
+	const simulated: Plan = {...withSimulation(plan, lines), evidence: 'simulated'};
+	const found = `in the simulator, ${firstFinding(wrong, reason)}`;
 	if (outcome === 'failed') {
-		return {...simulated, answer: 'no', reason: `in the simulator, ${found}`};
+		return {...simulated, ...answerNo(found)};
 	}
 	if (plan.answer !== 'yes') {
 		return simulated;
@@ -76,8 +77,11 @@ export function withProof(plan: Plan, {network, test, run}: Proof): Plan {
 				...simulated,
 				reason: plan.reason + (stall === null ? '' : `; disks stall for up to ${stall.length}`),
 			}
-		: {...simulated, answer: 'cannot-tell', reason: `in the simulator, ${found}`};
+		: {...simulated, ...cannotTell(found)};
 }
+
+const withSimulation = (plan: Plan, lines: readonly string[]): Plan =>
+	withSection(plan, planSection('simulation', 'In the simulator', lines));
 
 type Stall = {readonly length: string; readonly after: string};
 
@@ -96,12 +100,8 @@ const firstFinding = (wrong: TestResult['claims'], reason: TestResult['reason'])
 export function withoutProof(plan: Plan, why: string): Plan {
 	const reason = 'the forecast finds no harm, but the simulator could not run the steps';
 	return {
-		...plan,
-		...(plan.answer === 'yes' && {answer: 'cannot-tell', reason}),
-		sections: [
-			...plan.sections,
-			{id: 'simulation', title: 'In the simulator', lines: [`${capital(why.replace(/\.$/, ''))}.`]},
-		],
+		...withSimulation(plan, [`${capital(why.replace(/\.$/, ''))}.`]),
+		...(plan.answer === 'yes' && cannotTell(reason)),
 	};
 }
 
@@ -121,13 +121,13 @@ function longestStall(network: Network, run: ScenarioRun): Stall | null {
 	if (longest === undefined) {
 		return null;
 	}
-	const [last] = faults
+	const last = faults
 		.flatMap(fault => [
 			{atMs: fault.fromMs, text: fault.title},
 			{atMs: fault.toMs, text: `End of: ${fault.title}`},
 		])
 		.filter(({atMs}) => atMs < longest.fromMs + 1)
 		.sort((a, b) => a.atMs - b.atMs)
-		.slice(-1);
+		.at(-1);
 	return {length: formatDurationMs(lengthOf(longest)), after: last?.text ?? ''};
 }

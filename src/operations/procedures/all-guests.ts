@@ -1,5 +1,4 @@
 /** Steps that shut down every guest of a cluster, and start those again that ran. */
-import {uniq} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
 import {
 	HA_SHUTDOWN_OPTION,
@@ -9,15 +8,17 @@ import {
 	nameInProxmox,
 	STILL_RUNNING,
 	TOOLS,
+	allInState,
 } from './stop-or-migrate-guests.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {asRanges, type Bracket, bracket, nodeSelector, runOn} from './shell.ts';
+import {asRanges, type Bracket, bracket, nodeSelector, runOn, instruction} from './shell.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
-import {isProxmoxNode, proxmoxVersion} from './servers.ts';
+import {proxmoxVersion, guestsOf, homesOf, namesOf, proxmoxNodesAmong} from './servers.ts';
 import type {Instruction} from './step.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {allowedTimeMs} from '../../model/network/times.ts';
+import {sentences} from './blocks.ts';
 
 const NOTED = '/root/guests-that-ran';
 
@@ -36,7 +37,7 @@ export function runningGuestsNoted(
 	network: Network,
 	{nodes, spared}: ShutdownScope,
 ): Bracket | null {
-	const hosts = nodes.filter(node => isProxmoxNode(network, node));
+	const hosts = proxmoxNodesAmong(network, nodes);
 	const lines = Object.values(TOOLS).map(({tool, nameField, stateField}) => {
 		const others = spared.map(guest =>
 			guest.vmid === undefined
@@ -51,16 +52,12 @@ export function runningGuestsNoted(
 				{
 					title: 'Note which guests run',
 					commands: runOn(hosts, lines),
-					check: {text: 'It has their VMIDs.', commands: runOn(hosts, `sort -nu ${NOTED}`)},
-					durationMs: 0,
-					scenario: [],
+					check: instruction('It has their VMIDs.', runOn(hosts, `sort -nu ${NOTED}`)),
 				},
 				{
 					title: 'Delete the note of the guests',
 					commands: runOn(hosts, `rm -f ${NOTED}`),
-					check: {text: 'The next shutdown starts without it.', commands: []},
-					durationMs: 0,
-					scenario: [],
+					check: instruction('The next shutdown starts without it.'),
 				},
 			);
 }
@@ -85,15 +82,14 @@ function shutdownLines(network: Network, hasHaVms: boolean): readonly string[] {
 /** `--force-stop` came with Proxmox VE 7.4. */
 function shutdownText(network: Network, hasHaVms: boolean): string {
 	const version = proxmoxVersion(network);
-	const sentences = [
+	return sentences(
 		'All have to be off before the first server, since shared storage stops with it.',
 		version === 0 && 'Shut down by hand those that no cluster manager looks after.',
 		hasHaVms && KILLED_WHEN_SLOW,
 		version > 0 &&
 			version <= 7 &&
 			'Before Proxmox VE 7.4, `stopall` has no `--force-stop` and kills every guest that needs more than 3 min. Shut slow ones down by hand first.',
-	];
-	return sentences.filter(sentence => sentence !== false).join(' ');
+	);
 }
 
 /**
@@ -104,7 +100,7 @@ export function allGuestsShutDown(
 	network: Network,
 	{nodes, guests, spared}: ShutdownScope,
 ): Bracket {
-	const hosts = nodes.filter(node => isProxmoxNode(network, node));
+	const hosts = proxmoxNodesAmong(network, nodes);
 	const hasHaVms = guests.some(guest => isKilledWhenSlow(network, guest));
 	const pacemaker =
 		haManagerOf(network) === 'pacemaker' && movedGuests(network).length > 0
@@ -112,28 +108,28 @@ export function allGuestsShutDown(
 			: [];
 	const stopAll = (isOn: boolean) =>
 		runOn(pacemaker, `crm_attribute --name stop-all-resources --update ${isOn}`);
-	const status = (text: string): Instruction => ({
-		text,
-		commands: [...runOn(pacemaker, 'crm_mon -1r'), ...listing(network, nodes, text).commands],
-	});
+	const status = (text: string): Instruction =>
+		instruction(text, [
+			...runOn(pacemaker, 'crm_mon -1r'),
+			...listing(network, nodes, text).commands,
+		]);
 	const [off, on] = pacemaker.length > 0 ? ['Stopped', 'Started'] : ['stopped', 'running'];
-	const isAll = guests.length === network.workload.services.length;
-	const names = asRanges(guests.map(({name}) => name));
+	const isAll = guests.length === guestsOf(network).length;
+	const names = asRanges(namesOf(guests));
 	const expect = (state: string) => ({
 		expect: {
-			services: isAll ? state : Object.fromEntries(names.map(name => [name, state])),
+			services: isAll ? state : allInState(names, state),
 			within: '5min',
 		},
 	});
-	const homes = uniq(network.workload.services.map(({server}) => server));
-	const target = nodeSelector(network, homes);
+	const target = nodeSelector(network, homesOf(guestsOf(network)));
 	return bracket(
 		{
 			title: 'Shut down all guests',
 			text: shutdownText(network, hasHaVms),
 			commands: [...stopAll(true), ...runOn(hosts, shutdownLines(network, hasHaVms))],
 			check: status(
-				`Every guest is \`${off}\`${spared.length === 0 ? '' : `, apart from ${joined(spared.map(({name}) => name))}`}.`,
+				`Every guest is \`${off}\`${spared.length === 0 ? '' : `, apart from ${joined(namesOf(spared))}`}.`,
 			),
 			ifFails: STILL_RUNNING,
 			durationMs: allowedTimeMs(network, 'guest-shutdown'),

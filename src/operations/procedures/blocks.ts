@@ -1,7 +1,7 @@
 /** What steps are written with. */
-import {uniq} from 'es-toolkit/array';
-import {joined} from '../../core/text.ts';
-import {groupBy} from '../../core/group-by.ts';
+import {uniq, compact} from 'es-toolkit/array';
+import {joined, oneOrMany} from '../../core/text.ts';
+import {groupsOf} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {asRanges, runOn} from './shell.ts';
 import type {Commands} from './step.types.ts';
@@ -16,8 +16,8 @@ export function runEach<Machine extends string>(
 	linesOf: (device: Machine) => readonly string[],
 	purpose?: string,
 ): readonly Commands[] {
-	const groups = groupBy(devices, device => linesOf(device).join('\n'));
-	return [...groups.values()].flatMap(group => runOn(group, linesOf(group[0]), purpose));
+	const groups = groupsOf(devices, device => linesOf(device).join('\n'));
+	return groups.flatMap(group => runOn(group, linesOf(group[0]), purpose));
 }
 
 export const when = <Item>(condition: boolean, ...items: readonly Item[]): readonly Item[] =>
@@ -113,3 +113,16 @@ export const serviceUnit = (
 		'[Install]',
 		'WantedBy=multi-user.target',
 	]);
+
+/** Joins the sentences that apply. */
+export const sentences = (...texts: readonly (string | false | null)[]): string =>
+	compact(texts).join(' ');
+
+/** Formats the name of one or several things with its verb, as in `pve1 and pve2 are`. */
+export const isOrAre = (subject: string, things: readonly unknown[]): string =>
+	`${subject} ${oneOrMany(things, 'is', 'are')}`;
+
+export const enabledAndRestarted = (units: string): readonly string[] => [
+	`systemctl enable ${units}`,
+	`systemctl restart ${units}`,
+];

@@ -1,15 +1,16 @@
 /** Ceph's `noout` flag, without which OSDs that are down for ten minutes are marked out and their copies rebuilt. */
+import {compact, intersection} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {shellLine} from '../../core/shell-line.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {type Bracket, bracket, faultId, nodeSelector, runOn} from './shell.ts';
+import {type Bracket, bracket, faultId, nodeSelector, runOn, instruction} from './shell.ts';
+import {monitorHostsOf, osdHostsOf} from './servers.ts';
 
 export const osdHostsAmong = (
-	{workload}: Network,
+	network: Network,
 	servers: readonly DeviceId[],
-): readonly DeviceId[] =>
-	servers.filter(server => workload.ceph?.osdHosts.some(({device}) => device === server) === true);
+): readonly DeviceId[] => intersection(servers, osdHostsOf(network));
 
 /** Returns the command that sets or clears `noout`. Without hosts, it applies to all of Ceph. */
 export const nooutCommand = (verb: 'set' | 'unset', hosts: readonly DeviceId[] = []): string =>
@@ -22,7 +23,7 @@ export function noout(network: Network, servers: readonly DeviceId[]): Bracket |
 	if (first === undefined) {
 		return null;
 	}
-	const isAll = hosts.length === network.workload.ceph?.osdHosts.length;
+	const isAll = hosts.length === osdHostsOf(network).length;
 	const command = (verb: 'set' | 'unset'): string => nooutCommand(verb, isAll ? [] : hosts);
 	const whose = isAll ? '' : ` for ${joined(hosts)}`;
 	const id = faultId(network, 'noout', first);
@@ -31,18 +32,16 @@ export function noout(network: Network, servers: readonly DeviceId[]): Bracket |
 		{
 			title: `Set Ceph’s noout flag${whose}`,
 			commands: runOn([first], command('set')),
-			check: {
-				text: 'Ceph warns of the flag. It shows `HEALTH_WARN` until the flag is unset, so do not wait for `HEALTH_OK`.',
-				commands: health,
-			},
-			durationMs: 0,
+			check: instruction(
+				'Ceph warns of the flag. It shows `HEALTH_WARN` until the flag is unset, so do not wait for `HEALTH_OK`.',
+				health,
+			),
 			scenario: [{fault: 'ceph-noout', target: nodeSelector(network, hosts), id}],
 		},
 		{
 			title: `Unset Ceph’s noout flag${whose}`,
 			commands: runOn([first], command('unset')),
-			check: {text: 'The warning is gone.', commands: health},
-			durationMs: 0,
+			check: instruction('The warning is gone.', health),
 			scenario: [{heal: id}],
 		},
 	);
@@ -51,12 +50,10 @@ export function noout(network: Network, servers: readonly DeviceId[]): Bracket |
 /** Returns the commands that ask Ceph whether the servers' OSDs and monitors may stop. They exit with 16 if not. */
 export function okToStop(network: Network, servers: readonly DeviceId[]): readonly string[] {
 	const hosts = osdHostsAmong(network, servers);
-	const monitors = servers.filter(
-		id => network.workload.ceph?.monitors.some(({device}) => device === id) === true,
-	);
+	const monitors = intersection(servers, monitorHostsOf(network));
 	const osds = hosts.map(host => `$(${shellLine(['ceph', 'osd', 'ls-tree', host])})`);
-	return [
-		...(hosts.length === 0 ? [] : [`ceph osd ok-to-stop ${osds.join(' ')}`]),
+	return compact([
+		hosts.length > 0 && `ceph osd ok-to-stop ${osds.join(' ')}`,
 		...(monitors.length === 0 ? [] : [shellLine(['ceph', 'mon', 'ok-to-stop', ...monitors])]),
-	];
+	]);
 }

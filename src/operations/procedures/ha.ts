@@ -7,7 +7,7 @@ import {proxmoxVersion} from './servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import type {StepCost} from './step.types.ts';
-import {type Bracket, bracket, faultId, runOn} from './shell.ts';
+import {type Bracket, bracket, faultId, runOn, instruction, runOnFirst} from './shell.ts';
 
 /** The time allowed for an HA change. The manager and its agents run a round every 10 s, and a change takes several. */
 const HA_ROUNDS_MS = 60_000;
@@ -40,17 +40,18 @@ export function maintenanceMode(network: Network, {node, migrationMs, cost}: Emp
 	const id = faultId(network, 'maintenance', node);
 	const isPacemaker = usesStandby(network);
 	const command = (isOn: boolean): string => maintenanceCommand(network, shellLine([node]), isOn);
-	const status = isPacemaker ? 'crm_mon -1' : 'ha-manager status';
+	const status = runOn([node], isPacemaker ? 'crm_mon -1' : 'ha-manager status');
+	const mode = isPacemaker ? 'standby' : 'maintenance mode';
 	const durationMs = HA_ROUNDS_MS + migrationMs;
 	return bracket(
 		{
-			title: `Put ${node} into ${isPacemaker ? 'standby' : 'maintenance mode'}`,
+			title: `Put ${node} into ${mode}`,
 			text: `The HA manager moves its guests away.${proxmoxVersion(network) === 7 ? ' This needs Proxmox VE 7.4; before that, migrate them by hand.' : ''}`,
 			commands: runOn([node], command(true)),
-			check: {
-				text: `No HA guest runs on ${node}. The status shows the mode before they have left, so look at the guests.`,
-				commands: runOn([node], status),
-			},
+			check: instruction(
+				`No HA guest runs on ${node}. The status shows the mode before they have left, so look at the guests.`,
+				status,
+			),
 			ifFails:
 				`Leave ${node} on. ${isPacemaker ? '`crm_mon -1f` shows' : 'The task log shows'} why a guest stays: ` +
 				'shut that one down, or migrate it to a node that its HA rules allow.',
@@ -59,12 +60,9 @@ export function maintenanceMode(network: Network, {node, migrationMs, cost}: Emp
 			scenario: [{fault: 'node-maintenance', target: `node:${node}`, id}, HA_ROUNDS, MIGRATIONS],
 		},
 		{
-			title: `Take ${node} out of ${isPacemaker ? 'standby' : 'maintenance mode'}`,
+			title: `Take ${node} out of ${mode}`,
 			commands: runOn([node], command(false)),
-			check: {
-				text: 'Every HA guest is started, and none is moving.',
-				commands: runOn([node], status),
-			},
+			check: instruction('Every HA guest is started, and none is moving.', status),
 			durationMs,
 			scenario: [{heal: id}, HA_ROUNDS, MIGRATIONS],
 		},
@@ -85,7 +83,7 @@ type Disarming = {
  */
 export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarming): Bracket {
 	const hasCommand = proxmoxVersion(network) >= 9 && !lacksCommand;
-	const firstNode = nodes.slice(0, 1);
+	const status = runOnFirst(nodes, 'ha-manager status');
 	const onDaemons = (verb: string, names: readonly string[]) =>
 		names.flatMap(name => runOn(nodes, `systemctl ${verb} pve-ha-${name}`));
 	return bracket(
@@ -99,17 +97,14 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 						: ' A node that boots meanwhile starts both services again.'
 				}`,
 			commands: hasCommand
-				? runOn(firstNode, 'ha-manager crm-command disarm-ha freeze')
+				? runOnFirst(nodes, 'ha-manager crm-command disarm-ha freeze')
 				: onDaemons('stop', ['lrm', 'crm']),
 			check: hasCommand
-				? {
-						text: 'The `fencing` line says `disarmed`. `disarming` is not safe yet.',
-						commands: runOn(firstNode, 'ha-manager status'),
-					}
-				: {
-						text: 'Both are `inactive` on every node.',
-						commands: runOn(nodes, 'systemctl is-active pve-ha-lrm pve-ha-crm'),
-					},
+				? instruction('The `fencing` line says `disarmed`. `disarming` is not safe yet.', status)
+				: instruction(
+						'Both are `inactive` on every node.',
+						runOn(nodes, 'systemctl is-active pve-ha-lrm pve-ha-crm'),
+					),
 			ifFails:
 				'Wait: running migrations and recoveries end first. Until then, a node without quorum is reset.',
 			durationMs: HA_ROUNDS_MS,
@@ -118,12 +113,9 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 		{
 			title: 'Arm HA',
 			commands: hasCommand
-				? runOn(firstNode, 'ha-manager crm-command arm-ha')
+				? runOnFirst(nodes, 'ha-manager crm-command arm-ha')
 				: onDaemons('start', ['crm', 'lrm']),
-			check: {
-				text: 'The master is active, and no guest is frozen.',
-				commands: runOn(firstNode, 'ha-manager status'),
-			},
+			check: instruction('The master is active, and no guest is frozen.', status),
 			durationMs: HA_ROUNDS_MS,
 			scenario: [{heal: id}, HA_ROUNDS],
 		},
@@ -139,18 +131,16 @@ export function pausedPacemaker({cluster}: Network, nodes: readonly DeviceId[]):
 			...(agent !== null && {'stonith-enabled': !isPaused}),
 		});
 		const runForProperties = (words: (value: boolean) => string) =>
-			runOn(
-				nodes.slice(0, 1),
+			runOnFirst(
+				nodes,
 				values.map(([name, value]) => `crm_attribute --name ${name} ${words(value)}`),
 			);
 		return {
 			commands: runForProperties(value => `--update ${value}`),
-			check: {
-				text: `${joined(values.map(([name, value]) => `\`${name}\` is \`${value}\``))}.`,
-				commands: runForProperties(() => '--query'),
-			},
-			durationMs: 0,
-			scenario: [],
+			check: instruction(
+				`${joined(values.map(([name, value]) => `\`${name}\` is \`${value}\``))}.`,
+				runForProperties(() => '--query'),
+			),
 		};
 	};
 	const sbd = hasSbd(cluster?.fencing ?? null)

@@ -1,13 +1,16 @@
 /** The commands that show whether a cluster has all its redundancy. */
 import {uniq} from 'es-toolkit/array';
-import {proxmoxVersion} from './servers.ts';
-import {mergeCommandBlocks, runOn} from './shell.ts';
+import {proxmoxVersion, hasReplicatedGuests} from './servers.ts';
+import {mergeCommandBlocks, runOn, instruction} from './shell.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Commands, Instruction} from './step.types.ts';
 import {shellLine} from '../../core/shell-line.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
+import {memberIds, deviceOf} from '../../model/network/queries/lookup.ts';
+import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
+
+export const LINKS_COMMAND = 'corosync-cfgtool -n';
 
 export const quorumCommand = (network: Network): string =>
 	proxmoxVersion(network) > 0 ? 'pvecm status' : 'corosync-quorumtool -s';
@@ -47,14 +50,12 @@ export function redundancyCheck(
 	design: Network,
 	{members, off, isNetwork}: CheckScope,
 ): Instruction {
-	const {cluster, workload, devices} = design;
+	const {cluster, workload} = design;
 	const firstMember = members.slice(0, 1);
 	const up = (ends: readonly {readonly device: DeviceId}[]) =>
-		uniq(ends.map(({device}) => device)).filter(id => !off.has(id));
+		uniq(devicesOfEnds(ends)).filter(id => !off.has(id));
 	const bonded = members.filter(id =>
-		devices.some(
-			device => device.id === id && device.ports.some(({over}) => over?.kind === 'bond'),
-		),
+		deviceOf(design, id).ports.some(({over}) => over?.kind === 'bond'),
 	);
 	const multipath = workload.sharedDisks.filter(disk => disk.multipath !== null);
 	const signs: readonly HealthCheck[] = [
@@ -63,7 +64,7 @@ export function redundancyCheck(
 			cluster?.transport === 'knet',
 			'every link is `connected`',
 			isNetwork ? members : firstMember,
-			'corosync-cfgtool -n',
+			LINKS_COMMAND,
 		],
 		[
 			isNetwork && bonded.length > 0,
@@ -98,10 +99,10 @@ export function redundancyCheck(
 	];
 	const used = signs.filter(([applies]) => applies);
 	const texts = uniq(used.map(([, text]) => text));
-	return {
-		text: texts.length === 0 ? 'every server answers' : texts.join('; '),
-		commands: mergeCommandBlocks(used.flatMap(([, , on, command]) => runOn(on, command))),
-	};
+	return instruction(
+		texts.length === 0 ? 'every server answers' : texts.join('; '),
+		mergeCommandBlocks(used.flatMap(([, , on, command]) => runOn(on, command))),
+	);
 }
 
 /**
@@ -110,22 +111,23 @@ export function redundancyCheck(
  */
 export function guestsCheck(design: Network, members: readonly DeviceId[]): Instruction {
 	const nodes = proxmoxVersion(design) > 0 ? members : [];
-	const {services} = design.workload;
+
 	const ha = runOn(
 		haManagerOf(design) === 'pve-ha-manager' && movedGuests(design).length > 0
 			? nodes.slice(0, 1)
 			: [],
 		'ha-manager status',
 	);
-	const jobs = runOn(
-		services.some(({replication}) => replication !== null) ? nodes : [],
-		'pvesr status',
-	);
-	return {
-		text: [
+	const jobs = runOn(hasReplicatedGuests(design) ? nodes : [], 'pvesr status');
+	return instruction(
+		[
 			...ha.map(() => ' The HA master is `active`, and no guest is moving or in `error`.'),
 			...jobs.map(() => ' Every replication job is `OK`.'),
 		].join(''),
-		commands: [...ha, ...jobs],
-	};
+		[...ha, ...jobs],
+	);
 }
+
+/** Pings each address, and names those that do not answer. */
+export const pingLoop = (addresses: readonly string[], flags = ''): string =>
+	`for address in ${shellLine(addresses)}; do ping -q -c 3 ${flags}"$address" || echo "FAILED: $address"; done`;

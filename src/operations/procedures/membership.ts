@@ -1,6 +1,6 @@
 /** The commands by which a node joins a cluster, and by which a cluster gets its QDevice. */
 import type {Cluster, ClusterMember, Qdevice} from '../../model/network/cluster.types.ts';
-import {runOn} from './shell.ts';
+import {runOn, runOnFirst} from './shell.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Commands} from './step.types.ts';
 
@@ -38,10 +38,7 @@ export const pvecmAdd = (cluster: Cluster, member: ClusterMember, peerAddress: s
 
 /** Sets up a QDevice with pvecm, which needs `--force` for an odd number of nodes. */
 export const pvecmQdevice = (nodes: readonly DeviceId[], {address}: Qdevice): readonly Commands[] =>
-	runOn(
-		nodes.slice(0, 1),
-		`pvecm qdevice setup ${address}${nodes.length % 2 === 0 ? '' : ' --force'}`,
-	);
+	runOnFirst(nodes, `pvecm qdevice setup ${address}${nodes.length % 2 === 0 ? '' : ' --force'}`);
 
 /** Returns the commands that let pcs log in to a server. */
 export const pcsdLines = (hasFirewalld: boolean): readonly string[] => [
@@ -60,8 +57,8 @@ export const pcsQdevice = (nodes: readonly DeviceId[], qdevice: Qdevice): readon
 		[qdevice.device],
 		[...pcsdLines(true), 'pcs qdevice setup model net --enable --start', 'passwd hacluster'],
 	),
-	...runOn(
-		nodes.slice(0, 1),
+	...runOnFirst(
+		nodes,
 		`pcs host auth ${qdevice.address} -u hacluster && pcs quorum device add model net host=${qdevice.address} ` +
 			`algorithm=${qdevice.algorithm}${qdevice.tieBreaker === 'lowest' ? '' : ` tie_breaker=${qdevice.tieBreaker}`}`,
 	),

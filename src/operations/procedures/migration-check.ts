@@ -2,7 +2,7 @@
  * The step that asks Proxmox VE whether guests can migrate, as its web interface does (`migrate_vm_precondition` in qemu-server's
  * API2/Qemu.pm and pve-container's API2/LXC.pm). The query answers for all other nodes at once.
  */
-import {uniq} from 'es-toolkit/array';
+import {uniq, compact} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {nodesText} from '../../engines/readings/words.ts';
@@ -10,8 +10,9 @@ import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestWords, TOOLS} from './stop-or-migrate-guests.ts';
 import {proxmoxVersion} from './servers.ts';
-import {checkStep, runOn} from './shell.ts';
+import {runOn, instruction, planStep} from './shell.ts';
 import type {PlanStep} from './step.types.ts';
+import {sentences} from './blocks.ts';
 
 type MigrationCheck = {
 	readonly guests: readonly Guest[];
@@ -52,27 +53,24 @@ export function migrationCheck(
 	const hasContainerQuery = proxmoxVersion(network) >= CONTAINER_QUERY_SINCE;
 	const byNode = groupBy(guests, ({server}) => server);
 	const has = (kind: Guest['kind']): boolean => guests.some(guest => guest.kind === kind);
-	const texts = [
+	const text = sentences(
 		has('vm') && VM_CHECK,
 		has('container') && CONTAINER_CHECK,
 		has('container') && hasContainerQuery && CONTAINER_QUERY_CHECK,
 		NODE_CHECK,
-	];
-	return checkStep({
+	);
+	return planStep({
 		title: `Check that ${guestWords(network, guests)} can migrate`,
 		text: [
 			`Ask Proxmox VE before anything moves to ${nodesText(network, targets)}.`,
 			...obstacles,
 		].join(' '),
-		check: {
-			text: texts.filter(text => text !== false).join(' '),
-			commands: [
-				...[...byNode].flatMap(([node, nodeGuests]) =>
-					runOn([node], uniq(nodeGuests.map(({kind}) => queryLoop(node, kind, hasContainerQuery)))),
-				),
-				...runOn(uniq([...byNode.keys(), ...targets]), NODE_COMMANDS),
-			],
-		},
+		check: instruction(text, [
+			...[...byNode].flatMap(([node, nodeGuests]) =>
+				runOn([node], uniq(nodeGuests.map(({kind}) => queryLoop(node, kind, hasContainerQuery)))),
+			),
+			...runOn(uniq([...byNode.keys(), ...targets]), NODE_COMMANDS),
+		]),
 		ifFails,
 	});
 }
@@ -85,10 +83,10 @@ function queryLoop(node: DeviceId, kind: Guest['kind'], hasContainerQuery: boole
 	const {tool, stateField} = TOOLS[kind];
 	const running = `$(${tool} list | awk '${stateField} == "running" {print $1}')`;
 	const path = `/nodes/${node}/${kind === 'vm' ? 'qemu' : 'lxc'}/$id/migrate`;
-	const commands = [
+	const commands = compact([
 		'echo "== $id"',
-		...(kind === 'vm' || hasContainerQuery ? [`pvesh get "${path}" --output-format yaml`] : []),
-		...(kind === 'vm' ? [] : ['pct config "$id"']),
-	];
+		(kind === 'vm' || hasContainerQuery) && `pvesh get "${path}" --output-format yaml`,
+		kind !== 'vm' && 'pct config "$id"',
+	]);
 	return `for id in ${running}; do ${commands.join('; ')}; done`;
 }

@@ -1,23 +1,27 @@
 /** Steps that switch servers off, and on again. */
-import {joined, oneOrMany} from '../../core/text.ts';
+import {difference, intersection} from 'es-toolkit/array';
+import {oneOrMany} from '../../core/text.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {nameRanges} from '../../core/name-ranges.ts';
-import {appliancesOf, isProxmoxNode, isRhel} from './servers.ts';
+import {appliancesOf, isProxmoxNode, isRhel, idsOf, monitorHostsOf} from './servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Instruction, PlanStep, ScenarioStep, StepCost} from './step.types.ts';
 import {
 	bracket,
 	type Bracket,
-	BY_HAND,
-	checkStep,
 	faultId,
 	mergeCommandBlocks,
 	nodeSelector,
 	runOn,
+	instruction,
+	manualStep,
+	planStep,
+	runOnFirst,
 } from './shell.ts';
 import {listing} from './stop-or-migrate-guests.ts';
 import {allowedTimeMs} from '../../model/network/times.ts';
+import {intersects} from '../../core/lists.ts';
+import {formatNameRanges, sentences} from './blocks.ts';
 
 export type Checkpoint = {readonly check: Instruction; readonly expect: ScenarioStep};
 
@@ -46,17 +50,18 @@ const BEGIN_AGAIN =
 
 export function serversOff(network: Network, halt: Halt): Bracket {
 	const {servers, isReboot = false, guards = [], during, after, cost} = halt;
-	const who = joined(nameRanges(servers));
+	const who = formatNameRanges(servers);
 	const id = faultId(network, 'off', servers[0] ?? '');
-	const appliances = new Set(appliancesOf(network).map(server => server.id));
-	const hosts = servers.filter(server => !appliances.has(server));
+	const hosts = difference(servers, idsOf(appliancesOf(network)));
 	const halting = `systemctl ${isReboot ? 'reboot' : 'poweroff'}`;
 	const bricks = bricksEnded(network, halt);
 	const text = halt.text ?? bricks.text;
 	const before = [...(servers.length === 1 ? guards : []), ...bricks.commands];
-	const {open, close} = bracket(
+	return bracket(
 		{
 			title: `${isReboot ? 'Reboot' : 'Shut down'} ${who}`,
+			// A reboot cannot be undone.
+			...(isReboot && {wayBack: null}),
 			...(text !== undefined && {text}),
 			commands: runOn(hosts, [...before, halting].join(' && ')),
 			check: during.check,
@@ -74,7 +79,6 @@ export function serversOff(network: Network, halt: Halt): Bracket {
 		{
 			title: `${isReboot ? 'Wait for' : 'Power on'} ${who}`,
 			...afterBoot(network, servers),
-			commands: [],
 			check: after.check,
 			ifFails:
 				'Wait: daemons and storage need some minutes. ' +
@@ -83,8 +87,6 @@ export function serversOff(network: Network, halt: Halt): Bracket {
 			scenario: [{heal: id}, after.expect],
 		},
 	);
-	// A reboot cannot be undone.
-	return {open: isReboot ? {...open, wayBack: null} : open, close};
 }
 
 /**
@@ -112,7 +114,7 @@ function bricksEnded(network: Network, {servers, isInUse = false}: Halt) {
 }
 
 const afterBoot = (network: Network, servers: readonly DeviceId[]): {readonly text?: string} =>
-	isRhel(network) && servers.some(server => memberIds(network).includes(server))
+	isRhel(network) && intersects(servers, memberIds(network))
 		? {text: 'Unless the cluster is enabled at boot, run `pcs cluster start` there.'}
 		: {};
 
@@ -125,11 +127,8 @@ export function mayGoDown(
 	{questions = [], isRefusalForetold = false}: CephQueries = {},
 ): PlanStep | null {
 	const guests = listing(network, servers, 'No guest is `running`');
-	const monitor = network.workload.ceph?.monitors.find(({device}) =>
-		servers.includes(device),
-	)?.device;
-	const asked = runOn(
-		monitor === undefined ? servers.slice(0, 1) : [monitor],
+	const asked = runOnFirst(
+		[...intersection(monitorHostsOf(network), servers), ...servers],
 		questions.length === 0 ? [] : questions.join(' && '),
 	);
 	const parts = [
@@ -145,13 +144,13 @@ export function mayGoDown(
 	].filter(({commands}) => commands.length > 0);
 	return parts.length === 0
 		? null
-		: checkStep({
-				title: `Check that ${joined(nameRanges(servers))} may go down`,
-				check: {
-					text: `${parts.map(({text}) => text).join(', and ')}.`,
-					commands: mergeCommandBlocks(parts.flatMap(({commands}) => commands)),
-				},
-				ifFails: ['Switch nothing off.', ...parts.map(({ifFails}) => ifFails)].join(' '),
+		: planStep({
+				title: `Check that ${formatNameRanges(servers)} may go down`,
+				check: instruction(
+					`${parts.map(({text}) => text).join(', and ')}.`,
+					mergeCommandBlocks(parts.flatMap(({commands}) => commands)),
+				),
+				ifFails: sentences('Switch nothing off.', ...parts.map(({ifFails}) => ifFails)),
 			});
 }
 
@@ -162,13 +161,11 @@ export function updateStep(network: Network, server: DeviceId): PlanStep {
 		: isRhel(network) && memberIds(network).includes(server)
 			? ['dnf upgrade']
 			: [];
-	return {
+	return manualStep({
 		title: `Update ${server}`,
 		text: 'Install its updates now, while it is empty. Skip this for a plain reboot.',
 		commands: runOn([server], command),
-		check: {text: 'The update has ended without an error.', commands: []},
+		check: instruction('The update has ended without an error.'),
 		ifFails: 'Do not reboot. Repair the packages first.',
-		wayBack: null,
-		...BY_HAND,
-	};
+	});
 }

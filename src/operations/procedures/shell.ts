@@ -18,10 +18,17 @@ export function runOn(
 		: [{on, lines, ...(purpose !== undefined && {purpose})}];
 }
 
-export const checkThat = (text: string, commands: readonly Commands[] = []): Instruction => ({
+export const instruction = (text: string, commands: readonly Commands[] = []): Instruction => ({
 	text,
 	commands,
 });
+
+/** Runs commands that act on the whole cluster, and so are needed on one node only. */
+export const runOnFirst = (
+	nodes: readonly string[],
+	script: string | readonly string[],
+	purpose?: string,
+): readonly Commands[] => runOn(nodes.slice(0, 1), script, purpose);
 
 /** Commands for the same servers share a block. */
 export function mergeCommandBlocks(blocks: readonly Commands[]): readonly Commands[] {
@@ -34,25 +41,30 @@ export function mergeCommandBlocks(blocks: readonly Commands[]): readonly Comman
 }
 
 /** Builds a step that checks something and changes nothing. */
-export const checkStep = (
-	step: Pick<PlanStep, 'title' | 'text' | 'check' | 'ifFails'>,
-): PlanStep => ({
-	...step,
+type StepParts = Pick<PlanStep, 'title' | 'check'> & Partial<PlanStep>;
+
+/** Builds a step. Unless its parts say otherwise, it has no commands and nothing to undo, takes no time, costs nothing and is not simulated. */
+export const planStep = (parts: StepParts): PlanStep => ({
 	commands: [],
 	wayBack: null,
 	durationMs: 0,
 	cost: null,
 	scenario: [],
+	...parts,
 });
+
+/** Builds a step that is manual work, so that its duration is unknown. */
+export const manualStep = (parts: StepParts): PlanStep => planStep({durationMs: null, ...parts});
 
 /** A step, and the later one that undoes it. The commands of the second are the way back from the first. */
 export type Bracket = {readonly open: PlanStep; readonly close: PlanStep};
 
-type Half = Omit<PlanStep, 'wayBack' | 'cost'> & Partial<Pick<PlanStep, 'cost'>>;
-
-export function bracket(open: Half, close: Half): Bracket {
-	const wayBack = {text: `${close.title}.`, commands: close.commands};
-	return {open: {cost: null, ...open, wayBack}, close: {cost: null, ...close, wayBack: null}};
+export function bracket(open: StepParts, closing: StepParts): Bracket {
+	const close = planStep(closing);
+	return {
+		open: planStep({wayBack: instruction(`${close.title}.`, close.commands), ...open}),
+		close,
+	};
 }
 
 /** Wraps steps in brackets, each of which has an opening and a closing step. The first to be opened is the last to be closed. */
@@ -107,6 +119,3 @@ export function faultId({failureDomains}: Network, word: string, name: string): 
 		? id
 		: `${word}-${failureDomains.findIndex(domain => nameInId(domain) === name)}`;
 }
-
-/** The fields of a step that is manual work: its duration is unknown, it disrupts nothing, and it is not simulated. */
-export const BY_HAND = {durationMs: null, cost: null, scenario: []} as const;

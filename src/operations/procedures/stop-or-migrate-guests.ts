@@ -1,16 +1,17 @@
 /** Steps that shut guests down or migrate them by hand. Where a guest's VMID is not known, the commands look it up by its name. */
-import {groupBy} from '../../core/group-by.ts';
+import {groupBy, groupsOf} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {shellLine} from '../../core/shell-line.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
-import {isProxmoxNode} from './servers.ts';
+import {isProxmoxNode, namesOf, proxmoxNodesAmong} from './servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestsText} from '../../engines/readings/words.ts';
 import type {Commands, Instruction, StepCost} from './step.types.ts';
-import {asRanges, type Bracket, bracket, faultId, runOn} from './shell.ts';
+import {asRanges, type Bracket, bracket, faultId, runOn, instruction} from './shell.ts';
 import {allowedTimeMs} from '../../model/network/times.ts';
+import {sentences} from './blocks.ts';
 
 export const TOOLS = {
 	vm: {
@@ -47,8 +48,6 @@ export const KILLED_WHEN_SLOW =
 	`The HA manager kills a VM that has not shut down after ${formatDurationMs(HA_SHUTDOWN_TIMEOUT_MS)}. ` +
 	'Shut one that ignores the request down from its console before then.';
 
-const namesOf = (guests: readonly Guest[]): readonly string[] => guests.map(({name}) => name);
-
 export const guestWords = (network: Network, guests: readonly Guest[]): string =>
 	guestsText(network, namesOf(guests));
 
@@ -71,8 +70,8 @@ function forEach(
 		}
 		return verb === 'shutdown' && isKilledWhenSlow(network, guest) ? ` ${HA_SHUTDOWN_OPTION}` : '';
 	};
-	const byOptions = groupBy(guests, guest => guest.kind + optionsOf(guest));
-	const lines = [...byOptions.values()].flatMap(group => {
+	const byOptions = groupsOf(guests, guest => guest.kind + optionsOf(guest));
+	const lines = byOptions.flatMap(group => {
 		const {tool} = TOOLS[group[0].kind];
 		const rest = optionsOf(group[0]);
 		// `qm start` fails for a guest that has started with its node.
@@ -91,20 +90,14 @@ function forEach(
 	return isProxmoxNode(network, on) ? runOn([on], lines) : [];
 }
 
-export const listing = (
-	network: Network,
-	nodes: readonly DeviceId[],
-	text: string,
-): Instruction => ({
-	text,
-	commands: runOn(
-		nodes.filter(node => isProxmoxNode(network, node)),
-		'qm list; pct list',
-	),
-});
+export const listing = (network: Network, nodes: readonly DeviceId[], text: string): Instruction =>
+	instruction(text, runOn(proxmoxNodesAmong(network, nodes), 'qm list; pct list'));
 
 export const STILL_RUNNING =
 	'Wait a minute, since HA guests stop a little later. Shut down from its console any guest that ignores the request.';
+
+export const allInState = (names: readonly string[], state: string) =>
+	Object.fromEntries(names.map(name => [name, state]));
 
 export function guestsShutDown(
 	network: Network,
@@ -115,14 +108,15 @@ export function guestsShutDown(
 	const id = faultId(network, 'guests-off', guests[0]?.machine ?? on);
 	const names = asRanges(namesOf(guests));
 	const expect = (state: string) => ({
-		expect: {services: Object.fromEntries(names.map(name => [name, state])), within: '2min'},
+		expect: {services: allInState(names, state), within: '2min'},
 	});
 	return bracket(
 		{
 			title: `Shut down ${who}`,
-			text: guests.some(guest => isKilledWhenSlow(network, guest))
-				? `${text} ${KILLED_WHEN_SLOW}`
-				: text,
+			text: sentences(
+				text,
+				guests.some(guest => isKilledWhenSlow(network, guest)) && KILLED_WHEN_SLOW,
+			),
 			commands: forEach(network, {on, guests}, ['shutdown']),
 			check: listing(network, [on], 'The status is `stopped`.'),
 			ifFails: STILL_RUNNING,
@@ -156,7 +150,10 @@ export function guestsMigrated(
 	network: Network,
 	{from, moves, migrationMs, cost, managedInDesign = new Set()}: Migration,
 ): Bracket {
-	const who = guestsText(network, namesOf(moves.map(([guest]) => guest)));
+	const who = guestWords(
+		network,
+		moves.map(([guest]) => guest),
+	);
 	const id = faultId(network, 'migrated', from);
 	const targets = [...groupBy(moves, ([, to]) => to)].map(([to, targetMoves]) => ({
 		to,
@@ -175,12 +172,12 @@ export function guestsMigrated(
 	return bracket(
 		{
 			title: `Migrate ${who} by hand`,
-			text:
-				`${
-					moves.some(([guest]) => guest.highlyAvailable)
-						? 'For an HA guest the command only asks the manager, so wait for its task. '
-						: 'The HA manager moves only its own guests. '
-				}Move ` + `${places.join('; ')}.`,
+			text: sentences(
+				moves.some(([guest]) => guest.highlyAvailable)
+					? 'For an HA guest the command only asks the manager, so wait for its task.'
+					: 'The HA manager moves only its own guests.',
+				`Move ${places.join('; ')}.`,
+			),
 			commands: targets.flatMap(({to, guests}) =>
 				forEach(network, {on: from, guests}, ['migrate', to]),
 			),

@@ -11,6 +11,7 @@ import {NIC_NAMES} from './nics.ts';
 import {PING, pingsOf} from './pings.ts';
 import {PROXMOX} from './proxmox.ts';
 import {REPOSITORY} from './repository.ts';
+import {namesOf} from '../../procedures/servers.ts';
 
 export function applyScript(
 	network: Network,
@@ -25,7 +26,7 @@ export function applyScript(
 	// The design's schema allows no quote in any of these names.
 	const facts = {
 		NODE: id,
-		NICS: nics.map(({name}) => name).join(' '),
+		NICS: namesOf(nics).join(' '),
 		MADE_UP: madeUpAddresses(network)
 			.flatMap(madeUp => (madeUp.server === id ? madeUp.address : []))
 			.join(' '),

@@ -4,7 +4,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {intersects} from '../../../core/lists.ts';
-import type {InterfaceAddress, Network, Server} from '../../../model/network/network.types.ts';
+import type {Network, Server} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
@@ -13,7 +13,7 @@ import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {allNetworksOf} from '../../../model/workload/storage/kind.ts';
-import {serversWithoutHbas} from '../../procedures/servers.ts';
+import {serversWithoutHbas, addressesOf, heldAddressesOf} from '../../procedures/servers.ts';
 
 export type PingCheck = {
 	readonly address: string;
@@ -34,7 +34,7 @@ const pingsByServer = memoize((network: Network): ReadonlyMap<DeviceId, readonly
 	const groups = peerGroups(network);
 	return new Map(
 		serversWithoutHbas(network).map(server => {
-			const serverAddresses = addressesOf(server).map(({address}) => address);
+			const serverAddresses = addressesOf(heldAddressesOf(server));
 			const peers = new Set(groups.filter(group => intersects(group, serverAddresses)).flat());
 			const pings = difference([...peers], serverAddresses).flatMap(address =>
 				peerPing(network, server.id, address),
@@ -44,18 +44,15 @@ const pingsByServer = memoize((network: Network): ReadonlyMap<DeviceId, readonly
 	);
 });
 
-const addressesOf = ({ports}: Server): readonly InterfaceAddress[] =>
-	ports.flatMap(({addresses}) => addresses);
-
 /** Addresses that talk to each other: those of a subnet, a corosync link, a store, or beneath a tunnel. */
 function peerGroups(network: Network): readonly (readonly string[])[] {
 	const {cluster, overlays} = network;
-	const subnets = groupBy(serversWithoutHbas(network).flatMap(addressesOf), subnetOf).values();
+	const subnets = groupBy(serversWithoutHbas(network).flatMap(heldAddressesOf), subnetOf).values();
 	const rings = (cluster?.rings ?? []).map(({addresses}) => addresses);
 	const qdevice = cluster?.qdevice ? [[cluster.qdevice, ...(rings[0] ?? [])]] : [];
 	return [
 		...[...subnets, ...rings, ...qdevice, ...sharedStores(network).flatMap(allNetworksOf)].map(
-			ends => ends.map(({address}) => address),
+			addressesOf,
 		),
 		...overlays.map(({members}) => members.map(({underlayAddress}) => underlayAddress)),
 	];

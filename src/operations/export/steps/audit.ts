@@ -2,10 +2,11 @@
 import {forEach, WORKSTATION} from '../../procedures/blocks.ts';
 import {runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
-export function auditStep({network}: ExportContext): SetupStep | null {
+export function auditStep(network: Network): SetupStep | null {
 	if (proxmoxVersion(network) === 0) {
 		return null;
 	}

@@ -3,10 +3,12 @@ import {formatRateBps} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {backupEnd} from '../../../model/workload/traffic/networks.ts';
 import {kibPerSecond, when} from '../../procedures/blocks.ts';
-import {runOn} from '../../procedures/shell.ts';
+import {runOnFirst} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {leftToReader} from '../step-parts.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
 const TITLE = 'Backup';
 const STORAGE = 'guest-backups';
@@ -31,7 +33,7 @@ const SCHEDULES: readonly Schedule[] = [
 	[14 * DAY_MS, '*-*-01,15 00:00'],
 ];
 
-export function backupStep({network}: ExportContext): SetupStep | null {
+export function backupStep(network: Network): SetupStep | null {
 	const {backup} = network.traffic;
 	const members = memberIds(network);
 	const end = members.flatMap(node => backupEnd(network, node) ?? [])[0] ?? backup?.ends[0];
@@ -44,7 +46,7 @@ export function backupStep({network}: ExportContext): SetupStep | null {
 	if (proxmoxVersion(network) < 7) {
 		const limit = limitBps === null ? '' : `, with at most ${formatRateBps(limitBps)} a node`;
 		const left = `Back up all guests to ${server} every ${formatDurationMs(everyMs)}${limit}.`;
-		return {title: TITLE, left: [left], commands: []};
+		return leftToReader(TITLE, left);
 	}
 	const kind = isIncremental ? 'Proxmox Backup Server' : 'Proxmox Backup Server, NFS or SMB';
 	const limit = limitBps === null ? '' : ` --bwlimit ${kibPerSecond(limitBps)}`;
@@ -60,8 +62,9 @@ export function backupStep({network}: ExportContext): SetupStep | null {
 				`No schedule runs exactly every ${formatDurationMs(everyMs)}. \`${schedule}\` leaves at least ${formatDurationMs(gapMs)} between two runs.`,
 			),
 		],
-		commands: runOn(members.slice(0, 1), [
+		commands: runOnFirst(
+			members,
 			`pvesh create /cluster/backup --all 1 --storage ${STORAGE} --schedule '${schedule}'${limit}${mode} --prune-backups 'keep-last=<NUMBER>'`,
-		]),
+		),
 	};
 }

@@ -1,8 +1,15 @@
 /** The runbook's step that forms the cluster, with pvecm, with pcs, or from corosync.conf alone. */
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {forEach, when, wrapShellCommand, WORKSTATION} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {
+	forEach,
+	when,
+	wrapShellCommand,
+	WORKSTATION,
+	enabledAndRestarted,
+	sentences,
+} from '../../procedures/blocks.ts';
+import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import type {Commands, Instruction, Step} from '../../procedures/step.types.ts';
 import {clusterName, corosyncText} from '../corosync.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
@@ -54,7 +61,7 @@ export function clusterCheck({members, rings, transport, totem}: Cluster): Instr
 		.filter(member => member.votes !== 1)
 		.map(member => `${member.votes} votes for node ${member.nodeid}`);
 	const nodes = `${members.length} nodes${votes.length === 0 ? '' : ` (${votes.join(', ')})`}`;
-	return checkThat(
+	return instruction(
 		`\`corosync-quorumtool -s\` shows \`Quorate: Yes\` and ${nodes}, ${links}, ` +
 			`and \`corosync-cmapctl -g runtime.config.totem.token\` shows ${totem.effectiveTokenMs}.`,
 	);
@@ -81,16 +88,14 @@ function byPvecm(network: Network, cluster: Cluster): Work {
 		return runOn([member.device], pvecmAdd(cluster, member, address));
 	});
 	return {
-		text: [
+		text: sentences(
 			`${first.device} creates the cluster. Then the others join, one after the other. ` +
 				`They must have no guests yet, and are asked for the root password of ${first.device}.`,
-			...when(
-				name !== cluster.name,
+			name !== cluster.name &&
 				`Proxmox VE takes 15 letters, digits and hyphens for a name, so the cluster is called \`${name}\`; \`stack.clusterName\` chooses another.`,
-			),
-		].join(' '),
+		),
 		commands: [...runOn([first.device], create.join(' ')), ...joins],
-		check: checkThat(
+		check: instruction(
 			`\`pvecm status\` shows \`Quorate: Yes\` and ${cluster.members.length} nodes, and \`corosync-cfgtool -s\` shows no link that is down.`,
 		),
 	};
@@ -107,12 +112,12 @@ function byPcs(network: Network, cluster: Cluster): Work {
 	);
 	const commands = [
 		...pcsLogin(network),
-		...runOn(
-			members.slice(0, 1),
+		...runOnFirst(
+			members,
 			wrapShellCommand([`pcs cluster setup ${cluster.name}`, ...nodes, '--enable']),
 		),
 	];
-	return {commands, check: checkThat('`pcs cluster config` lists every node.')};
+	return {commands, check: instruction('`pcs cluster config` lists every node.')};
 }
 
 export function pcsLogin(network: Network): readonly Commands[] {
@@ -123,7 +128,7 @@ export function pcsLogin(network: Network): readonly Commands[] {
 			[...pcsdLines(isRhel(network)), 'passwd hacluster'],
 			'with the same password everywhere',
 		),
-		...runOn(members.slice(0, 1), wrapShellCommand(['pcs host auth', ...members, '-u hacluster'])),
+		...runOnFirst(members, wrapShellCommand(['pcs host auth', ...members, '-u hacluster'])),
 	];
 }
 
@@ -134,7 +139,7 @@ function byHand(network: Network, cluster: Cluster): Work {
 		...(first === undefined || !cluster.secauth
 			? []
 			: [
-					...runOn([first], ['corosync-keygen']),
+					...runOn([first], 'corosync-keygen'),
 					...runOn(
 						WORKSTATION,
 						forEach('host', others, host => [
@@ -144,8 +149,7 @@ function byHand(network: Network, cluster: Cluster): Work {
 				]),
 		...runOn(memberIds(network), [
 			'sh apply.sh install corosync',
-			'systemctl enable corosync',
-			'systemctl restart corosync',
+			...enabledAndRestarted('corosync'),
 		]),
 	];
 	return {commands, check: clusterCheck(cluster)};

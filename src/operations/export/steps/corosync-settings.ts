@@ -1,6 +1,6 @@
 /** Where a tool has written corosync.conf: the design's file takes its place. */
 import {when} from '../../procedures/blocks.ts';
-import {runOn} from '../../procedures/shell.ts';
+import {runOn, runOnFirst} from '../../procedures/shell.ts';
 import {beyondPvecm, corosyncText} from '../corosync.ts';
 import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
@@ -19,8 +19,8 @@ export function corosyncSettingsStep({network, lab}: ExportContext): SetupStep |
 		return {
 			title: TITLE,
 			commands: [
-				...runOn(members, ['sh apply.sh install corosync']),
-				...runOn(members.slice(0, 1), ['pcs cluster start --all --wait']),
+				...runOn(members, 'sh apply.sh install corosync'),
+				...runOnFirst(members, 'pcs cluster start --all --wait'),
 			],
 			check: clusterCheck(cluster),
 		};
@@ -34,14 +34,14 @@ export function corosyncSettingsStep({network, lab}: ExportContext): SetupStep |
 		title: TITLE,
 		text: `The design was proven with settings that pvecm does not write: ${lines.map(line => `\`${line}\``).join(', ')}.`,
 		commands: [
-			...runOn(
-				members.slice(0, 1),
-				['sh apply.sh pve-corosync'],
+			...runOnFirst(
+				members,
+				'sh apply.sh pve-corosync',
 				'to put the design’s file in place with the next `config_version`',
 			),
 			...runOn(
 				members,
-				[`systemctl restart ${daemons.join(' ')}`],
+				`systemctl restart ${daemons.join(' ')}`,
 				'one after the other and while HA is not active',
 			),
 		],

@@ -1,14 +1,14 @@
 /** The runbook's step in which the reader creates the guests. */
 import {uniq} from 'es-toolkit/array';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupBy, groupsOf} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type GuestUplink, guestUplinks} from '../../../model/network/queries/guest-uplinks.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {formatDesignSize, formatNameRanges, when} from '../../procedures/blocks.ts';
-import {proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import {proxmoxVersion, guestsOf, namesOf} from '../../procedures/servers.ts';
+import type {SetupStep} from '../export.types.ts';
 import {storageId} from '../storage/_proxmox.ts';
 import {sharesNodeAddress} from '../../../model/network/queries/guest-address.ts';
 import {vmidsOf} from '../../../model/workload/guest-ids.ts';
@@ -16,12 +16,12 @@ import {haGuests} from '../../../model/workload/ha-rules.ts';
 import {dependsOnOrder} from '../../../model/workload/other-orders.ts';
 import {failoverIpsOf} from '../../../model/workload/public-addresses.ts';
 
-export function guestsStep({network}: ExportContext): SetupStep | null {
+export function guestsStep(network: Network): SetupStep | null {
 	const {services} = network.workload;
 	if (services.length === 0) {
 		return null;
 	}
-	const byCells = groupBy(services, guest => cellsOf(network, guest).join('\n'));
+	const byCells = groupsOf(services, guest => cellsOf(network, guest).join('\n'));
 	const numbers = hasNumbersToKeep(network) ? vmidsOf(services) : null;
 	const moves = groupBy(
 		services.filter(({users}) => (users?.addressMovesMs ?? null) !== null),
@@ -40,7 +40,7 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 			...hosterConditions(network),
 			...[...moves].map(
 				([ms, guests]) =>
-					`After a failover, something has to move the address of ${formatNameRanges(guestNamesOf(guests))} at the hoster within ${formatDurationMs(ms)}.`,
+					`After a failover, something has to move the address of ${formatNameRanges(namesOf(guests))} at the hoster within ${formatDurationMs(ms)}.`,
 			),
 			...sharedIpTexts(network),
 		],
@@ -55,10 +55,10 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 		tables: [
 			{
 				head: ['Node', 'Kind', 'Cores', 'Memory', 'Disk', 'Storage', 'Network', 'Guests'],
-				rows: [...byCells.values()].map(guests => [
+				rows: byCells.map(guests => [
 					...cellsOf(network, guests[0]),
 					numbers === null
-						? formatNameRanges(guestNamesOf(guests))
+						? formatNameRanges(namesOf(guests))
 						: guests.map(guest => `${guest.name} (${numbers.get(guest)})`).join(', '),
 				]),
 			},
@@ -75,8 +75,8 @@ function sharedIpTexts(network: Network): readonly string[] {
 	const ips = failoverIpsOf(network).filter(({guests}) => sharesNodeAddress(network, guests[0]));
 	const shared = ips
 		.filter(({guests}) => guests.length > 1)
-		.map(({guests}) => formatNameRanges(guestNamesOf(guests)));
-	const alone = [...groupBy(ips, ({guests}) => guests[0].server).values()]
+		.map(({guests}) => formatNameRanges(namesOf(guests)));
+	const alone = groupsOf(ips, ({guests}) => guests[0].server)
 		.filter(({length}) => length > 1)
 		.flat()
 		.flatMap(({guests}) => (guests.length === 1 ? guests : []));
@@ -87,7 +87,7 @@ function sharedIpTexts(network: Network): readonly string[] {
 		),
 		...when(
 			alone.length > 0,
-			`Order a failover IP for each of ${formatNameRanges(guestNamesOf(alone).toSorted())}: ` +
+			`Order a failover IP for each of ${formatNameRanges(namesOf(alone).toSorted())}: ` +
 				'HA may restart a node’s guests on different nodes, and an address goes to one. ' +
 				'Guests that share one have to restart together. For that, rank the nodes in their `group`, and prove and export the design again.',
 		),
@@ -96,7 +96,7 @@ function sharedIpTexts(network: Network): readonly string[] {
 
 /** What a hoster demands of guests on its networks, once for each interface that they are on. */
 function hosterConditions(network: Network): readonly string[] {
-	const conditions = network.workload.services.flatMap(guest =>
+	const conditions = guestsOf(network).flatMap(guest =>
 		guestUplinks(network, guest, guest.server).flatMap(uplink => conditionsAt(network, uplink)),
 	);
 	return uniq(conditions);
@@ -128,9 +128,6 @@ function conditionsAt(network: Network, {provider, port}: GuestUplink): readonly
 		),
 	];
 }
-
-export const guestNamesOf = (guests: readonly Guest[]): readonly string[] =>
-	guests.map(({name}) => name);
 
 function cellsOf(network: Network, guest: Guest): readonly string[] {
 	const {server, kind, cpuCores, memoryBytes, diskBytes, storage, replication, users} = guest;

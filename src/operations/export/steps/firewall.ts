@@ -7,20 +7,18 @@ import {applyAdapters} from '../../../model/workload/storage/index.ts';
 import type {StorageAdapters} from '../../../model/workload/storage/kind.ts';
 import {when} from '../../procedures/blocks.ts';
 import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
 import {FIRST_PORT} from '../storage/drbd.ts';
+import {leftToReader} from '../step-parts.ts';
 
-export function firewallStep({network}: ExportContext): SetupStep | null {
+export function firewallStep(network: Network): SetupStep | null {
 	const ports = portsOf(network);
 	return ports.length === 0
 		? null
-		: {
-				title: 'Firewalls',
-				left: [
-					`Firewalls on and between the servers have to pass ${ports.join('; ')}; and ICMP, for ping and for finding a path’s MTU.`,
-				],
-				commands: [],
-			};
+		: leftToReader(
+				'Firewalls',
+				`Firewalls on and between the servers have to pass ${ports.join('; ')}; and ICMP, for ping and for finding a path’s MTU.`,
+			);
 }
 
 /** pve-docs, pve-firewall.adoc; Ceph, network-config-ref.rst; Gluster's and Red Hat's installation guides. */

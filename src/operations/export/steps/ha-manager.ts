@@ -7,14 +7,19 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {haGuests, togetherSets} from '../../../model/workload/ha-rules.ts';
 import {ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
 import {isStatic} from '../../../model/workload/scheduler.ts';
-import {forEach, formatNameRanges, when, wrapShellCommand} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
-import {proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import {
+	forEach,
+	formatNameRanges,
+	when,
+	wrapShellCommand,
+	sentences,
+} from '../../procedures/blocks.ts';
+import {instruction, runOnFirst} from '../../procedures/shell.ts';
+import {proxmoxVersion, namesOf} from '../../procedures/servers.ts';
+import type {SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import {guestNamesOf} from './create-guests.ts';
 
-export function haManagerStep({network}: ExportContext): SetupStep | null {
+export function haManagerStep(network: Network): SetupStep | null {
 	const version = proxmoxVersion(network);
 	const guests = movedGuests(network);
 	const policy = network.cluster?.haShutdownPolicy ?? 'conditional';
@@ -34,7 +39,7 @@ export function haManagerStep({network}: ExportContext): SetupStep | null {
 			`Proxmox VE ${version} refuses the rules that keep ${formatNameRanges([...refused])} apart or together, ` +
 				`so they are left out. \`ringproof check\` says what to change.`,
 		),
-		commands: runOn(memberIds(network).slice(0, 1), [
+		commands: runOnFirst(memberIds(network), [
 			...when(
 				policy !== 'conditional',
 				`pvesh set /cluster/options --ha shutdown_policy=${policy}`,
@@ -44,7 +49,7 @@ export function haManagerStep({network}: ExportContext): SetupStep | null {
 			...when(rules.length > 0, `sh apply.sh ha-ready ${memberIds(network).length}`),
 			...rules.flatMap(addRule),
 		]),
-		...(guests.length > 0 && {check: checkThat(checkText(guests, rules))}),
+		...(guests.length > 0 && {check: instruction(checkText(guests, rules))}),
 	};
 }
 
@@ -57,13 +62,11 @@ type Rule = {
 };
 
 const checkText = (guests: readonly Guest[], rules: readonly Rule[]): string =>
-	[
+	sentences(
 		`\`ha-manager status\` lists ${guests.length} services as \`started\`.`,
-		...when(
-			rules.length > 0,
+		rules.length > 0 &&
 			`\`ha-manager rules config\` shows each of these rules as \`in use\`: ${rules.map(({id}) => `\`${id}\``).join(', ')}.`,
-		),
-	].join(' ');
+	);
 
 /** Returns the shell words that look up the guests' resource ids on the node, such as `vm:100,ct:101`. */
 const sids = (names: readonly string[]): readonly string[] =>
@@ -75,7 +78,7 @@ const sids = (names: readonly string[]): readonly string[] =>
 const add = (guests: readonly Guest[], flags: readonly string[]): readonly string[] =>
 	[...groupBy(guests, guest => [...flags, ...startLimits(guest)].join(' '))].flatMap(
 		([options, group]) =>
-			forEach('guest', guestNamesOf(group), name => [
+			forEach('guest', namesOf(group), name => [
 				['ha-manager add', ...sids([name]), options].join(' ').trimEnd(),
 			]),
 	);
@@ -126,7 +129,7 @@ function nodeAffinities(network: Network): readonly Rule[] {
 			type: 'node-affinity',
 			id: `nodes-${guests[0].name}`,
 			flags,
-			guests: guestNamesOf(guests),
+			guests: namesOf(guests),
 		}));
 }
 
@@ -149,28 +152,25 @@ function nodeRule(network: Network, guest: Guest): {nodes: string; strict: numbe
 }
 
 function affinities(network: Network, refused: ReadonlySet<string>): readonly Rule[] {
-	const moved = new Set(guestNamesOf(movedGuests(network)));
+	const moved = new Set(namesOf(movedGuests(network)));
 	const isPossible = (names: readonly string[]): boolean =>
 		names.length > 1 && names.every(name => moved.has(name) && !refused.has(name));
-	const sets = uniq([...togetherSets(network).values()]).map(guestNamesOf);
+	const sets = uniq([...togetherSets(network).values()]).map(namesOf);
 	const pairs = movedGuests(network).flatMap(({name, apartFrom}) =>
 		apartFrom.filter(other => name < other).map(other => [name, other]),
 	);
-	const type = 'resource-affinity' as const;
+	const rule = (id: string, affinity: string, guests: readonly string[]): Rule => ({
+		type: 'resource-affinity',
+		id,
+		flags: `--affinity ${affinity}`,
+		guests,
+	});
 	return [
-		...sets.map(guests => ({
-			type,
-			id: `with-${guests[0] ?? ''}`,
-			flags: '--affinity positive',
-			guests,
-		})),
-		...pairs.map(guests => ({
-			type,
-			id: `apart-${guests.join('-')}`,
-			flags: '--affinity negative',
-			guests,
-		})),
-	].filter(({guests}) => isPossible(guests));
+		...sets.filter(isPossible).map(guests => rule(`with-${guests[0] ?? ''}`, 'positive', guests)),
+		...pairs
+			.filter(isPossible)
+			.map(guests => rule(`apart-${guests.join('-')}`, 'negative', guests)),
+	];
 }
 
 const addRule = ({type, id, flags, guests}: Rule): readonly string[] =>

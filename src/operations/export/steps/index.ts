@@ -1,4 +1,4 @@
-/** The runbook's steps in order. Each file here writes one, or none where the design has no use for it. */
+/** The runbook's steps in order. Each file here writes one, or none where the design has no use for it. An empty one is left out. */
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {storageSteps} from '../storage/index.ts';
 import {auditStep} from './audit.ts';
@@ -21,32 +21,33 @@ import {switchesStep} from './switches.ts';
 import {tunnelsStep} from './tunnels.ts';
 import {virtualIpsStep} from './virtual-ips.ts';
 import {witnessStep} from './witness.ts';
+import {replicationStep} from '../storage/replicated.ts';
 
 export function listSetupSteps(context: ExportContext): readonly SetupStep[] {
-	const storage = storageSteps(context);
+	const {network} = context;
 	const steps = [
-		powerStep(context),
-		switchesStep(context),
+		powerStep(network),
+		switchesStep(network),
 		networkStep(context),
 		routingStep(context),
-		tunnelsStep(context),
+		tunnelsStep(network),
 		virtualIpsStep(context),
-		pathsStep(context),
-		firewallStep(context),
+		pathsStep(network),
+		firewallStep(network),
 		clusterStep(context),
-		witnessStep(context),
-		qdeviceStep(context),
+		witnessStep(network),
+		qdeviceStep(network),
 		corosyncSettingsStep(context),
-		migrationStep(context),
-		...storage.beforeGuests,
-		fencingStep(context),
-		guestsStep(context),
-		...storage.afterGuests,
-		haManagerStep(context),
-		placementStep(context),
-		backupStep(context),
-		rebootStep(context),
-		auditStep(context),
+		migrationStep(network),
+		...storageSteps(context),
+		fencingStep(network),
+		guestsStep(network),
+		replicationStep(network),
+		haManagerStep(network),
+		placementStep(network),
+		backupStep(network),
+		rebootStep(network),
+		auditStep(network),
 	].filter(step => step !== null);
-	return [prepareStep(context, steps), ...steps];
+	return [prepareStep(network, steps), ...steps];
 }

@@ -1,14 +1,21 @@
 /** The networks and limits of migration and replication. Only what the design names is set, because nothing else was tested. */
+import {compact} from 'es-toolkit/array';
 import {MIGRATIONS_AT_ONCE} from '../../../model/network/traffic.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {fittingLimits} from '../../../model/workload/traffic/fitting-limits.ts';
 import {migrationEnds} from '../../../model/workload/traffic/networks.ts';
 import {kibPerSecond, when, wrapShellCommand} from '../../procedures/blocks.ts';
-import {runOn} from '../../procedures/shell.ts';
-import {proxmoxVersion} from '../../procedures/servers.ts';
+import {runOnFirst} from '../../procedures/shell.ts';
+import {
+	proxmoxVersion,
+	addressesOf,
+	hasReplicatedGuests,
+	linkEndsOf,
+} from '../../procedures/servers.ts';
 import {subnetFor} from '../../procedures/subnet-for.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
+import {intersects} from '../../../core/lists.ts';
 
 const TITLE = 'Migration network';
 
@@ -23,7 +30,7 @@ const replicationOnLink = (limitBps: number): string =>
 const NO_REPLICATION_NETWORK =
 	'Before version 9, Proxmox VE replicates over the migration network. The design’s replication network needs an upgrade.';
 
-export function migrationStep({network}: ExportContext): SetupStep | null {
+export function migrationStep(network: Network): SetupStep | null {
 	const {replication, guestLimitBps} = network.traffic;
 	const version = proxmoxVersion(network);
 	const options = version === 0 ? [] : optionsOf(network);
@@ -35,7 +42,7 @@ export function migrationStep({network}: ExportContext): SetupStep | null {
 			`Set \`rate=${(guestLimitBps ?? 0) / 8e6}\` (MB/s) on every guest’s NIC.`,
 		),
 	];
-	if (version === 0 || options.length + left.length + suggested.length === 0) {
+	if (version === 0) {
 		return null;
 	}
 	const commands = when(
@@ -48,8 +55,8 @@ export function migrationStep({network}: ExportContext): SetupStep | null {
 		...(suggested.length > 0 && {
 			text: `${suggested.join(' ')} The design was judged without that.`,
 		}),
-		commands: runOn(
-			memberIds(network).slice(0, 1),
+		commands: runOnFirst(
+			memberIds(network),
 			commands,
 			'to set the networks and limits of the design',
 		),
@@ -61,7 +68,7 @@ function unlimitedOnLinks(network: Network): readonly string[] {
 	const {migration, replication} = network.traffic;
 	const migratesOnLinks = isOnLinks(network);
 	const replicatesOnLinks =
-		network.workload.services.some(guest => guest.replication !== null) &&
+		hasReplicatedGuests(network) &&
 		(replication.ends === null || proxmoxVersion(network) < 9
 			? migratesOnLinks
 			: isOnLinks(network, replication.ends));
@@ -78,21 +85,14 @@ function optionsOf(network: Network): readonly string[] {
 	const subnet = subnetFor(network, migration.ends ?? []);
 	const replicationSubnet =
 		proxmoxVersion(network) < 9 ? null : subnetFor(network, replication.ends ?? []);
-	return [
-		...(subnet === null ? [] : [`--migration type=secure,network=${subnet}`]),
-		...(replicationSubnet === null
-			? []
-			: [`--replication type=secure,network=${replicationSubnet}`]),
-		...(migration.limitBps === null
-			? []
-			: [`--bwlimit migration=${kibPerSecond(migration.limitBps)}`]),
+	return compact([
+		subnet !== null && `--migration type=secure,network=${subnet}`,
+		replicationSubnet !== null && `--replication type=secure,network=${replicationSubnet}`,
+		migration.limitBps !== null && `--bwlimit migration=${kibPerSecond(migration.limitBps)}`,
 		...when(migrationsAtOnce !== MIGRATIONS_AT_ONCE, `--max_workers ${migrationsAtOnce}`),
-	];
+	]);
 }
 
-const linkAddresses = ({cluster}: Network): readonly string[] =>
-	(cluster?.rings ?? []).flatMap(({addresses}) => addresses.map(({address}) => address));
-
 function isOnLinks(network: Network, ends = migrationEnds(network)): boolean {
-	return ends.some(({address}) => linkAddresses(network).includes(address));
+	return intersects(addressesOf(ends), addressesOf(linkEndsOf(network)));
 }

@@ -8,8 +8,8 @@ import {overlayOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {portsSharingSubnets} from '../../../model/network/queries/routes.ts';
 import {serversWithStrictArp} from '../../../model/network/queries/shared-segments.ts';
 import {ROLLBACK_SECONDS} from '../apply/network.ts';
-import {fileText, formatNameRanges, when} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {fileText, formatNameRanges, when, sentences} from '../../procedures/blocks.ts';
+import {runOn, instruction} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {interfacesText, isVlanAware, hasOpenVswitchPorts} from '../interfaces.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
@@ -99,7 +99,7 @@ export function networkStep(context: ExportContext): SetupStep {
 			ifFails: 'To go back: `sh apply.sh restore network`.',
 		}),
 		commands: [...allowVlanBridges(hosts), ...applying(hosts), ...strictArp(sharing)],
-		check: checkThat(
+		check: instruction(
 			'once all servers are done, every network passes its full MTU.',
 			runOn(idsOf(configurableServersOf(network)), 'sh apply.sh ping direct'),
 		),
@@ -111,27 +111,23 @@ function vpsText(network: Network, {id, ports}: Server): string {
 		({overlay}) =>
 			overlay !== null && overlayKindOf(overlayOf(network, overlay)).stanza !== undefined,
 	);
-	return [
+	return sentences(
 		`${id} keeps the network that its hoster gave it, and the design has to have that address. Add the names in its \`etc/hosts\` to /etc/hosts.`,
-		...when(
-			hasStanza,
+		hasStanza &&
 			'Its tunnel needs `ifup`, and `source /etc/network/interfaces.d/*` in /etc/network/interfaces.',
-		),
-	].join(' ');
+	);
 }
 
 function precautions(version: number): string {
 	const stop = 'stop `pve-ha-lrm` on every node and then `pve-ha-crm`';
 	const disarm = `run \`ha-manager crm-command disarm-ha freeze\`, and \`arm-ha\` at the end`;
-	return [
+	return sentences(
 		'Keep a console (IPMI, KVM) open. `check` shows what would change. ' +
 			'The server keeps its guest bridge and gateway where the design has none, ' +
 			'and nothing is changed if it would lose them, an address or any other line. To replace an address on purpose, use `network --force`.',
-		...when(
-			version > 0,
+		version > 0 &&
 			`If the cluster already runs HA guests, a node that loses quorum resets itself: first ${version < 9 ? stop : disarm}.`,
-		),
-	].join(' ');
+	);
 }
 
 /** Each command has its own box, so that the preview is read before the change, and a new login proves the change. */

@@ -7,14 +7,14 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {formatNameRanges, seconds, when} from '../../procedures/blocks.ts';
 import {hasSbd} from '../../../model/network/queries/fencing.ts';
 import {createFenceDevice, pacemakerPackages} from '../../procedures/fencing.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
-import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
+import {isRhel, proxmoxVersion, namesOf} from '../../procedures/servers.ts';
+import type {SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {pcsLogin} from './cluster.ts';
-import {guestNamesOf} from './create-guests.ts';
+import {leftToReader} from '../step-parts.ts';
 
-export function fencingStep({network}: ExportContext): SetupStep | null {
+export function fencingStep(network: Network): SetupStep | null {
 	const {cluster} = network;
 	if (!cluster?.fencing) {
 		return null;
@@ -33,14 +33,14 @@ export function fencingStep({network}: ExportContext): SetupStep | null {
 		commands: [
 			...(isRhel(network)
 				? []
-				: [...runOn(members, ['systemctl enable --now pacemaker']), ...pcsLogin(network)]),
-			...runOn(members.slice(0, 1), [
+				: [...runOn(members, 'systemctl enable --now pacemaker'), ...pcsLogin(network)]),
+			...runOnFirst(members, [
 				...deviceCommands(fencing),
 				`pcs property set no-quorum-policy=${withoutQuorum} stonith-timeout=${seconds(timeoutMs)}s`,
 			]),
 		],
 		...(agent !== null && {
-			check: checkThat(
+			check: instruction(
 				'`pcs stonith fence NAME` restarts each node, one after the other, and `pcs status` lists it as online again.',
 			),
 		}),
@@ -79,25 +79,25 @@ function deviceCommands(fencing: Fencing): readonly string[] {
 	}
 }
 
-export function placementStep({network}: ExportContext): SetupStep | null {
+export function placementStep(network: Network): SetupStep | null {
 	const guests = movedGuests(network);
 	if (proxmoxVersion(network) > 0 || guests.length === 0) {
 		return null;
 	}
 	const title = 'High availability';
-	const names = formatNameRanges(guestNamesOf(guests));
+	const names = formatNameRanges(namesOf(guests));
 	if (network.cluster?.fencing === null) {
 		const left = `Set up a resource manager with fencing that restarts ${names}. The design names none; \`stack.fencing\` describes Pacemaker.`;
-		return {title, left: [left], commands: []};
+		return leftToReader(title, left);
 	}
 	return {
 		title,
 		left: [`Create a Pacemaker resource of the same name for ${names}.`],
-		commands: runOn(memberIds(network).slice(0, 1), [
+		commands: runOnFirst(memberIds(network), [
 			`pcs resource defaults update resource-stickiness=${STICKINESS}`,
 			...guests.flatMap(guest => constraints(network, guest)),
 		]),
-		check: checkThat('`pcs status` lists each resource as started on its node.'),
+		check: instruction('`pcs status` lists each resource as started on its node.'),
 	};
 }
 

@@ -2,9 +2,10 @@
 import {pingsOf} from '../apply/pings.ts';
 import {runOn} from '../../procedures/shell.ts';
 import {configurableServersOf, idsOf} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
-export function pathsStep({network}: ExportContext): SetupStep {
+export function pathsStep(network: Network): SetupStep {
 	const hosts = configurableServersOf(network).filter(server =>
 		pingsOf(network, server).some(({isDirect}) => !isDirect),
 	);
@@ -12,7 +13,7 @@ export function pathsStep({network}: ExportContext): SetupStep {
 		title: 'Check every path',
 		commands: runOn(
 			idsOf(hosts),
-			['sh apply.sh ping all'],
+			'sh apply.sh ping all',
 			'to ping through tunnels, routers and virtual IPs',
 		),
 	};

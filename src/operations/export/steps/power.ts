@@ -1,22 +1,23 @@
 /** Which power supply goes to which feed. The verdict on a feed's failure rests on it. */
 import {uniq} from 'es-toolkit/array';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupsOf} from '../../../core/group-by.ts';
 import {feedsOf} from '../../../model/network/queries/power.ts';
 import {formatNameRanges} from '../../procedures/blocks.ts';
-import {checkThat} from '../../procedures/shell.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import {instruction} from '../../procedures/shell.ts';
+import type {SetupStep} from '../export.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
-export function powerStep({network}: ExportContext): SetupStep | null {
+export function powerStep(network: Network): SetupStep | null {
 	const plugged = uniq(network.power.flatMap(({devices}) => devices));
 	if (plugged.length === 0) {
 		return null;
 	}
-	const byFeeds = groupBy(plugged, device =>
+	const byFeeds = groupsOf(plugged, device =>
 		feedsOf(network, device)
 			.map(({id}) => id)
 			.join(),
 	);
-	const rows = [...byFeeds.values()].map(devices => [
+	const rows = byFeeds.map(devices => [
 		formatNameRanges(devices),
 		...feedsOf(network, devices[0]).map(({title}) => title),
 	]);
@@ -25,7 +26,7 @@ export function powerStep({network}: ExportContext): SetupStep | null {
 		left: ['Plug each power supply into the feed that the table gives it.'],
 		commands: [],
 		tables: [{head: ['Device', 'First supply', 'Second supply'], rows}],
-		check: checkThat(
+		check: instruction(
 			'follow each cord. Where a feed supplies nothing that is in use yet, switch it off once: only the devices without another feed go off.',
 		),
 	};

@@ -1,5 +1,5 @@
 /** The runbook's step that prepares the servers, their folders and all packages. */
-import {groupBy} from '../../../core/group-by.ts';
+import {groupsOf} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, Server} from '../../../model/network/network.types.ts';
 import {
@@ -9,21 +9,23 @@ import {
 	runEach,
 	when,
 	WORKSTATION,
+	sentences,
 } from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction} from '../../procedures/shell.ts';
 import {
 	configurableServersOf,
 	idsOf,
-	isProxmoxNode,
 	isRhel,
 	proxmoxVersion,
 	serversWithoutHbas,
+	proxmoxNodesAmong,
+	namesOf,
 } from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep, RunbookTable} from '../export.types.ts';
+import type {SetupStep, RunbookTable} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {givenResources} from '../../../model/network/compile/answered.ts';
 
-export function prepareStep({network}: ExportContext, later: readonly SetupStep[]): SetupStep {
+export function prepareStep(network: Network, later: readonly SetupStep[]): SetupStep {
 	const hosts = idsOf(configurableServersOf(network));
 	const needs = later.flatMap(({packages = []}) => packages);
 	const install = (device: DeviceId): readonly string[] => {
@@ -34,10 +36,10 @@ export function prepareStep({network}: ExportContext, later: readonly SetupStep[
 	return {
 		title: 'Servers',
 		left: [`Install ${systemOf(network)} under the design’s host names.`],
-		text: [
+		text: sentences(
 			'Once its folder is copied, commands on a server run in its `~/ringproof`.',
 			...nicNames(network),
-		].join(' '),
+		),
 		tables: [serverTable(network)],
 		commands: [
 			...runOn(
@@ -48,13 +50,13 @@ export function prepareStep({network}: ExportContext, later: readonly SetupStep[
 				'to copy each server’s folder to it',
 			),
 			...runOn(
-				hosts.filter(host => isProxmoxNode(network, host)),
+				proxmoxNodesAmong(network, hosts),
 				['sh apply.sh repository'],
 				'because `apt update` fails on the enterprise repository without a subscription (with one, set its key first and nothing is changed)',
 			),
 			...runEach(hosts, install),
 		],
-		check: checkThat(
+		check: instruction(
 			'the host name and the NICs’ names are right.',
 			runOn(hosts, 'sh apply.sh machine'),
 		),
@@ -92,15 +94,12 @@ function serverTable(network: Network): RunbookTable {
 			cabledNics(server.ports).join(', '),
 		];
 	};
-	const byCells = groupBy(serversWithoutHbas(network), server => cells(server).join('\n'));
+	const byCells = groupsOf(serversWithoutHbas(network), server => cells(server).join('\n'));
 	return {
 		head: ['Server', 'Site', 'Cores', 'Memory', 'Disk', 'NICs'],
-		rows: [...byCells.values()].map(servers => [
-			formatNameRanges(idsOf(servers)),
-			...cells(servers[0]),
-		]),
+		rows: byCells.map(servers => [formatNameRanges(idsOf(servers)), ...cells(servers[0])]),
 	};
 }
 
 const cabledNics = (ports: Server['ports']): readonly string[] =>
-	ports.filter(({cable, over}) => cable !== null && over === null).map(({name}) => name);
+	namesOf(ports.filter(({cable, over}) => cable !== null && over === null));

@@ -1,15 +1,15 @@
 /** The runbook's step that sets up the QDevice with the stack's own tool. */
 import type {Cluster, Qdevice} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {when, wrapShellCommand} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {when, wrapShellCommand, enabledAndRestarted} from '../../procedures/blocks.ts';
+import {runOn, instruction} from '../../procedures/shell.ts';
 import type {Step} from '../../procedures/step.types.ts';
 import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
 import {pcsQdevice, pvecmQdevice} from '../../procedures/membership.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
-export function qdeviceStep({network}: ExportContext): SetupStep | null {
+export function qdeviceStep(network: Network): SetupStep | null {
 	const {cluster} = network;
 	if (!cluster?.qdevice) {
 		return null;
@@ -33,7 +33,7 @@ export function qdeviceStep({network}: ExportContext): SetupStep | null {
 
 type Work = Omit<Step, 'title'>;
 
-const CONNECTED = checkThat('`corosync-qdevice-tool -s` shows `State: Connected` on every node.');
+const CONNECTED = instruction('`corosync-qdevice-tool -s` shows `State: Connected` on every node.');
 
 const byPvecm = (network: Network, {members}: Cluster, qdevice: Qdevice): Work => ({
 	...(members.length % 2 === 1 && {
@@ -45,12 +45,12 @@ const byPvecm = (network: Network, {members}: Cluster, qdevice: Qdevice): Work =
 
 const byPcs = (network: Network, _: Cluster, qdevice: Qdevice): Work => ({
 	commands: pcsQdevice(memberIds(network), qdevice),
-	check: checkThat('`pcs quorum config` lists the device.'),
+	check: instruction('`pcs quorum config` lists the device.'),
 });
 
 const byHand = (network: Network, {name}: Cluster, qdevice: Qdevice): Work => ({
 	commands: [
-		...runOn([qdevice.device], ['systemctl enable --now corosync-qnetd']),
+		...runOn([qdevice.device], 'systemctl enable --now corosync-qnetd'),
 		...runOn(
 			memberIds(network).slice(0, qdevice.tls ? 1 : 0),
 			wrapShellCommand([
@@ -59,10 +59,7 @@ const byHand = (network: Network, {name}: Cluster, qdevice: Qdevice): Work => ({
 			]),
 			'which needs SSH as root to all nodes too',
 		),
-		...runOn(memberIds(network), [
-			'systemctl enable corosync-qdevice',
-			'systemctl restart corosync-qdevice',
-		]),
+		...runOn(memberIds(network), enabledAndRestarted('corosync-qdevice')),
 	],
 	check: CONNECTED,
 });

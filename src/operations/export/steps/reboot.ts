@@ -1,11 +1,10 @@
 /** The test that every node comes back from a reboot, without harm to its guests. */
 import {joined} from '../../../core/text.ts';
-import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {formatNameRanges, when} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {formatNameRanges, when, sentences} from '../../procedures/blocks.ts';
+import {runOn, instruction} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
 import {maintenanceCommand} from '../../procedures/ha.ts';
 import {redundancyCheck} from '../../procedures/health.ts';
 import {nooutCommand} from '../../procedures/ceph.ts';
@@ -14,12 +13,14 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {hasWatchdogs} from '../../../model/network/queries/moved-guests.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
 import {forecastFailures} from '../../../outcome/forecast/forecast.ts';
+import {nameInId} from '../../../model/network/failure-ids.ts';
+import {leftToReader} from '../step-parts.ts';
 
 const TITLE = 'Reboot each node';
 
 const NODE = '$HOSTNAME';
 
-export function rebootStep({network}: ExportContext): SetupStep | null {
+export function rebootStep(network: Network): SetupStep | null {
 	const {cluster, workload} = network;
 	const version = proxmoxVersion(network);
 	if (cluster === null || version === 0) {
@@ -31,7 +32,7 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 		const left =
 			`Without ${formatNameRanges(needed)} there is no quorum, and nodes with HA guests reset themselves. ` +
 			`Stop \`pve-ha-lrm\` on every node and then \`pve-ha-crm\` before such a reboot.`;
-		return {title: TITLE, left: [left], commands: []};
+		return leftToReader(TITLE, left);
 	}
 	// A fresh Proxmox VE 7 may be older than the 7.4 that brought maintenance mode.
 	const maintenance = (isOn: boolean): readonly string[] =>
@@ -50,14 +51,11 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 	});
 	return {
 		title: TITLE,
-		text: [
+		text: sentences(
 			'This shows that every setting survives a reboot. Finish one node, with its check, before you start the next.',
-			...when(
-				needed.length > 0,
-				`The cluster has no quorum while ${joined(needed, 'or')} is down.`,
-			),
+			needed.length > 0 && `The cluster has no quorum while ${joined(needed, 'or')} is down.`,
 			howGuestsLeave(maintenance(true).length > 0),
-		].join(' '),
+		),
 		commands: [
 			...runOn(
 				memberIds(network),
@@ -70,19 +68,18 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 				'once that node is back',
 			),
 		],
-		check: checkThat(
+		check: instruction(
 			`\`sh apply.sh ping all\` passes; the guests run again; ${health.text}.`,
 			health.commands,
 		),
 	};
 }
 
-function neededForQuorum(network: Network): readonly DeviceId[] {
-	const members = memberIds(network);
-	const stops = members.flatMap(node => findFailure(network, `server:${node}`) ?? []);
+function neededForQuorum(network: Network): readonly string[] {
+	const stops = memberIds(network).flatMap(node => findFailure(network, `server:${node}`) ?? []);
 	return (forecastFailures(network, stops) ?? [])
 		.filter(({surviving}) => surviving.quorate?.size === 0)
-		.flatMap(({failure}) => members.filter(node => failure.id === `server:${node}`));
+		.map(({failure}) => nameInId(failure));
 }
 
 function howGuestsLeave(hasMaintenanceMode: boolean): string {

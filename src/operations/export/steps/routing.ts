@@ -7,10 +7,24 @@ import {routesIpv6, routingDaemon} from '../../../model/network/queries/routed-h
 import {userRoutes} from '../../../model/network/queries/user-routes.ts';
 import {accessOf} from '../../../model/network/queries/users.ts';
 import {isPrivateAddress, subnetOf} from '../../../model/network/subnet.ts';
-import {fileText, formatNameRanges, runEach, when} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
-import {idsOf, isProxmoxNode, serversWithoutHbas} from '../../procedures/servers.ts';
+import {
+	fileText,
+	formatNameRanges,
+	runEach,
+	when,
+	enabledAndRestarted,
+	sentences,
+} from '../../procedures/blocks.ts';
+import {runOn, instruction} from '../../procedures/shell.ts';
+import {
+	idsOf,
+	serversWithoutHbas,
+	guestsOf,
+	heldAddressesOf,
+	proxmoxNodesAmong,
+} from '../../procedures/servers.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 
 const FORWARDING = '/etc/sysctl.d/90-routing.conf';
 
@@ -28,7 +42,7 @@ type Daemon = keyof typeof SHOWN_AS;
 export function routingStep({network, lab}: ExportContext): SetupStep | null {
 	const {routing} = network;
 	const routers = routing === null || routing.protocol === 'static' ? [] : routing.servers;
-	const withFrr = routers.map(({device}) => device);
+	const withFrr = devicesOfEnds(routers);
 	const gateways = gatewaysOf(network);
 	const forwarding = serversWithoutHbas(network).filter(({id}) =>
 		[...gateways, ...withFrr].includes(id),
@@ -37,7 +51,7 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 		return null;
 	}
 	const daemon = routing === null ? 'fabricd' : routingDaemon(routing);
-	const nodes = withFrr.filter(device => isProxmoxNode(network, device));
+	const nodes = proxmoxNodesAmong(network, withFrr);
 	return {
 		title: 'Routing',
 		left: [
@@ -81,16 +95,15 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 					!nodes.includes(device),
 					`sed -i 's/^${daemon}=no/${daemon}=yes/' /etc/frr/daemons`,
 				),
-				'systemctl enable frr',
-				'systemctl restart frr',
+				...enabledAndRestarted('frr'),
 			]),
 			...runOn(
 				nodes,
-				['cp -b /etc/frr/frr.conf /etc/frr/frr.conf.local'],
+				'cp -b /etc/frr/frr.conf /etc/frr/frr.conf.local',
 				'because Proxmox VE’s SDN rewrites frr.conf and keeps only what is in this copy',
 			),
 		],
-		check: checkThat(
+		check: instruction(
 			withFrr.length === 0 ? '`sysctl net.ipv4.ip_forward` shows 1.' : meshCheck(daemon, nodes),
 		),
 	};
@@ -107,13 +120,11 @@ const daemonsFile = (device: DeviceId, daemon: Daemon): ServerFile => ({
 });
 
 const meshCheck = (daemon: Daemon, nodes: readonly DeviceId[]): string =>
-	[
+	sentences(
 		`\`vtysh -c 'show ${SHOWN_AS[daemon]} neighbor'\` lists a neighbour on each cable of the mesh.`,
-		...when(
-			nodes.length > 0,
+		nodes.length > 0 &&
 			`Keep ${DAEMONS_OF_A_NODE}, although FRR calls it deprecated. Without it, “Apply Configuration” in Proxmox VE 9 can turn \`${daemon}\` off.`,
-		),
-	].join(' ');
+	);
 
 /** Returns the servers that forward packets: those that the design marks, and those between guests and their users. */
 const gatewaysOf = (network: Network): readonly DeviceId[] =>
@@ -129,7 +140,7 @@ type Routed = {readonly bridge: PortRef; readonly wayOut: PortRef};
 
 /** The bridges whose guests a node routes itself, on every node that may run them. */
 const routedBridges = (network: Network): readonly Routed[] =>
-	network.workload.services
+	guestsOf(network)
 		.flatMap(guest => guest.group.flatMap(node => accessOf(network, guest, node).attachments))
 		.flatMap(({port, routedBridge}) => (routedBridge ? {bridge: routedBridge, wayOut: port} : []));
 
@@ -144,8 +155,8 @@ function masqueradeText(network: Network, {bridge, wayOut}: Routed): readonly st
 		);
 }
 
-function forwardingText({ports}: Server, mayForwardIpv6: boolean): string {
-	const hasIpv6 = ports.some(({addresses}) => addresses.some(({family}) => family === 6));
+function forwardingText(server: Server, mayForwardIpv6: boolean): string {
+	const hasIpv6 = heldAddressesOf(server).some(({family}) => family === 6);
 	return fileText([
 		'net.ipv4.ip_forward = 1',
 		...when(mayForwardIpv6 && hasIpv6, 'net.ipv6.conf.all.forwarding = 1'),

@@ -1,5 +1,5 @@
 /** The cable plan: a port table for each switch, then direct cables and providers' lines. */
-import {isSubset, uniq} from 'es-toolkit/array';
+import {isSubset, uniq, compact, uniqBy} from 'es-toolkit/array';
 import {escapeMarkdown} from '../../../core/markdown.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
@@ -25,11 +25,11 @@ import {
 import {isAggregated, switchGroups} from '../../../model/network/queries/mlag.ts';
 import {DEFAULT_PORT_VLANS, DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {formatNameRanges, when} from '../../procedures/blocks.ts';
-import {checkThat} from '../../procedures/shell.ts';
-import {serversWithoutHbas} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep, RunbookTable} from '../export.types.ts';
+import {instruction} from '../../procedures/shell.ts';
+import {serversWithoutHbas, heldAddressesOf, addressesOf} from '../../procedures/servers.ts';
+import type {SetupStep, RunbookTable} from '../export.types.ts';
 
-export function switchesStep({network}: ExportContext): SetupStep {
+export function switchesStep(network: Network): SetupStep {
 	const uplinks = network.cables.filter(({kind}) => kind === 'uplink');
 	const switches = switchesOf(network).filter(({id}) => !isProviders(network, id));
 	return {
@@ -70,7 +70,7 @@ export function switchesStep({network}: ExportContext): SetupStep {
 				}),
 			}),
 		],
-		check: checkThat('every link is up at its speed (`ethtool NIC`).'),
+		check: instruction('every link is up at its speed (`ethtool NIC`).'),
 	};
 }
 
@@ -202,10 +202,10 @@ function trunkLag(network: Network, {id, ports}: Switch, {name, cable}: Port): s
 	const group = switchGroups(network).find(
 		({members, peerCables}) => members.includes(id) && peerCables.some(peer => peer === cable),
 	);
-	return [
-		...(lag === undefined ? [] : [`${lag.lag ?? ''}: LACP, ${lag.lacpRate ?? 'slow'} rate`]),
+	return compact([
+		lag !== undefined && `${lag.lag ?? ''}: LACP, ${lag.lacpRate ?? 'slow'} rate`,
 		...(group === undefined ? [] : [group.kind === 'stack' ? 'stack link' : 'peer link']),
-	].join('; ');
+	]).join('; ');
 }
 
 /**
@@ -245,7 +245,7 @@ function routerGroups(network: Network): readonly (readonly Switch['id'][])[] {
 			return switches.filter(id => cabled.includes(id) && !isProviders(network, id)).toSorted();
 		})
 		.filter(group => group.length > 1);
-	return [...new Map(groups.map(group => [group.join(), group])).values()];
+	return uniqBy(groups, group => group.join());
 }
 
 const routerCables = (network: Network): readonly string[] =>
@@ -257,10 +257,7 @@ const routerCables = (network: Network): readonly string[] =>
 /** Lists the switch ports for gateways that are not servers of the design. */
 function gatewayPorts(network: Network): readonly RunbookTable[] {
 	const inDesign = new Set(
-		[
-			...network.devices.flatMap(({ports}) => ports.flatMap(({addresses}) => addresses)),
-			...network.workload.addresses,
-		].map(({address}) => address),
+		addressesOf([...network.devices.flatMap(heldAddressesOf), ...network.workload.addresses]),
 	);
 	const rows = network.segments.flatMap(segment => {
 		const {ports} = segment;

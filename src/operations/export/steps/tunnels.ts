@@ -4,15 +4,16 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {overlayKindOf, findTunnelFlaw, tunnelDaemon} from '../../../model/overlays/index.ts';
 import {forEach, formatNameRanges, runEach, when, WORKSTATION} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import {placeholderIdentity} from '../placeholders.ts';
-import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
+import type {ServerFile, SetupStep} from '../export.types.ts';
 import {bootOrderFiles} from '../boot-order.ts';
 import {isInMainFile, tunnelStanza} from '../tunnel-stanzas.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 
-export function tunnelsStep({network}: ExportContext): SetupStep | null {
+export function tunnelsStep(network: Network): SetupStep | null {
 	const {overlays} = network;
 	if (overlays.length === 0) {
 		return null;
@@ -52,7 +53,7 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 			]),
 		],
 		...(later.length > 0 && {
-			check: checkThat('`ip -br address` shows each tunnel’s interface.'),
+			check: instruction('`ip -br address` shows each tunnel’s interface.'),
 			ifFails: 'To go back, stop the tunnels and run `sh apply.sh restore tunnels`.',
 		}),
 	};
@@ -66,7 +67,7 @@ export const comesWithNetwork = (overlay: Overlay): boolean =>
 	overlayKindOf(overlay).stanza !== undefined && overlayKindOf(overlay).identity === 'none';
 
 const devicesIn = (overlays: readonly Overlay[]): readonly DeviceId[] =>
-	uniq(overlays.flatMap(({members}) => members.map(({device}) => device)));
+	uniq(overlays.flatMap(({members}) => devicesOfEnds(members)));
 
 function vendorNote({id, kind, members, innerMtuBytes}: Overlay): string {
 	const addresses = members.flatMap(({device, address}) =>
@@ -82,7 +83,7 @@ function keyCommands(devices: readonly DeviceId[]): readonly Commands[] {
 	return [
 		...runOn(
 			devices,
-			['sh apply.sh keys'],
+			'sh apply.sh keys',
 			'to make the keys; the private ones never leave their server',
 		),
 		...runOn(

@@ -3,10 +3,20 @@ import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import {type FirewallPair, firewallPairs} from '../../../model/network/queries/firewall-pairs.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
-import {fileText, formatNameRanges, runEach, serviceUnit, when} from '../../procedures/blocks.ts';
-import {checkThat} from '../../procedures/shell.ts';
+import {
+	fileText,
+	formatNameRanges,
+	runEach,
+	serviceUnit,
+	when,
+	enabledAndRestarted,
+} from '../../procedures/blocks.ts';
+import {instruction} from '../../procedures/shell.ts';
 import {afterInterfaces} from '../boot-order.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {addressesOf} from '../../procedures/servers.ts';
+import {filesOfSet} from '../step-parts.ts';
 
 type Held = {readonly address: FloatingAddress; readonly holder: AddressHolder};
 
@@ -39,7 +49,7 @@ export function virtualIpsStep(context: ExportContext): SetupStep | null {
 				.map(
 					({name, holders}) =>
 						`Write one password of at most ${UCARP_PASSWORD_LENGTH_MAX} characters ` +
-						`into \`private/PASSWORD-OF-${name}\` on ${formatNameRanges(holders.map(({device}) => device))}.`,
+						`into \`private/PASSWORD-OF-${name}\` on ${formatNameRanges(devicesOfEnds(holders))}.`,
 				),
 			...firewallPairs(network).flatMap(firewallsLeft),
 		],
@@ -56,12 +66,11 @@ export function virtualIpsStep(context: ExportContext): SetupStep | null {
 			return [
 				`sh apply.sh install ${SET}`,
 				'systemctl daemon-reload',
-				`systemctl enable ${units}`,
-				`systemctl restart ${units}`,
+				...enabledAndRestarted(units),
 			];
 		}),
-		check: checkThat(
-			`\`ip -br address\` shows ${formatNameRanges(addresses.map(({address}) => address))} on exactly one server.`,
+		check: instruction(
+			`\`ip -br address\` shows ${formatNameRanges(addressesOf(addresses))} on exactly one server.`,
 		),
 	};
 }
@@ -72,7 +81,7 @@ function firewallsLeft({
 	sharesOneLine,
 	outsideAddress,
 }: FirewallPair): readonly string[] {
-	const names = formatNameRanges(outside.map(({device}) => device));
+	const names = formatNameRanges(devicesOfEnds(outside));
 	const shared = outsideAddress?.address ?? 'an outside address that both share';
 	return [
 		...when(
@@ -99,11 +108,12 @@ function keepalivedFiles(
 		...holder.tracked.map(port => ({device, port})),
 	]);
 	const dropIn = ['[Unit]', ...afterInterfaces(network, ports), '[Service]', ...KEEP_RUNNING];
-	return when(
-		held.length > 0,
-		{path: '/etc/keepalived/keepalived.conf', text},
-		{path: '/etc/systemd/system/keepalived.service.d/interfaces.conf', text: fileText(dropIn)},
-	).map(file => ({...file, device, set: SET}));
+	return held.length === 0
+		? []
+		: filesOfSet(device, SET, [
+				['/etc/keepalived/keepalived.conf', text],
+				['/etc/systemd/system/keepalived.service.d/interfaces.conf', fileText(dropIn)],
+			]);
 }
 
 function ucarpFiles({network, lab}: ExportContext, {address, holder}: Held): readonly ServerFile[] {
@@ -116,9 +126,11 @@ function ucarpFiles({network, lab}: ExportContext, {address, holder}: Held): rea
 		unit: afterInterfaces(network, [holder]),
 		service: KEEP_RUNNING,
 	});
-	return [
-		...lab.addressFiles(address, holder).map(({path, content: text, mode}) => ({path, text, mode})),
-		{path: password, text: `<PASSWORD-OF-${name}>\n`, mode: 0o600},
-		{path: `/etc/systemd/system/ucarp-${name}.service`, text: unit},
-	].map(file => ({...file, device: holder.device, set: SET}));
+	return filesOfSet(holder.device, SET, [
+		...lab
+			.addressFiles(address, holder)
+			.map(({path, content, mode}) => [path, content, mode] as const),
+		[password, `<PASSWORD-OF-${name}>\n`, 0o600],
+		[`/etc/systemd/system/ucarp-${name}.service`, unit],
+	]);
 }

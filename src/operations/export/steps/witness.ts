@@ -4,15 +4,16 @@ import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {formatNameRanges} from '../../procedures/blocks.ts';
 import {serversWithoutHbas} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
+import {leftToReader} from '../step-parts.ts';
 
-export function witnessStep({network}: ExportContext): SetupStep | null {
+export function witnessStep(network: Network): SetupStep {
 	const left = bondedToSites(network).map(
 		witness =>
 			`When a site fails, its line has to drop the link at ${formatNameRanges([witness])}, or the bond stays on the dead site. ` +
 			'A VPN does not do that, and a carrier’s line only with link-loss forwarding. Test it by switching off the switch at each far end.',
 	);
-	return left.length === 0 ? null : {title: 'Witness', left, commands: []};
+	return leftToReader('Witness', ...left);
 }
 
 /** The servers with a bond whose lines end at two other sites. */

@@ -1,12 +1,23 @@
 /** The set-up that all SAN disks share: dm-multipath, LVM, and the tasks on the array. */
+import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
-import {fileText, formatNameRanges, seconds, serviceUnit, when} from '../../procedures/blocks.ts';
-import {runOn} from '../../procedures/shell.ts';
-import {isRhel} from '../../procedures/servers.ts';
+import {
+	fileText,
+	formatNameRanges,
+	seconds,
+	serviceUnit,
+	when,
+	enabledAndRestarted,
+} from '../../procedures/blocks.ts';
+import {runOn, instruction} from '../../procedures/shell.ts';
+import {isRhel, namesOf} from '../../procedures/servers.ts';
 import type {ServerFile, SetupStep} from '../export.types.ts';
-import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
+import {clientsOf, sharedLvmLines} from './_proxmox.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import type {Instruction} from '../../procedures/step.types.ts';
+import {filesOfSet} from '../step-parts.ts';
 
 export const multipathPackage = (network: Network): string =>
 	isRhel(network) ? 'device-mapper-multipath' : 'multipath-tools';
@@ -26,16 +37,14 @@ export function multipathSetup(
 	const isManageable = network.cluster?.preset === 'proxmox-ve-9' && multipathed.length > 0;
 	return {
 		note: isManageable ? {text: MANAGED_MULTIPATH} : {},
-		files: multipathed.map(device => ({
-			device,
-			path: '/etc/multipath.conf',
-			set: 'multipath',
-			text: formatMultipathConf(disksOf(device)) ?? '',
-		})),
+		files: multipathed.flatMap(device =>
+			filesOfSet(device, 'multipath', [
+				['/etc/multipath.conf', formatMultipathConf(disksOf(device)) ?? ''],
+			]),
+		),
 		commands: runOn(multipathed, [
 			'sh apply.sh install multipath',
-			'systemctl enable multipathd',
-			'systemctl restart multipathd',
+			...enabledAndRestarted('multipathd'),
 		]),
 	};
 }
@@ -79,14 +88,10 @@ export function retryFiles(device: DeviceId, {set, connect, tests}: Retry): read
 	const unit = serviceUnit(`Connect ${set} paths until all are there`, script, {
 		service: ['Restart=on-failure', 'RestartSec=10'],
 	});
-	return [
-		{
-			path: script,
-			text: fileText(['#!/bin/sh', connect, 'set -e', ...new Set(tests)]),
-			mode: 0o755,
-		},
-		{path: `/etc/systemd/system/${set}-retry.service`, text: unit},
-	].map(file => ({...file, device, set}));
+	return filesOfSet(device, set, [
+		[script, fileText(['#!/bin/sh', connect, 'set -e', ...new Set(tests)]), 0o755],
+		[`/etc/systemd/system/${set}-retry.service`, unit],
+	]);
 }
 
 export function protectionLeft(
@@ -103,11 +108,20 @@ export function protectionLeft(
 	];
 }
 
-export function lvmCommands(network: Network, {name, store, initiators}: SharedDisk): string[] {
-	const id = storageId(network, store);
-	const only = nodesFlag(network, clientsOf(network, initiators).nodes);
-	return [
-		`vgcreate ${id} <DEVICE-OF-${name}>`,
-		`pvesm add lvm ${id} --vgname ${id} --shared 1 --content images,rootdir${only}`,
-	];
-}
+export const lvmCommands = (
+	network: Network,
+	{name, store, initiators}: SharedDisk,
+): readonly string[] =>
+	sharedLvmLines(
+		network,
+		{store, nodes: clientsOf(network, initiators).nodes},
+		`<DEVICE-OF-${name}>`,
+	);
+
+export const hostsOf = (disks: readonly SharedDisk[]): readonly DeviceId[] =>
+	uniq(disks.flatMap(({initiators}) => devicesOfEnds(initiators)));
+
+export const pathsCheck = (command: string, disks: readonly SharedDisk[]): Instruction =>
+	instruction(
+		`\`${command}\` shows every path of ${formatNameRanges(namesOf(disks))} on each server.`,
+	);

@@ -1,8 +1,8 @@
 /** Stores as Proxmox VE's storages. */
-import {isSubset, uniq} from 'es-toolkit/array';
+import {isSubset, uniq, partition} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {StackEnd, StorageName} from '../../../model/network/workload.types.ts';
+import type {StorageName} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
@@ -24,12 +24,11 @@ export function storageId(network: Network, store: StorageName): string {
 export type Clients = {readonly nodes: readonly DeviceId[]; readonly others: readonly DeviceId[]};
 
 /** Nodes of Proxmox VE get a store through pvesm; other servers mount it themselves. */
-export function clientsOf(network: Network, ends: readonly StackEnd[]): Clients {
-	const devices = uniq(devicesOfEnds(ends));
-	return {
-		nodes: devices.filter(device => isProxmoxNode(network, device)),
-		others: devices.filter(device => !isProxmoxNode(network, device)),
-	};
+export function clientsOf(network: Network, ends: readonly {readonly device: DeviceId}[]): Clients {
+	const [nodes, others] = partition(uniq(devicesOfEnds(ends)), device =>
+		isProxmoxNode(network, device),
+	);
+	return {nodes, others};
 }
 
 /** Returns the `--nodes` option for a storage. It is empty if all members use the storage. */
@@ -42,3 +41,16 @@ export const mountCommands = (source: string, folder: string, rest: string): rea
 	`echo ${source} ${folder} ${rest} 0 0 >>/etc/fstab`,
 	`mount ${folder}`,
 ];
+
+/** Puts a volume group on a shared device, and adds that as a storage of these nodes. */
+export const sharedLvmLines = (
+	network: Network,
+	{store, nodes}: {readonly store: StorageName; readonly nodes: readonly DeviceId[]},
+	device: string,
+): readonly string[] => {
+	const id = storageId(network, store);
+	return [
+		`vgcreate ${id} ${device}`,
+		`pvesm add lvm ${id} --vgname ${id} --shared 1 --content images,rootdir${nodesFlag(network, nodes)}`,
+	];
+};

@@ -2,9 +2,12 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {StackEnd, StorageArray} from '../../../model/network/workload.types.ts';
 import {formatNameRanges, when} from '../../procedures/blocks.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
+import {addressesOf} from '../../procedures/servers.ts';
+import {leftToReader} from '../step-parts.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
-export function arraySteps({network}: ExportContext): readonly SetupStep[] {
+export function arraysStep(network: Network): SetupStep {
 	const {arrays} = network.workload;
 	const left = arrays.flatMap(array => [
 		`Set up the array ${array.name} with its vendor’s tools: none of its configuration is exported.`,
@@ -14,15 +17,14 @@ export function arraySteps({network}: ExportContext): readonly SetupStep[] {
 		),
 		...mirrorLeft(array),
 	]);
-	return when(arrays.length > 0, {title: 'Storage arrays', left, commands: []});
+	return leftToReader('Storage arrays', ...left);
 }
 
 function mirrorLeft({name, mirror}: StorageArray): readonly string[] {
 	if (mirror?.isPreferred !== true) {
 		return [];
 	}
-	const addresses = (ends: readonly StackEnd[]): string =>
-		formatNameRanges(ends.map(({address}) => address));
+	const addresses = (ends: readonly StackEnd[]): string => formatNameRanges(addressesOf(ends));
 	const {partner, syncNetworks, witness, witnessNetwork, takeoverMs} = mirror;
 	return [
 		`Mirror ${name} and ${partner} synchronously over ${addresses(syncNetworks.flat())}, with ${name} preferred.`,

@@ -1,4 +1,5 @@
 /** Ceph by pveceph: networks, monitors, managers, OSDs, placement, and a pool for the guests. */
+import {sumBy} from 'es-toolkit/math';
 import {intersection, uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -8,23 +9,29 @@ import {isInSubnet, parseAddress, subnetOf} from '../../../model/network/subnet.
 import type {Ceph, StackEnd} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {formatNameRanges, runEach, when} from '../../procedures/blocks.ts';
-import {isProxmoxNode, proxmoxVersion} from '../../procedures/servers.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {
+	isProxmoxNode,
+	proxmoxVersion,
+	addressesOf,
+	heldAddressesOf,
+} from '../../procedures/servers.ts';
+import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {clientsOf, storageId} from './_proxmox.ts';
+import {minOf} from '../../../core/lists.ts';
+import {subnetAround} from '../../procedures/subnet-for.ts';
 
 export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 	const {monitors, osdHosts, size, minSize} = ceph;
-	const daemons = [...devicesOfEnds(monitors), ...devicesOfEnds(osdHosts)];
-	const byHand = daemons.filter(device => !isProxmoxNode(network, device));
+	const byHand = clientsOf(network, [...monitors, ...osdHosts]).others;
 	const hasPveceph = monitors.some(({device}) => isProxmoxNode(network, device));
 	const outside = intersection(devicesOfEnds(monitors), byHand);
 	const networks = networkLines(network, ceph).map(line => `\`${line}\``);
-	const health = `\`ceph -s\` shows \`HEALTH_OK\`, ${monitors.length} monitors in quorum and ${osdHosts.reduce((sum, {osds}) => sum + osds, 0)} OSDs up.`;
+	const health = `\`ceph -s\` shows \`HEALTH_OK\`, ${monitors.length} monitors in quorum and ${sumBy(osdHosts, ({osds}) => osds)} OSDs up.`;
 	const daemonTable = {
 		head: ['Server', 'Monitor', 'OSDs'],
-		rows: uniq(byHand).map(device => [
+		rows: byHand.map(device => [
 			device,
 			monitors.find(monitor => monitor.device === device)?.address ?? '',
 			String(osdHosts.find(host => host.device === device)?.osds ?? ''),
@@ -46,8 +53,8 @@ export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 		tables: when(byHand.length > 0, daemonTable),
 		commands: hasPveceph
 			? byPveceph(network, ceph)
-			: runOn(devicesOfEnds(monitors).slice(0, 1), placementCommands(network, ceph)),
-		check: checkThat(health),
+			: runOnFirst(devicesOfEnds(monitors), placementCommands(network, ceph)),
+		check: instruction(health),
 	};
 }
 
@@ -136,7 +143,7 @@ function osdNetworkOf(network: Network, {publicNetwork, clusterNetwork, osdHosts
 	const subnets = subnetsOf(network, clusterNetwork.length > 0 ? clusterNetwork : own);
 	const prefix = prefixAround(subnets);
 	const isTooWide = hosts
-		.flatMap(host => deviceOf(network, host).ports.flatMap(({addresses}) => addresses))
+		.flatMap(host => heldAddressesOf(deviceOf(network, host)))
 		.some(
 			({address}) =>
 				isInSubnet(address, prefix) && !subnets.some(subnet => isInSubnet(address, subnet)),
@@ -147,19 +154,9 @@ function osdNetworkOf(network: Network, {publicNetwork, clusterNetwork, osdHosts
 /** The smallest prefix that holds all these subnets. */
 function prefixAround(subnets: readonly string[]): string {
 	const bases = subnets.flatMap(subnet => parseAddress(subnet) ?? []);
-	const longest = Math.min(128, ...bases.map(({prefixLength}) => prefixLength));
-	const prefixes = bases
-		.slice(0, 1)
-		.flatMap(base =>
-			Array.from({length: longest + 1}, (_, cut) =>
-				subnetOf({...base, prefixLength: longest - cut}),
-			),
-		);
-	return (
-		prefixes.find(prefix => bases.every(({address}) => isInSubnet(address, prefix))) ??
-		subnets[0] ??
-		''
-	);
+	const [base] = bases;
+	const prefixLength = minOf(bases.map(other => other.prefixLength));
+	return (base && subnetAround({...base, prefixLength}, addressesOf(bases))) ?? subnets[0] ?? '';
 }
 
 const networkLines = (network: Network, {publicNetwork, clusterNetwork}: Ceph): readonly string[] =>
@@ -168,7 +165,7 @@ const networkLines = (network: Network, {publicNetwork, clusterNetwork}: Ceph): 
 		.map(([key, ends]) => `${key} = ${subnetsOf(network, ends).join(',')}`);
 
 function subnetsOf(network: Network, ends: readonly StackEnd[]): readonly string[] {
-	const routed = ends.filter(({port}) => port === LOOPBACK).map(({address}) => address);
+	const routed = addressesOf(ends.filter(({port}) => port === LOOPBACK));
 	const around = networkAround(routed);
 	const subnets = ends.flatMap(end =>
 		end.port === LOOPBACK && around !== undefined
@@ -245,7 +242,10 @@ const stretchRule = (leaf: string): readonly string[] => [
 	'crushtool -d crush.bin -o crush.txt',
 	'cat >>crush.txt <<END',
 	'rule stretch {',
-	...['id 100', 'type replicated', 'min_size 1', 'max_size 10'].map(line => `  ${line}`),
+	'  id 100',
+	'  type replicated',
+	'  min_size 1',
+	'  max_size 10',
 	'  step take default',
 	`  step choose firstn 0 type ${SITE}`,
 	`  step chooseleaf firstn 2 type ${leaf}`,

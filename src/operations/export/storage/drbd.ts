@@ -5,10 +5,10 @@ import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import type {DrbdResource} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {fileText, formatNameRanges, seconds, when} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
-import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
+import {clientsOf, storageId, sharedLvmLines} from './_proxmox.ts';
 
 /** The conventional port of the first resource. Further resources count up from it. */
 export const FIRST_PORT = 7788;
@@ -54,14 +54,14 @@ export function drbdStep(resource: DrbdResource, context: ExportContext): SetupS
 		packages: when(!isRhel(network), {on: all, names: ['drbd-utils']}),
 		files: all.map(device => ({device, path: `/etc/drbd.d/${name}.res`, text, set})),
 		commands: [
-			...runOn(all, [`sh apply.sh install ${set}`]),
-			...runOn(withDisk, [`drbdadm create-md ${name}`]),
+			...runOn(all, `sh apply.sh install ${set}`),
+			...runOn(withDisk, `drbdadm create-md ${name}`),
 			...runOn(all, [
 				`drbdadm up ${name}`,
 				`systemctl ${isUnderPacemaker ? 'disable' : 'enable'} drbd`,
 			]),
-			...runOn(
-				withDisk.slice(0, 1),
+			...runOnFirst(
+				withDisk,
 				[
 					`drbdadm primary --force ${name}`,
 					...when(!allowsTwoPrimaries, `drbdadm secondary ${name}`),
@@ -71,14 +71,14 @@ export function drbdStep(resource: DrbdResource, context: ExportContext): SetupS
 			...(allowsTwoPrimaries
 				? [
 						...runOn(withDisk.slice(1, 2), [`drbdadm primary ${name}`]),
-						...runOn(members.slice(0, 1), [
-							`vgcreate ${id} /dev/drbd${minor}`,
-							`pvesm add lvm ${id} --vgname ${id} --shared 1 --content images,rootdir${nodesFlag(network, members)}`,
-						]),
+						...runOnFirst(
+							members,
+							sharedLvmLines(network, {store, nodes: members}, `/dev/drbd${minor}`),
+						),
 					]
 				: []),
 		],
-		check: checkThat(`\`drbdadm status ${name}\` shows ${copies} disks as \`UpToDate\`.`),
+		check: instruction(`\`drbdadm status ${name}\` shows ${copies} disks as \`UpToDate\`.`),
 	};
 }
 

@@ -1,12 +1,13 @@
 /** A Gluster volume with the options that it was proven with, and its clients. */
+import {compact} from 'es-toolkit/array';
 import {isIpv6} from '../../../core/address-family.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {GlusterVolume} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {formatNameRanges, seconds, when, wrapShellCommand} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
-import {proxmoxVersion} from '../../procedures/servers.ts';
+import {proxmoxVersion, addressesOf} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {clientsOf, mountCommands, nodesFlag, storageId} from './_proxmox.ts';
 
@@ -38,7 +39,7 @@ export function glusterStep(volume: GlusterVolume, {network}: ExportContext): Se
 		],
 		commands: [
 			...runOn(servers, [...(usesIpv6(bricks) ? TO_IPV6 : []), 'systemctl enable --now glusterd']),
-			...runOn(servers.slice(0, 1), [
+			...runOnFirst(servers, [
 				...bricks.slice(1).map(({address}) => `gluster peer probe ${address}`),
 				...wrapShellCommand([
 					// Script mode: it would ask whether two bricks are meant, and take the next line for the answer.
@@ -52,19 +53,19 @@ export function glusterStep(volume: GlusterVolume, {network}: ExportContext): Se
 			]),
 			...clientCommands(network, volume),
 		],
-		check: checkThat(`\`gluster volume status ${name}\` shows ${bricks.length} bricks online.`),
+		check: instruction(`\`gluster volume status ${name}\` shows ${bricks.length} bricks online.`),
 	};
 }
 
 function optionsOf(volume: GlusterVolume): readonly string[] {
 	const {pingTimeoutMs, frameTimeoutMs, quorum, serverQuorum, bricks} = volume;
-	return [
+	return compact([
 		`network.ping-timeout ${seconds(pingTimeoutMs)}`,
 		`network.frame-timeout ${seconds(frameTimeoutMs)}`,
 		...when(bricks.length > 1, `cluster.quorum-type ${quorum.type}`),
-		...(quorum.type === 'fixed' ? [`cluster.quorum-count ${quorum.count}`] : []),
+		quorum.type === 'fixed' && `cluster.quorum-count ${quorum.count}`,
 		`cluster.server-quorum-type ${serverQuorum ? 'server' : 'none'}`,
-	];
+	]);
 }
 
 /** Proxmox VE 9 has no storage of the type glusterfs, and IPv6 needs a mount option: there a mounted folder stands in. */
@@ -74,7 +75,7 @@ function clientCommands(
 ): readonly Commands[] {
 	const {nodes, others} = clientsOf(network, clients);
 	const hasPlugin = proxmoxVersion(network) < 9 && !usesIpv6(bricks);
-	const [first = '', ...spare] = bricks.map(({address}) => address);
+	const [first = '', ...spare] = addressesOf(bricks);
 	const [id, folder] = [storageId(network, `gluster:${name}`), `/mnt/${name}`];
 	// mount.glusterfs splits the list of further servers at each colon.
 	const further = usesIpv6(bricks)
@@ -89,8 +90,6 @@ function clientCommands(
 			hasPlugin ? others : [...nodes, ...others],
 			mountCommands(`${first}:/${name}`, folder, `glusterfs ${options}`),
 		),
-		...runOn(nodes.slice(0, 1), [
-			`pvesm add ${storage} --content images${nodesFlag(network, nodes)}`,
-		]),
+		...runOnFirst(nodes, `pvesm add ${storage} --content images${nodesFlag(network, nodes)}`),
 	];
 }

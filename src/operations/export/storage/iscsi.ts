@@ -16,7 +16,7 @@ import {
 import type {SharedDisk, StackEnd} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {formatNameRanges, runEach, seconds, when} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, runOnFirst} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
@@ -28,11 +28,13 @@ import {
 	multipathSetup,
 	protectionLeft,
 	retryFiles,
+	hostsOf,
+	pathsCheck,
 } from './_block-device.ts';
 import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
 
 export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext): SetupStep {
-	const initiators = uniq(disks.flatMap(disk => devicesOfEnds(disk.initiators)));
+	const initiators = hostsOf(disks);
 	const disksOf = (device: DeviceId): readonly SharedDisk[] =>
 		disks.filter(
 			disk => disk.initiator === 'open-iscsi' && devicesOfEnds(disk.initiators).includes(device),
@@ -77,9 +79,9 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 			...runOn(retrying, ['sh apply.sh install iscsi', 'systemctl enable iscsi-retry']),
 			...disks.flatMap(disk => proxmoxStorage(network, disk)),
 		],
-		check: checkThat(
-			`\`${multipath.files.length === 0 ? 'iscsiadm -m session' : 'multipath -ll'}\` shows ` +
-				`every path of ${formatNameRanges(disks.map(({name}) => name))} on each server.`,
+		check: pathsCheck(
+			multipath.files.length === 0 ? 'iscsiadm -m session' : 'multipath -ll',
+			disks,
 		),
 	};
 }
@@ -168,14 +170,14 @@ function proxmoxStorage(network: Network, disk: SharedDisk): readonly Commands[]
 	if (!isProxmoxIscsi(network, disk)) {
 		// The sessions above start by themselves.
 		const note = 'with the empty LUN’s device under /dev/mapper';
-		return runOn(nodes.slice(0, 1), lvmCommands(network, disk), note);
+		return runOnFirst(nodes, lvmCommands(network, disk), note);
 	}
 	if (initiator === 'libiscsi' || (protection !== 'cluster-lvm' && multipath === null)) {
 		const type = initiator === 'libiscsi' ? 'iscsidirect' : 'iscsi';
-		return runOn(nodes.slice(0, 1), [`pvesm add ${type} ${id} ${where} --content images${only}`]);
+		return runOnFirst(nodes, `pvesm add ${type} ${id} ${where} --content images${only}`);
 	}
-	return runOn(
-		nodes.slice(0, 1),
+	return runOnFirst(
+		nodes,
 		[`pvesm add iscsi ${id}-target ${where} --content none${only}`, ...lvmCommands(network, disk)],
 		`with the empty LUN’s device under ${multipath === null ? '/dev/disk/by-id' : '/dev/mapper'}`,
 	);

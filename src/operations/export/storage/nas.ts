@@ -7,9 +7,9 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {formatNameRanges} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
-import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
+import {isRhel, proxmoxVersion, addressesOf} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {clientsOf, mountCommands, nodesFlag, storageId} from './_proxmox.ts';
 
@@ -20,7 +20,7 @@ export function nasStep(shares: readonly SharedDisk[], {network}: ExportContext)
 		left: shares.map(
 			({name, target, initiator, initiators, standby}) =>
 				`On ${target.device}, share a folder for ${name} by ${initiator.toUpperCase()}, writable for root at ` +
-				`${formatNameRanges(initiators.map(({address}) => address))}.${
+				`${formatNameRanges(addressesOf(initiators))}.${
 					standby.length === 0
 						? ''
 						: ` Let its address ${target.address} fail over to ${formatNameRanges(standby.map(path => portKey(path.target)))}.`
@@ -31,7 +31,7 @@ export function nasStep(shares: readonly SharedDisk[], {network}: ExportContext)
 			names: [initiator === 'nfs' ? nfs : 'cifs-utils'],
 		})),
 		commands: shares.flatMap(share => mounts(network, share)),
-		check: checkThat(
+		check: instruction(
 			`\`${proxmoxVersion(network) > 0 ? 'pvesm status' : 'findmnt'}\` shows each share on every client.`,
 		),
 	};
@@ -54,7 +54,7 @@ function mounts(network: Network, share: SharedDisk): readonly Commands[] {
 					'cifs soft,_netdev,credentials=<CREDENTIALS-FILE>',
 				];
 	return [
-		...runOn(nodes.slice(0, 1), [`pvesm add ${storage}`]),
+		...runOnFirst(nodes, `pvesm add ${storage}`),
 		...runOn(others, mountCommands(source, `/mnt/${name}`, options)),
 	];
 }

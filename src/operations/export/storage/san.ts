@@ -1,5 +1,5 @@
 /** Exports disks to which each host connects by itself: NVMe/TCP, Fibre Channel and SAS. */
-import {difference, uniq} from 'es-toolkit/array';
+import {difference, uniq, intersection} from 'es-toolkit/array';
 import {bracketed} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -14,7 +14,7 @@ import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {fileText, formatNameRanges, seconds, when} from '../../procedures/blocks.ts';
-import {checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {
@@ -23,14 +23,14 @@ import {
 	multipathSetup,
 	protectionLeft,
 	retryFiles,
+	hostsOf,
+	pathsCheck,
 } from './_block-device.ts';
 import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
+import {filesOfSet} from '../step-parts.ts';
 
 /** IANA's port for NVMe over Fabrics. */
 const NVME_PORT = 4420;
-
-const hostsOf = (disks: readonly SharedDisk[]): readonly DeviceId[] =>
-	uniq(disks.flatMap(({initiators}) => devicesOfEnds(initiators)));
 
 export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext): SetupStep {
 	const hosts = hostsOf(disks);
@@ -39,17 +39,21 @@ export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext)
 		title: 'NVMe/TCP',
 		left: disks.flatMap(disk => [
 			`On ${formatNameRanges(controllersOf(disk))}, create the namespace ${disk.name} for the host NQNs ` +
-				`(\`/etc/nvme/hostnqn\`) of ${formatNameRanges(devicesOfEnds(disk.initiators))}, with discovery on port ${NVME_PORT}.`,
+				`(\`/etc/nvme/hostnqn\`) of ${formatNameRanges(hostsOf([disk]))}, with discovery on port ${NVME_PORT}.`,
 			...protectionLeft(network, disk),
 		]),
 		packages: [{on: hosts, names: ['nvme-cli']}],
 		files: hosts.flatMap(device => [
-			...Object.entries({
-				'/etc/nvme/discovery.conf': disks.flatMap(disk => discoveryLines(network, disk, device)),
-				'/etc/udev/rules.d/70-nvme-timeouts.rules': disks.flatMap(disk =>
-					timeoutRules(disk, device),
-				),
-			}).map(([path, lines]) => ({device, path, set: 'nvme', text: fileText(uniq(lines))})),
+			...filesOfSet(device, 'nvme', [
+				[
+					'/etc/nvme/discovery.conf',
+					fileText(uniq(disks.flatMap(disk => discoveryLines(network, disk, device)))),
+				],
+				[
+					'/etc/udev/rules.d/70-nvme-timeouts.rules',
+					fileText(uniq(disks.flatMap(disk => timeoutRules(disk, device)))),
+				],
+			]),
 			...retryFiles(device, {
 				set: 'nvme',
 				connect: 'nvme connect-all',
@@ -70,13 +74,13 @@ export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext)
 				'nvme connect-all',
 				'systemctl enable nvmf-autoconnect',
 			]),
-			...runOn(hostsOf(retried), ['systemctl enable nvme-retry']),
+			...runOn(hostsOf(retried), 'systemctl enable nvme-retry'),
 			...disks.flatMap(disk => [
 				...sharedLvm(network, disk, '/dev/disk/by-id'),
 				...nvmeStorage(network, disk),
 			]),
 		],
-		check: checkThat('`nvme list-subsys` shows every path as `live` on each server.'),
+		check: instruction('`nvme list-subsys` shows every path as `live` on each server.'),
 	};
 }
 
@@ -107,7 +111,7 @@ function nvmeStorage(network: Network, disk: SharedDisk): readonly Commands[] {
 		`--fast-io-fail-tmo ${timeout(noPathWaitMsOf(disk))} --content none${nodesFlag(network, nodes)}`;
 	const note =
 		'only with Proxmox VE 9.3 or later, and once for each subsystem that `nvme list-subsys` shows';
-	return runOn(nodes.slice(0, 1), [command], note);
+	return runOnFirst(nodes, [command], note);
 }
 
 const timeout = (ms: number | null): string => (ms === null ? '-1' : seconds(ms));
@@ -134,7 +138,7 @@ export function hbaStep(disks: readonly SharedDisk[], {network}: ExportContext):
 	const multipathed = (some: readonly SharedDisk[]): readonly SharedDisk[] =>
 		some.filter(({multipath}) => multipath !== null);
 	const iscsi = network.workload.sharedDisks.filter(disk => diskServer(disk) === 'tgtd');
-	const withConf = hosts.filter(host => hostsOf(multipathed(iscsi)).includes(host));
+	const withConf = intersection(hosts, hostsOf(multipathed(iscsi)));
 	const setup = multipathSetup(network, difference(hosts, withConf), host =>
 		disks.filter(({initiators}) => devicesOfEnds(initiators).includes(host)),
 	);
@@ -158,16 +162,15 @@ export function hbaStep(disks: readonly SharedDisk[], {network}: ExportContext):
 		tables: [{head: ['LUN', 'HBA', 'Target port'], rows: disks.flatMap(pathRows)}],
 		commands: [
 			...setup.commands,
-			...runOn(hosts, [
+			...runOn(
+				hosts,
 				'for scan in /sys/class/scsi_host/host*/scan; do echo "- - -" >"$scan"; done',
-			]),
+			),
 			...disks.flatMap(disk =>
 				sharedLvm(network, disk, disk.multipath === null ? '/dev/disk/by-id' : '/dev/mapper'),
 			),
 		],
-		check: checkThat(
-			`\`${multipathed(disks).length === 0 ? 'lsblk' : 'multipath -ll'}\` shows every path of ${formatNameRanges(disks.map(({name}) => name))} on each server.`,
-		),
+		check: pathsCheck(multipathed(disks).length === 0 ? 'lsblk' : 'multipath -ll', disks),
 	};
 }
 
@@ -184,5 +187,5 @@ function pathRows(disk: SharedDisk): readonly (readonly string[])[] {
 function sharedLvm(network: Network, disk: SharedDisk, folder: string): readonly Commands[] {
 	const {nodes} = clientsOf(network, disk.initiators);
 	const note = `with the empty disk’s device under ${folder}`;
-	return runOn(nodes.slice(0, 1), lvmCommands(network, disk), note);
+	return runOnFirst(nodes, lvmCommands(network, disk), note);
 }

@@ -1,6 +1,8 @@
 /** sanlock's lockspace belongs to whatever takes the leases, such as libvirt or lvmlockd. */
 import {seconds, when} from '../../procedures/blocks.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {SetupStep} from '../export.types.ts';
+import {leftToReader} from '../step-parts.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 
 const HOST_NAME =
 	'Give each host a fixed name of its own: write `our_host_name = NAME` into `/etc/sanlock/sanlock.conf`, which Debian does not ship. ' +
@@ -10,7 +12,7 @@ const HOST_NAME =
 const WATCHDOG =
 	'Debian 12 starts sanlock without the watchdog. Remove `-w 0` from `/etc/default/sanlock`, and enable `wdmd`.';
 
-export function sanlockSteps({network}: ExportContext): readonly SetupStep[] {
+export function sanlockSteps(network: Network): readonly SetupStep[] {
 	const {sanlock} = network.workload;
 	if (sanlock === null) {
 		return [];
@@ -20,11 +22,5 @@ export function sanlockSteps({network}: ExportContext): readonly SetupStep[] {
 	const left =
 		`Set up a lockspace on \`${storage}\` with an \`io_timeout\` of ${seconds(ioTimeoutMs)} s, ` +
 		`${watchdog ? 'with' : 'without'} the watchdog (wdmd), and a lease for each guest. Host ids: ${ids}.`;
-	return [
-		{
-			title: 'sanlock',
-			left: [left, HOST_NAME, ...when(watchdog, WATCHDOG)],
-			commands: [],
-		},
-	];
+	return [leftToReader('sanlock', left, HOST_NAME, ...when(watchdog, WATCHDOG))];
 }

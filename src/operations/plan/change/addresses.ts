@@ -6,6 +6,7 @@ import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {transferLeftOn} from './transfer-networks.ts';
 import type {DesignDifference} from './differences.ts';
 import type {ChangeScope} from './scope.ts';
+import {guestsOf, heldAddressesOf} from '../../procedures/servers.ts';
 
 export type AddressChange = {
 	readonly node: string;
@@ -23,7 +24,7 @@ export function addressChanges(
 ): readonly AddressChange[] {
 	const whyKept = (node: string, address: string): string | null => {
 		const [host = ''] = address.split('/');
-		if (hasOtherUsers(scope.old.network, host)) {
+		if (hasOtherUsers(scope.old, host)) {
 			return 'storage or a tunnel uses it too, and moving those is not planned';
 		}
 		const transfer = transferLeftOn(scope, host);
@@ -33,13 +34,13 @@ export function addressChanges(
 		if (leadsToBackup(scope, node, host)) {
 			return 'backups use it too, and moving those is not planned';
 		}
-		const routing = differences.find(
+		const hasNewRoutes = differences.some(
 			({kind, path}) =>
 				kind === 'other' && path[1] === node && path.some(key => /^(gateway|routes)/.test(key)),
 		);
-		return routing === undefined
-			? null
-			: 'its routes need it until you have changed the gateway. Remove it after that';
+		return hasNewRoutes
+			? 'its routes need it until you have changed the gateway. Remove it after that'
+			: null;
 	};
 	const textOf = (value: unknown): string | null => (typeof value === 'string' ? value : null);
 	return differences
@@ -66,14 +67,13 @@ function leadsToBackup({old, next}: ChangeScope, node: string, host: string): bo
 	const subnetsIn = (network: Network, only?: string): readonly string[] =>
 		network.devices
 			.filter(({id}) => id === node)
-			.flatMap(({ports}) => ports.flatMap(({addresses}) => addresses))
+			.flatMap(heldAddressesOf)
 			.filter(({address}) => only === undefined || address === only)
 			.map(subnetOf);
-	return (old.network.traffic.backup?.ends ?? []).some(({address}) => {
+	return (old.traffic.backup?.ends ?? []).some(({address}) => {
 		const contains = (subnet: string): boolean => isInSubnet(address, subnet);
 		return (
-			address === host ||
-			(subnetsIn(old.network, host).some(contains) && !subnetsIn(next.network).some(contains))
+			address === host || (subnetsIn(old, host).some(contains) && !subnetsIn(next).some(contains))
 		);
 	});
 }
@@ -86,8 +86,8 @@ export function stillNeeded(
 	const {old, going} = scope;
 	// A tunnel that is removed with the link no longer needs its underlay.
 	const network = {
-		...old.network,
-		overlays: old.network.overlays.filter(({id}) => !going.overlays.has(id)),
+		...old,
+		overlays: old.overlays.filter(({id}) => !going.overlays.has(id)),
 	};
 	return differences
 		.filter(
@@ -96,12 +96,8 @@ export function stillNeeded(
 		)
 		.map(({path: [, node = '', , port = '']}) => ({node, key: `${node}.${port}`}))
 		.filter(({node, key}) => {
-			const {
-				gateway = null,
-				over = null,
-				addresses = [],
-			} = lookupOf(old.network).ports.get(key) ?? {};
-			const hasGuests = over?.kind === 'bridge' && network.workload.services.length > 0;
+			const {gateway = null, over = null, addresses = []} = lookupOf(old).ports.get(key) ?? {};
+			const hasGuests = over?.kind === 'bridge' && guestsOf(network).length > 0;
 			return (
 				gateway !== null ||
 				hasGuests ||

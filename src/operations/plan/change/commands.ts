@@ -2,7 +2,7 @@
  * Writes the commands that turn one version of corosync.conf into the next. They use pvecm or pcs where possible, and
  * otherwise edit a copy.
  */
-import {difference, intersection} from 'es-toolkit/array';
+import {difference, differenceWith, intersection} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import {isSameJson} from '../../../core/merge-patch.ts';
 import {shellLine} from '../../../core/shell-line.ts';
@@ -20,6 +20,7 @@ import {runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {COPY, editLines, interfaceKeys, keyLines, netKeys, nodeKeys} from './edit-lines.ts';
 import {quorumKeys, totemKeys} from './written-edit.ts';
+import {withSettings} from './order.ts';
 
 export const LOCAL_FILE = '/etc/corosync/corosync.conf';
 export const SHARED_FILE = '/etc/pve/corosync.conf';
@@ -36,8 +37,8 @@ export const editorOf = ({before, after}: Versions): readonly DeviceId[] =>
 
 export function commandsBetween(versions: Versions): readonly Commands[] {
 	const {before, after} = versions;
-	const added = after.nodes.find(node => !before.nodes.includes(node));
-	const removed = before.nodes.find(node => !after.nodes.includes(node));
+	const [added] = difference(after.nodes, before.nodes);
+	const [removed] = difference(before.nodes, after.nodes);
 	const [had, has] = [before.settings.qdevice, after.settings.qdevice];
 	if (added !== undefined) {
 		return addNode(versions, added);
@@ -141,40 +142,32 @@ function removeVote({after}: Versions, node: DeviceId): readonly Commands[] {
 	const members = after.settings.members.map(member =>
 		member.device === node ? {...member, votes: 1} : member,
 	);
-	return editEverywhere({before: {...after, settings: {...after.settings, members}}, after});
+	return editEverywhere({before: withSettings(after, {members}), after});
 }
 
 function removeNode(versions: Versions, node: DeviceId): readonly Commands[] {
-	const editor = editorOf(versions);
-	switch (toolOf(versions.before)) {
-		case 'pvecm':
-			return runOn(editor, shellLine(['pvecm', 'delnode', node]));
-		case 'pcs':
-			// pcs asks the node itself whether quorum would be lost, and refuses without an answer.
-			return runOn(
-				editor,
-				shellLine(['pcs', 'cluster', 'node', 'remove', node, '--skip-offline', '--force']),
-			);
-		case null:
-			return editEverywhere(versions);
-	}
+	const tool = toolOf(versions.before);
+	const name = shellLine([node]);
+	// pcs asks the node itself whether quorum would be lost, and refuses without an answer.
+	const commands = {
+		pvecm: `pvecm delnode ${name}`,
+		pcs: `pcs cluster node remove ${name} --skip-offline --force`,
+	};
+	return tool === null ? editEverywhere(versions) : runOn(editorOf(versions), commands[tool]);
 }
 
 function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 	const {before, after} = versions;
 	const {device} = qdevice;
 	const tool = toolOf(before);
-	if (tool === 'pcs') {
-		return [
-			...runOn([device], 'dnf install pcs corosync-qnetd'),
-			...runOn(after.nodes, 'dnf install corosync-qdevice'),
-			...pcsQdevice(after.nodes, qdevice),
-		];
-	}
+	const install = tool === 'pcs' ? 'dnf install' : 'apt install';
 	const packages = [
-		...runOn([device], 'apt install corosync-qnetd'),
-		...runOn(after.nodes, 'apt install corosync-qdevice'),
+		...runOn([device], `${install} ${tool === 'pcs' ? 'pcs ' : ''}corosync-qnetd`),
+		...runOn(after.nodes, `${install} corosync-qdevice`),
 	];
+	if (tool === 'pcs') {
+		return [...packages, ...pcsQdevice(after.nodes, qdevice)];
+	}
 	if (tool === null) {
 		return [
 			...packages,
@@ -191,7 +184,7 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 		tieBreaker: 'lowest',
 		keepActivePartitionTieBreaker: true,
 	};
-	const asPvecmHasIt = {...after, settings: {...after.settings, qdevice: writtenByPvecm}};
+	const asPvecmHasIt = withSettings(after, {qdevice: writtenByPvecm});
 	return [
 		...packages,
 		...pvecmQdevice(after.nodes, qdevice),
@@ -205,17 +198,16 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 }
 
 function removeQdevice(versions: Versions): readonly Commands[] {
-	switch (toolOf(versions.before)) {
-		case 'pvecm':
-			return runOn(editorOf(versions), 'pvecm qdevice remove');
-		case 'pcs':
-			return runOn(editorOf(versions), 'pcs quorum device remove');
-		case null:
-			return [
+	const tool = toolOf(versions.before);
+	return tool === null
+		? [
 				...editEverywhere(versions),
 				...runOn(versions.after.nodes, 'systemctl disable --now corosync-qdevice'),
-			];
-	}
+			]
+		: runOn(
+				editorOf(versions),
+				tool === 'pvecm' ? 'pvecm qdevice remove' : 'pcs quorum device remove',
+			);
 }
 
 const EXPECTED_DIFF_TEXT =
@@ -226,9 +218,7 @@ function expectedDiff(before: ConfigFile, after: ConfigFile): NonNullable<Comman
 	const hadDevice = before.settings.qdevice !== null;
 	const [was, is] = [settingsOf(before, hadDevice), settingsOf(after, hadDevice)];
 	const onlyIn = (settings: readonly Setting[], others: readonly Setting[]): readonly string[] =>
-		settings
-			.filter(setting => !others.some(other => isSameJson(setting, other)))
-			.map(({line}) => line);
+		differenceWith(settings, others, isSameJson).map(({line}) => line);
 	const removed = [...onlyIn(was, is), 'config_version: N'];
 	const added = [...onlyIn(is, was), 'config_version: N+1'];
 	return {

@@ -1,5 +1,5 @@
 /** A plan's steps for each edit of corosync.conf. */
-import {difference} from 'es-toolkit/array';
+import {difference, compact} from 'es-toolkit/array';
 import {allVotes, whyQdeviceWeakens} from '../../../model/network/queries/votes.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -7,8 +7,8 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import type {Instruction, PlanStep, ScenarioStep} from '../../procedures/step.types.ts';
-import {quorumCommand} from '../../procedures/health.ts';
-import {nodeSelector, runOn} from '../../procedures/shell.ts';
+import {quorumCommand, LINKS_COMMAND} from '../../procedures/health.ts';
+import {nodeSelector, runOn, instruction, planStep} from '../../procedures/shell.ts';
 import {
 	commandsBetween,
 	editCopy,
@@ -21,6 +21,7 @@ import {
 import {COPY} from './edit-lines.ts';
 import type {CorosyncEdit} from './order.ts';
 import {changedKeys, quorumKeys, totemKeys, writtenEdit} from './written-edit.ts';
+import {sentences} from '../../procedures/blocks.ts';
 
 /** The assumed time for an edit and its check. */
 const EDIT_MS = 120_000;
@@ -36,8 +37,7 @@ export function editStep(
 ): PlanStep {
 	const {before, after} = edit;
 	const editor = editorOf(edit);
-	const isNewToken =
-		clusterIn(before).totem.effectiveTokenMs !== clusterIn(after).totem.effectiveTokenMs;
+	const isNewToken = tokenMsOf(before) !== tokenMsOf(after);
 	const reloadsAgain = isNewToken && (edit.kind === 'timers' || edit.kind === 'add-link');
 	const running = difference(after.nodes, absent);
 	return {
@@ -49,7 +49,7 @@ export function editStep(
 		check: checkOf(stage, after, edit.kind),
 		ifFails:
 			'Make no further edit, and restart no node. `journalctl -u corosync` on the node that differs says why; fix that, or take the way back.',
-		wayBack: wayBackOf(edit),
+		wayBack: instruction(wayBackText(edit), commandsBetween({before: after, after: before})),
 		durationMs: EDIT_MS,
 		cost: null,
 		scenario: [
@@ -62,6 +62,8 @@ export function editStep(
 		],
 	};
 }
+
+const tokenMsOf = (file: ConfigFile): number => clusterIn(file).totem.effectiveTokenMs;
 
 const applied = (stage: Network, {nodes}: ConfigFile): ScenarioStep => ({
 	expect: {config: 'applied', links: 'connected', quorate: nodeSelector(stage, nodes)},
@@ -147,7 +149,7 @@ function qdeviceWords({before, after}: CorosyncEdit): Pick<PlanStep, 'title' | '
 	const needs = `has to accept TCP 5403 from the nodes.${notesOf(before).qdevice}`;
 	return {
 		title: `Set up the QDevice on ${after.settings.qdevice?.device ?? ''}`,
-		text: harm === null ? `It ${needs}` : `${harm} It ${needs}`,
+		text: sentences(harm, `It ${needs}`),
 	};
 }
 
@@ -172,9 +174,7 @@ function linkWords({
 }: Extract<CorosyncEdit, {ring: unknown}>): Pick<PlanStep, 'title' | 'text'> {
 	const link = `${isTemporary ? 'the temporary ' : ''}link ${ring.linkNumber}`;
 	if (kind === 'remove-link') {
-		const [fromMs = 0, toMs = 0] = [before, after].map(
-			file => clusterIn(file).totem.effectiveTokenMs,
-		);
+		const [fromMs, toMs] = [tokenMsOf(before), tokenMsOf(after)];
 		const shorter =
 			' Without link 0 corosync leaves out the token’s coefficient, ' +
 			`so the token falls from ${formatDurationMs(fromMs)} to ${formatDurationMs(toMs)} until that link is back.`;
@@ -193,48 +193,38 @@ function linkWords({
 }
 
 function checkOf(stage: Network, file: ConfigFile, kind: CorosyncEdit['kind']): Instruction {
-	const {members, rings, totem, qdevice, quorum} = clusterIn(file);
+	const {members, rings, qdevice, quorum} = clusterIn(file);
 	const votes = allVotes({members, qdevice});
 	const numbers = rings.map(({linkNumber}) => String(linkNumber));
-	const facts = [
+	const facts = compact([
 		'`config_version` is that of the file',
 		'`reload_status` is 1 or missing',
-		...(kind === 'timers'
-			? [`the token is ${totem.effectiveTokenMs} (${formatDurationMs(totem.effectiveTokenMs)})`]
-			: []),
+		kind === 'timers' && `the token is ${tokenMsOf(file)} (${formatDurationMs(tokenMsOf(file))})`,
 		`every peer is \`connected\` on ${oneOrMany(numbers, 'link', 'links')} ${joined(numbers)}`,
 		`the cluster is quorate with ${votes} of ${quorum.expectedVotes ?? votes} votes`,
-	];
+	]);
 	const keys = `totem.config_version config.reload_status${kind === 'timers' ? ' runtime.config.totem.token' : ''}`;
-	return {
-		text: `On every node: ${facts.join('; ')}. Quorum alone does not show a refused reload.`,
-		commands: runOn(file.nodes, [
+	return instruction(
+		`On every node: ${facts.join('; ')}. Quorum alone does not show a refused reload.`,
+		runOn(file.nodes, [
 			`grep config_version ${toolOf(file) === 'pvecm' ? SHARED_FILE : LOCAL_FILE}`,
 			`corosync-cmapctl ${keys}`,
-			'corosync-cfgtool -n',
+			LINKS_COMMAND,
 			quorumCommand(stage),
 		]),
-	};
+	);
 }
 
-function wayBackOf(edit: CorosyncEdit): Instruction {
-	const commands = commandsBetween({before: edit.after, after: edit.before});
-	if (edit.kind === 'add-node') {
-		return {
-			text: `Power ${edit.node} off and remove it. Reinstall it before the next try.`,
-			commands,
-		};
+function wayBackText(edit: CorosyncEdit): string {
+	if ('node' in edit) {
+		return edit.kind === 'add-node'
+			? `Power ${edit.node} off and remove it. Reinstall it before the next try.`
+			: `Reinstall ${edit.node}, and add it as a new node.`;
 	}
 	if (edit.kind === 'add-qdevice' || edit.kind === 'remove-qdevice') {
-		return {text: edit.kind === 'add-qdevice' ? 'Remove it.' : 'Set it up again.', commands};
+		return edit.kind === 'add-qdevice' ? 'Remove it.' : 'Set it up again.';
 	}
-	if (edit.kind === 'remove-node') {
-		return {text: `Reinstall ${edit.node}, and add it as a new node.`, commands};
-	}
-	return {
-		text: 'Undo the edit with a higher `config_version`. An old copy of the file would be ignored.',
-		commands,
-	};
+	return 'Undo the edit with a higher `config_version`. An old copy of the file would be ignored.';
 }
 
 /** Returns the steps for a cluster without quorum, whose shared file is read-only. The local files get the new links first. */
@@ -254,14 +244,11 @@ export function rescueSteps(
 		title: 'Add the new link to every local file, and restart corosync',
 		text: 'Without quorum /etc/pve is read-only, and a reload reaches no other node. Make the same edit on every node.',
 		commands: editLocal(versions),
-		check: {
-			text: 'The cluster is quorate, and every peer is `connected` on the new link.',
-			commands: runOn(after.nodes, ['corosync-cfgtool -n', quorumCommand(stage)]),
-		},
-		wayBack: {
-			text: 'Undo the edit on every node.',
-			commands: editLocal({before: after, after: before}),
-		},
+		check: instruction(
+			'The cluster is quorate, and every peer is `connected` on the new link.',
+			runOn(after.nodes, [LINKS_COMMAND, quorumCommand(stage)]),
+		),
+		wayBack: instruction('Undo the edit on every node.', editLocal({before: after, after: before})),
 		durationMs: EDIT_MS,
 		cost: {
 			consequence: 'frozen',
@@ -273,18 +260,16 @@ export function rescueSteps(
 			{expect: {quorate: everybody}},
 		],
 	};
-	const shared: PlanStep = {
+	const shared = planStep({
 		title: 'Copy the local file to /etc/pve',
 		text: 'Otherwise the next edit of the shared file takes the new link away again.',
 		commands: runOn(editorOf(versions), `cp ${LOCAL_FILE} ${COPY} && ${INSTALL_SHARED}`),
-		check: {
-			text: 'The files do not differ.',
-			commands: runOn(after.nodes, `diff ${SHARED_FILE} ${LOCAL_FILE}`),
-		},
-		wayBack: null,
+		check: instruction(
+			'The files do not differ.',
+			runOn(after.nodes, `diff ${SHARED_FILE} ${LOCAL_FILE}`),
+		),
 		durationMs: EDIT_MS,
-		cost: null,
 		scenario: [{editConfig}, {expect: {config: 'applied', quorate: everybody}}],
-	};
+	});
 	return toolOf(before) === 'pvecm' ? [local, shared] : [local];
 }

@@ -9,7 +9,9 @@ import {
 } from '../../../model/design/differences.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isReplicationPlanned} from './replicas.ts';
-import type {Hardware, ChangeScope, ChangeSide} from './scope.ts';
+import type {Hardware, ChangeScope} from './scope.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {namesOf} from '../../procedures/servers.ts';
 
 export type DesignDifference = KeyDifference & {
 	/**
@@ -81,16 +83,16 @@ function isPartOf(
 	if (section === 'servers' && key === 'interfaces') {
 		return rest.length === 0 && ports.has(`${name}.${port ?? ''}`);
 	}
-	const names = new Map([
-		['servers', machines],
-		['hosts', machines],
-		['cables', cables],
-		['uplinks', cables],
-		['switches', forwarders],
-		['providers', forwarders],
-		['overlays', overlays],
-	]);
-	return key === undefined && names.get(section ?? '')?.has(name) === true;
+	const names: Partial<Record<string, ReadonlySet<string>>> = {
+		servers: machines,
+		hosts: machines,
+		cables,
+		uplinks: cables,
+		switches: forwarders,
+		providers: forwarders,
+		overlays,
+	};
+	return key === undefined && names[section ?? '']?.has(name) === true;
 }
 
 function kindAtServer(
@@ -130,15 +132,13 @@ function isUnusedNicsOnly(
 }
 
 /** The stores on which one of these nodes has data or a vote. */
-export const storesServedBy = (
-	{network}: ChangeSide,
-	nodes: readonly string[],
-): readonly string[] =>
-	sharedStores(network)
-		.filter(({dataHosts, isReplicated, status, voters = isReplicated ? status.nodes : []}) =>
-			intersects([...dataHosts, ...voters], nodes),
-		)
-		.map(({name}) => name);
+export const storesServedBy = (network: Network, nodes: readonly string[]): readonly string[] =>
+	namesOf(
+		sharedStores(network).filter(
+			({dataHosts, isReplicated, status, voters = isReplicated ? status.nodes : []}) =>
+				intersects([...dataHosts, ...voters], nodes),
+		),
+	);
 
 /** Whether a store differs only in that the new nodes use it, and the removed ones no longer do. */
 function isClientsOnly(scope: ChangeScope, {path, before, after}: KeyDifference): boolean {
@@ -147,7 +147,7 @@ function isClientsOnly(scope: ChangeScope, {path, before, after}: KeyDifference)
 	const nodes = new Set<string>([...added, ...removed]);
 	return (
 		path[0] === 'stack' &&
-		sharedStores(old.network).some(({name}) => name === store) &&
+		sharedStores(old).some(({name}) => name === store) &&
 		![...storesServedBy(old, removed), ...storesServedBy(next, added)].includes(store) &&
 		isSameJson(without(before, nodes), without(after, nodes))
 	);

@@ -1,11 +1,13 @@
 /** HA is disarmed for work on corosync's links, addresses and MTU, and where quorum is lost (pve-docs, ha-manager). A watchdog waits only 60 s. */
 import {intersection} from 'es-toolkit/array';
 import type {PlanStep} from '../../procedures/step.types.ts';
-import {disarmedHa, pausedPacemaker} from '../../procedures/ha.ts';
+import {pausedPacemaker} from '../../procedures/ha.ts';
 import {nested} from '../../procedures/shell.ts';
 import {haManagerOf, hasWatchdogs} from '../../../model/network/queries/moved-guests.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {disarming} from '../expected.ts';
+import type {PlanStart} from '../state/start.ts';
 
 export type ChangePhase = {
 	readonly steps: readonly PlanStep[];
@@ -20,13 +22,11 @@ export type ChangePhase = {
  * it move guests.
  */
 export function withHaDisarmedWhereDelicate(
-	{
-		old,
-		stage,
-		lacksDisarmCommand,
-	}: {readonly old: Network; readonly stage: Network; readonly lacksDisarmCommand: boolean},
+	start: PlanStart,
+	stage: Network,
 	phases: readonly ChangePhase[],
 ): readonly PlanStep[] {
+	const old = start.design;
 	const runs: ChangePhase[] = [];
 	for (const phase of phases.filter(({steps}) => steps.length > 0)) {
 		const last = runs.at(-1);
@@ -47,11 +47,7 @@ export function withHaDisarmedWhereDelicate(
 		if (!isDelicate || !hasWatchdogs(old)) {
 			return steps;
 		}
-		const {open, close} = disarmedHa(old, {
-			nodes,
-			id: `disarm-${index + 1}`,
-			lacksCommand: lacksDisarmCommand,
-		});
+		const {open, close} = disarming(start, `disarm-${index + 1}`, nodes);
 		return [asSimulated(open), ...steps, asSimulated(close)];
 	});
 }

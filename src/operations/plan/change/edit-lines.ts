@@ -5,7 +5,7 @@ import type {Cluster, ClusterMember, Qdevice, Ring} from '../../../model/network
 import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import {ringNumbered} from './order.ts';
-import {addressOnRing} from './scope.ts';
+import {addressOnRing, memberDevicesOf} from './scope.ts';
 import {changedKeys, type Keys, linkKeys, quorumKeys, totemKeys} from './written-edit.ts';
 
 export const COPY = '/root/corosync.conf.new';
@@ -101,7 +101,7 @@ function setLink(before: Ring | undefined, ring: Ring): readonly string[] {
 
 function setNodes(before: Cluster, after: Cluster): readonly string[] {
 	const onlyIn = (side: Cluster, other: Cluster) =>
-		side.members.filter(({device}) => other.members.every(member => member.device !== device));
+		side.members.filter(({device}) => !memberDevicesOf(other).includes(device));
 	return [
 		...[...onlyIn(before, after), ...onlyIn(after, before)].map(({device}) =>
 			perl(String.raw`s/\s*node \{[^}]*name: ${device}\s[^}]*\}//`),

@@ -1,16 +1,18 @@
 /** Forecasts which single failures would cost quorum at one step of a change. `stage` is the old design with all new hardware in place. */
 import {difference} from 'es-toolkit/array';
 import {joined} from '../../../core/text.ts';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupsOf} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
-import {serverPart, combineParts} from '../parts.ts';
+import {serverPart, combineParts, otherFailures} from '../parts.ts';
 import {forecastAll} from '../state/start.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {tableFailuresOf} from '../../../outcome/catalogue/failures.ts';
 import {failuresText} from '../../../report/failures/failure-names.ts';
+import {withGuests} from '../evacuation.ts';
+import {quorateNodes} from '../surviving.ts';
 
 export type Exposure = {
 	readonly hasQuorum: boolean;
@@ -29,19 +31,13 @@ export function forecastExposure(stage: Network, {file, absent, down}: State): E
 	const cluster = clusterIn(file);
 	// The forecast expects a link's number to be its index, so the links are renumbered. Guests do not affect quorum, and are left out.
 	const rings = cluster.rings.map((ring, linkNumber) => ({...ring, linkNumber}));
-	const network = {
-		...stage,
-		cluster: {...cluster, rings},
-		workload: {...stage.workload, services: []},
-	};
+	const network = {...withGuests(stage, []), cluster: {...cluster, rings}};
 	const gone = [...down, ...absent.map(node => serverPart(stage, node))];
-	const failures = tableFailuresOf(stage).filter(
-		({id}) => !gone.some(goneFailure => goneFailure.id === id),
-	);
+	const failures = otherFailures(stage, gone);
 	const [now, ...after] = forecastAll(network, [
 		combineParts(stage, gone),
 		...failures.map(failure => combineParts(stage, [...gone, failure])),
-	]).map(({surviving}) => (surviving.quorate?.size ?? 0) > 0);
+	]).map(forecast => quorateNodes(forecast).length > 0);
 	return {hasQuorum: now === true, fatal: failures.filter((_, index) => after[index] !== true)};
 }
 
@@ -53,7 +49,7 @@ export function describeNewlyFatal(stage: Network, now: Exposure, before: Exposu
 	const worthNaming = fresh.filter(
 		({kind}) => nodes.size === 0 || !['cable', 'uplink', 'nic', 'daemon'].includes(kind),
 	);
-	const kinds = [...groupBy(worthNaming, failureKind).values()].map(sameKind =>
+	const kinds = groupsOf(worthNaming, failureKind).map(sameKind =>
 		failuresText(sameKind, tableFailuresOf(stage)),
 	);
 	return kinds.length === 0 ? null : joined(kinds, 'or');

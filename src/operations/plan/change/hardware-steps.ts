@@ -1,17 +1,18 @@
 /** The steps that add cables and addresses before their corosync link, and remove them after it. */
+import {compact, difference} from 'es-toolkit/array';
 import {joined} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {shellLine} from '../../../core/shell-line.ts';
-import {proxmoxVersion} from '../../procedures/servers.ts';
+import {proxmoxVersion, addressesOf} from '../../procedures/servers.ts';
 import type {Commands, PlanStep} from '../../procedures/step.types.ts';
-import {permanentLines, permanentText} from '../../procedures/health.ts';
+import {permanentLines, permanentText, pingLoop, LINKS_COMMAND} from '../../procedures/health.ts';
 import {runEach} from '../../procedures/blocks.ts';
-import {BY_HAND, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, manualStep} from '../../procedures/shell.ts';
 import {type AddressChange, addressChanges, stillNeeded} from './addresses.ts';
 import type {DesignDifference} from './differences.ts';
 import {ownSetupText} from './new-nodes.ts';
-import type {ChangeScope, ChangeSide} from './scope.ts';
+import {type ChangeScope, corosyncEndsOf} from './scope.ts';
 
 /** Names the changed hardware, such as "the servers pve4 and pve5, and the cable pve4-sw1". */
 function hardwareWords(differences: readonly DesignDifference[]): string {
@@ -38,6 +39,9 @@ const hardwareOnlyIn = (
 			difference[side] !== undefined,
 	);
 
+const addressCommand = (verb: string, address: string, port: string): string =>
+	shellLine(['ip', 'address', verb, address, 'dev', port]);
+
 export function prepareSteps(
 	scope: ChangeScope,
 	differences: readonly DesignDifference[],
@@ -49,7 +53,7 @@ export function prepareSteps(
 	const changes = addressChanges(scope, differences);
 	const addresses = (verb: string): readonly Commands[] =>
 		changes.flatMap(({node, port, after}) =>
-			after === null ? [] : runOn([node], shellLine(['ip', 'address', verb, after, 'dev', port])),
+			after === null ? [] : runOn([node], addressCommand(verb, after, port)),
 		);
 	const pings = pingsOnNewLinks(scope);
 	const written = permanentChecks(
@@ -59,32 +63,31 @@ export function prepareSteps(
 	if (hardware.length === 0 && pings.length === 0) {
 		return [];
 	}
-	const texts = [
+	const texts = compact([
 		hardware.length > 0 &&
 			`Install and configure ${hardwareWords(hardware)}. \`${shellLine(['ringproof', 'export', scope.next.file])}\` writes the network configuration.`,
 		ownSetupText(scope),
 		lists.length > 0 && `Bring ${joined(lists)} in line with the new design.`,
 		addresses('add').length > 0 &&
 			'The new addresses come beside the old ones. Write them into the permanent network configuration too.',
-	].filter(text => text !== false);
+	]);
 	return [
-		{
-			...BY_HAND,
+		manualStep({
 			title: 'Prepare the network',
 			...(texts.length > 0 && {text: texts.join(' ')}),
 			commands: addresses('add'),
-			check: {
-				text: `Every new address answers.${permanentText(written, 'address')}`,
-				commands: [...pings, ...written],
-			},
+			check: instruction(`Every new address answers.${permanentText(written, 'address')}`, [
+				...pings,
+				...written,
+			]),
 			wayBack:
 				texts.length === 0
 					? null
-					: {
-							text: 'Take them away again, also from the permanent network configuration. corosync does not use them yet.',
-							commands: addresses('del'),
-						},
-		},
+					: instruction(
+							'Take them away again, also from the permanent network configuration. corosync does not use them yet.',
+							addresses('del'),
+						),
+		}),
 	];
 }
 
@@ -95,7 +98,7 @@ function permanentChecks(
 	const byNode = groupBy(changes, ({node}) => node);
 	return runEach([...byNode.keys()], device =>
 		permanentLines(
-			old.network,
+			old,
 			{device, ports: byNode.get(device)?.map(({port}) => port) ?? []},
 			'address',
 		),
@@ -103,16 +106,8 @@ function permanentChecks(
 }
 
 function pingsOnNewLinks({old, next, kept}: ChangeScope): readonly Commands[] {
-	const addressesOf = ({cluster}: ChangeSide): readonly string[] => [
-		...cluster.rings.flatMap(({addresses}) => addresses.map(({address}) => address)),
-		...(cluster.qdevice === null ? [] : [cluster.qdevice.address]),
-	];
-	const known = new Set(addressesOf(old));
-	const fresh = addressesOf(next).filter(address => !known.has(address));
-	return runOn(
-		fresh.length === 0 ? [] : kept,
-		`for address in ${shellLine(fresh)}; do ping -q -c 3 "$address" || echo "FAILED: $address"; done`,
-	);
+	const fresh = difference(addressesOf(corosyncEndsOf(next)), addressesOf(corosyncEndsOf(old)));
+	return runOn(fresh.length === 0 ? [] : kept, pingLoop(fresh));
 }
 
 export function cleanUpSteps(
@@ -133,43 +128,42 @@ export function cleanUpSteps(
 					...(verb === 'del'
 						? [shellLine(['sysctl', `net/ipv4/conf/${port}/promote_secondaries=1`])]
 						: []),
-					shellLine(['ip', 'address', verb, before ?? '', 'dev', port]),
+					addressCommand(verb, before ?? '', port),
 				],
 			),
 		);
 	const written = permanentChecks(scope, changes);
 	const names =
-		proxmoxVersion(scope.old.network) > 0
+		proxmoxVersion(scope.old) > 0
 			? ' Neither /etc/hosts nor a `network=` in /etc/pve/datacenter.cfg may still depend on them.'
 			: '';
-	const texts = [
+	const texts = compact([
 		hardware.length > 0 &&
 			`corosync no longer uses ${hardwareWords(hardware)}. Make sure that nothing else does.`,
 		changes.length > 0 &&
 			`Log in over the new addresses, and remove the old ones from the permanent network configuration too.${names}`,
-	].filter(text => text !== false);
+	]);
 	return texts.length === 0
 		? []
 		: [
-				{
-					...BY_HAND,
+				manualStep({
 					title: 'Take away what is no longer used',
 					text: texts.join(' '),
 					commands: addresses('del'),
-					check: {
-						text: `Every link is still \`connected\`${changes.length > 0 ? ', and the old addresses are gone' : ''}.${permanentText(written, 'address')}`,
-						commands: [
-							...runOn(scope.kept, [
-								'corosync-cfgtool -n',
-								...(changes.length > 0 ? ['ip -br address'] : []),
-							]),
+					check: instruction(
+						`Every link is still \`connected\`${changes.length > 0 ? ', and the old addresses are gone' : ''}.${permanentText(written, 'address')}`,
+						[
+							...runOn(
+								scope.kept,
+								compact([LINKS_COMMAND, changes.length > 0 && 'ip -br address']),
+							),
 							...written,
 						],
-					},
-					wayBack: {
-						text: 'Put it back, also in the permanent network configuration.',
-						commands: addresses('add'),
-					},
-				},
+					),
+					wayBack: instruction(
+						'Put it back, also in the permanent network configuration.',
+						addresses('add'),
+					),
+				}),
 			];
 }

@@ -2,7 +2,7 @@
 import {shellLine} from '../../../core/shell-line.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import {BY_HAND, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, manualStep} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {addressChanges} from './addresses.ts';
 import type {DesignDifference} from './differences.ts';
@@ -17,15 +17,15 @@ export function hostNameSteps(
 		keptFor === null ? (before?.split('/')[0] ?? []) : [],
 	);
 	const moves = kept.flatMap(node => {
-		const [before = '', after = ''] = [old, next].map(({network}) =>
+		const [before = '', after = ''] = [old, next].map(network =>
 			addressOfName(network, {name: node, at: node}),
 		);
 		return removed.includes(before) && before !== after ? {node, before, after} : [];
 	});
-	if (moves.length === 0 || proxmoxVersion(old.network) === 0) {
+	if (moves.length === 0 || proxmoxVersion(old) === 0) {
 		return [];
 	}
-	const members = memberDevicesOf(next.cluster);
+	const members = memberDevicesOf(next.corosync);
 	const boxes = (from: 'before' | 'after', to: 'before' | 'after') => [
 		...runOn(members, [
 			'cp /etc/hosts /root/hosts.new',
@@ -47,16 +47,15 @@ export function hostNameSteps(
 		),
 	];
 	return [
-		{
-			...BY_HAND,
+		manualStep({
 			title: 'Point the nodes’ names to their new addresses',
 			text:
 				'The web interface and migration reach a node at the address of its name, ' +
 				'and `pve-cluster` reads that when it starts. Change the DNS too, if it has these names.',
 			commands: boxes('before', 'after'),
-			check: {
-				text: `Both files have only the new addresses: ${moves.map(({node, after}) => `${node} at ${after}`).join(', ')}.`,
-				commands: runOn(
+			check: instruction(
+				`Both files have only the new addresses: ${moves.map(({node, after}) => `${node} at ${after}`).join(', ')}.`,
+				runOn(
 					members,
 					shellLine([
 						'grep',
@@ -66,8 +65,8 @@ export function hostNameSteps(
 						'/etc/pve/.members',
 					]),
 				),
-			},
-			wayBack: {text: 'Point them to the old addresses again.', commands: boxes('after', 'before')},
-		},
+			),
+			wayBack: instruction('Point them to the old addresses again.', boxes('after', 'before')),
+		}),
 	];
 }

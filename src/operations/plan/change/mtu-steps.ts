@@ -2,12 +2,10 @@
  * The steps that change an MTU. No cable may pass less than the servers send, so servers lower their MTU before the
  * switches, and raise it after them.
  */
-import {uniq} from 'es-toolkit/array';
+import {chunk} from 'es-toolkit/array';
 import {PING_HEADERS_BYTES} from '../../../core/address-family.ts';
-import {joined} from '../../../core/text.ts';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupBy, groupsOf} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {nameRanges} from '../../../core/name-ranges.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import type {Network, Port} from '../../../model/network/network.types.ts';
 import {lookupOf, portKey, serversOf} from '../../../model/network/queries/lookup.ts';
@@ -15,11 +13,12 @@ import {subnetOf} from '../../../model/network/subnet.ts';
 import {SCENARIO_LIMITS} from '../../../engines/scenario/limits.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Commands, PlanStep, ScenarioStep} from '../../procedures/step.types.ts';
-import {asRanges, runOn} from '../../procedures/shell.ts';
-import {permanentLines, permanentText} from '../../procedures/health.ts';
-import {runEach} from '../../procedures/blocks.ts';
+import {asRanges, runOn, instruction, manualStep} from '../../procedures/shell.ts';
+import {permanentLines, permanentText, pingLoop} from '../../procedures/health.ts';
+import {runEach, formatNameRanges, sentences} from '../../procedures/blocks.ts';
 import type {DesignDifference} from './differences.ts';
 import {type ChangeScope, withPortsBeneath} from './scope.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 
 type Sizes = {readonly fromBytes: number; readonly toBytes: number};
 type PortChange = Sizes & {readonly device: DeviceId; readonly port: Port};
@@ -38,7 +37,7 @@ export function mtuSteps(
 	const written = differences.filter(({kind}) => kind === 'mtu');
 	const ports = written.length === 0 ? [] : portChanges(scope);
 	const cables = cableChanges(scope, written);
-	const isLowered = ({fromBytes, toBytes}: Sizes): boolean => toBytes < fromBytes;
+
 	const isRaised = (sizes: Sizes): boolean => !isLowered(sizes);
 	return {
 		before: [...portFaults(ports.filter(isRaised)), ...cableFaults(cables.filter(isRaised))],
@@ -52,8 +51,8 @@ export function mtuSteps(
 }
 
 function portChanges({old, next}: ChangeScope): readonly PortChange[] {
-	const {ports} = lookupOf(old.network);
-	return serversOf(next.network)
+	const {ports} = lookupOf(old);
+	return serversOf(next)
 		.flatMap(({id: device, ports: serverPorts}) =>
 			serverPorts.map(port => ({
 				device,
@@ -72,15 +71,17 @@ function cableChanges(
 ): readonly CableChange[] {
 	const named = (section: string) =>
 		written.filter(({path}) => path[0] === section).map(({path}) => path[1] ?? '');
-	return next.network.cables.flatMap(({id, a, b, impairment}) => {
+	return next.cables.flatMap(({id, a, b, impairment}) => {
 		const switches = named('switches').filter(name => name === a.device || name === b.device);
 		const owners = [...switches, ...named('cables').filter(name => name === id)];
-		const fromBytes = old.network.cables.find(cable => cable.id === id)?.impairment.aToB.mtuBytes;
+		const fromBytes = old.cables.find(cable => cable.id === id)?.impairment.aToB.mtuBytes;
 		return owners.length === 0 || fromBytes === undefined
 			? []
 			: {cable: id, owners, fromBytes, toBytes: impairment.aToB.mtuBytes};
 	});
 }
+
+const isLowered = ({fromBytes, toBytes}: Sizes): boolean => toBytes < fromBytes;
 
 const smaller = ({fromBytes, toBytes}: Sizes): number => Math.min(fromBytes, toBytes);
 
@@ -90,7 +91,7 @@ const idOf = (sizes: Sizes, what: string): string =>
 function portFaults(changes: readonly PortChange[]): readonly Fault[] {
 	return [...groupBy(changes, change => idOf(change, change.port.name))].map(([id, sameFault]) => ({
 		fault: 'interface-mtu',
-		target: asRanges(sameFault.map(({device}) => device)).map(name => `node:${name}`),
+		target: asRanges(devicesOfEnds(sameFault)).map(name => `node:${name}`),
 		interface: sameFault[0].port.name,
 		mtu: smaller(sameFault[0]),
 		id,
@@ -100,23 +101,18 @@ function portFaults(changes: readonly PortChange[]): readonly Fault[] {
 function cableFaults(changes: readonly CableChange[]): readonly Fault[] {
 	const changed = changes.filter(({fromBytes, toBytes}) => fromBytes !== toBytes);
 	return [...groupBy(changed, change => idOf(change, 'cables'))].flatMap(([id, cableGroup]) =>
-		Array.from({length: Math.ceil(cableGroup.length / SCENARIO_LIMITS.targets)}, (_, part) => ({
+		chunk(cableGroup, SCENARIO_LIMITS.targets).map((some, part) => ({
 			fault: 'impairment',
-			target: cableGroup
-				.slice(part * SCENARIO_LIMITS.targets, (part + 1) * SCENARIO_LIMITS.targets)
-				.map(({cable}) => `cable:${cable}`),
+			target: some.map(({cable}) => `cable:${cable}`),
 			mtu: smaller(cableGroup[0]),
 			id: part === 0 ? id : `${id}-${part}`,
 		})),
 	);
 }
 
-function scenarioOf(
-	{fromBytes, toBytes}: Sizes,
-	faults: readonly Fault[],
-): readonly ScenarioStep[] {
+function scenarioOf(sizes: Sizes, faults: readonly Fault[]): readonly ScenarioStep[] {
 	return [
-		...(toBytes < fromBytes ? faults : faults.map(({id}) => ({heal: id}))),
+		...(isLowered(sizes) ? faults : faults.map(({id}) => ({heal: id}))),
 		{expect: {mtu: 'fits'}},
 	];
 }
@@ -126,24 +122,19 @@ function switchStep(changes: readonly CableChange[]): readonly PlanStep[] {
 	if (first === undefined) {
 		return [];
 	}
-	const names = joined(nameRanges(uniq(changes.flatMap(({owners}) => owners))));
-	const verb = first.toBytes < first.fromBytes ? 'Lower' : 'Raise';
+	const names = formatNameRanges(changes.flatMap(({owners}) => owners));
+	const verb = isLowered(first) ? 'Lower' : 'Raise';
 	return [
-		{
+		manualStep({
 			title: `${first.toBytes === first.fromBytes ? 'Set' : verb} the MTU of ${names}`,
 			text:
 				'Use the values of the new design, with the vendor’s commands. ' +
 				'Some switches count the Ethernet header too, and some restart a port for this: change one at a time.',
-			commands: [],
-			check: {text: 'Every port shows the new MTU, and has its link.', commands: []},
-			wayBack: {
-				text: 'Set the old MTU again. No switch may pass less than the servers send.',
-				commands: [],
-			},
-			durationMs: null,
-			cost: null,
+
+			check: instruction('Every port shows the new MTU, and has its link.'),
+			wayBack: instruction('Set the old MTU again. No switch may pass less than the servers send.'),
 			scenario: scenarioOf(first, cableFaults(changes)),
-		},
+		}),
 	];
 }
 
@@ -152,45 +143,40 @@ function serverStep({old, next}: ChangeScope, changes: readonly PortChange[]): r
 	if (first === undefined) {
 		return [];
 	}
-	const isLowered = first.toBytes < first.fromBytes;
+
 	const shown = blocks(changes, (deviceChanges, device) => [
 		...deviceChanges.map(({port}) => shellLine(['ip', 'link', 'show', 'dev', port.name])),
-		...permanentLines(
-			next.network,
-			{device, ports: deviceChanges.map(({port}) => port.name)},
-			'mtu',
-		),
+		...permanentLines(next, {device, ports: deviceChanges.map(({port}) => port.name)}, 'mtu'),
 	]);
-	const hasStorage = sharedStores(old.network).length > 0;
+	const hasStorage = sharedStores(old).length > 0;
 	return [
 		{
-			title: `${isLowered ? 'Lower' : 'Raise'} the MTU on ${joined(nameRanges(uniq(changes.map(({device}) => device))))}`,
-			text:
-				`${
-					isLowered
-						? 'Run this on all of them in quick succession: large packets to a server that has the new MTU are lost until the sender has it too. '
-						: ''
-				}Write ` + 'it into the permanent network configuration too.',
-			commands: setMtu(next.network, changes),
+			title: `${isLowered(first) ? 'Lower' : 'Raise'} the MTU on ${formatNameRanges(devicesOfEnds(changes))}`,
+			text: sentences(
+				isLowered(first) &&
+					'Run this on all of them in quick succession: large packets to a server that has the new MTU are lost until the sender has it too.',
+				'Write it into the permanent network configuration too.',
+			),
+			commands: setMtu(next, changes),
 			// Pings of a lower size also pass between servers that still have the old MTU.
-			check: {
-				text: `Every interface shows the new \`mtu\`, and packets of the full size get through.${permanentText(shown, 'mtu')}`,
-				commands: [...shown, ...fullSizePings(changes)],
-			},
-			wayBack: {
-				text: 'Set the old MTU again, while the switches pass it, and write it into the permanent network configuration.',
-				commands: setMtu(
-					next.network,
+			check: instruction(
+				`Every interface shows the new \`mtu\`, and packets of the full size get through.${permanentText(shown, 'mtu')}`,
+				[...shown, ...fullSizePings(changes)],
+			),
+			wayBack: instruction(
+				'Set the old MTU again, while the switches pass it, and write it into the permanent network configuration.',
+				setMtu(
+					next,
 					changes.map(change => ({
 						...change,
 						fromBytes: change.toBytes,
 						toBytes: change.fromBytes,
 					})),
 				),
-			},
+			),
 			durationMs: 60_000,
 			cost:
-				isLowered && hasStorage
+				isLowered(first) && hasStorage
 					? {
 							consequence: 'interrupted',
 							text:
@@ -230,14 +216,16 @@ function fullSizePings(changes: readonly PortChange[]): readonly Commands[] {
 	const ends = changes.flatMap(change =>
 		change.port.addresses.map(address => ({...change, address})),
 	);
-	return [...groupBy(ends, ({address}) => subnetOf(address)).values()].flatMap(subnetEnds => {
+	return groupsOf(ends, ({address}) => subnetOf(address)).flatMap(subnetEnds => {
 		const bytes =
 			Math.min(...subnetEnds.map(({toBytes}) => toBytes)) -
 			PING_HEADERS_BYTES[subnetEnds[0].address.family];
-		const addresses = shellLine(subnetEnds.map(({address}) => address.address));
 		return runOn(
-			subnetEnds.map(({device}) => device),
-			`for address in ${addresses}; do ping -q -c 3 -M do -s ${bytes} "$address" || echo "FAILED: $address"; done`,
+			devicesOfEnds(subnetEnds),
+			pingLoop(
+				subnetEnds.map(({address}) => address.address),
+				`-M do -s ${bytes} `,
+			),
 		);
 	});
 }

@@ -10,19 +10,20 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {when} from '../../procedures/blocks.ts';
 import {hasSbd} from '../../../model/network/queries/fencing.ts';
 import {createFenceDevice, pacemakerPackages} from '../../procedures/fencing.ts';
-import {BY_HAND, checkThat, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, manualStep} from '../../procedures/shell.ts';
 import type {Commands, PlanStep} from '../../procedures/step.types.ts';
 import type {CorosyncEdit} from './order.ts';
 import type {ChangeScope} from './scope.ts';
+import {intersects} from '../../../core/lists.ts';
 
 /** Names what is set up on each node by itself, and does not come with the join. */
-export function ownSetupText({next: {network}, added}: ChangeScope): string | false {
+export function ownSetupText({next: network, added}: ChangeScope): string | false {
 	const {workload, routing, overlays} = network;
 	const has = (parts: readonly {readonly device: DeviceId}[] = []): boolean =>
 		parts.some(({device}) => added.includes(device));
 	const needs = [
 		...sharedStores(network)
-			.filter(({clients}) => (clients ?? added).some(node => added.includes(node)))
+			.filter(({clients}) => intersects(clients ?? added, added))
 			.map(({name}) => `access to \`${name}\``),
 		...when(has(overlays.flatMap(({members}) => members)), 'the tunnels at both ends'),
 		...when(has(routing?.servers), 'routing'),
@@ -50,34 +51,36 @@ export function fencingSteps(
 		const commands = [
 			...installCommands(cluster, node, editor),
 			...runOn(editor, create, 'with the values in angle brackets filled in'),
-			...runOn(editor, locationRules(next.network, node)),
+			...runOn(editor, locationRules(next, node)),
 		];
-		return when(commands.length > 0, {
-			...BY_HAND,
-			title: `Prepare ${node} for Pacemaker`,
-			text: fencingText(fencing, node),
-			commands,
-			check: checkThat(
-				`Every command succeeds${fencing.agent === null ? '' : ', and these show the node’s fence device or watchdog'}.`,
-				[
-					...runOn([node], when(hasSbd(fencing), 'sbd query-watchdog')),
-					...runOn(
-						editor,
-						when(
-							create.length > 0,
-							`stonith_admin --query fence-${node} && stonith_admin --list ${node}`,
+		return when(
+			commands.length > 0,
+			manualStep({
+				title: `Prepare ${node} for Pacemaker`,
+				text: fencingText(fencing, node),
+				commands,
+				check: instruction(
+					`Every command succeeds${fencing.agent === null ? '' : ', and these show the node’s fence device or watchdog'}.`,
+					[
+						...runOn([node], when(hasSbd(fencing), 'sbd query-watchdog')),
+						...runOn(
+							editor,
+							when(
+								create.length > 0,
+								`stonith_admin --query fence-${node} && stonith_admin --list ${node}`,
+							),
 						),
-					),
-				],
-			),
-			wayBack:
-				create.length === 0
-					? null
-					: {
-							text: 'Delete its fence device.',
-							commands: runOn(editor, `pcs stonith delete fence-${node}`),
-						},
-		});
+					],
+				),
+				wayBack:
+					create.length === 0
+						? null
+						: instruction(
+								'Delete its fence device.',
+								runOn(editor, `pcs stonith delete fence-${node}`),
+							),
+			}),
+		);
 	});
 }
 
@@ -138,10 +141,10 @@ export function unplannedForNodes(
 	{old, next, added}: ChangeScope,
 	edits: readonly CorosyncEdit[],
 ): readonly string[] {
-	const {preset, fencing, haFencing, quorum} = old.cluster;
+	const {preset, fencing, haFencing, quorum} = old.corosync;
 	const hasPcs = preset === 'rhel-ha';
 	const needsFencing =
-		!hasHaManager(preset) && (hasPcs || haFencing || movedGuests(old.network).length > 0);
+		!hasHaManager(preset) && (hasPcs || haFencing || movedGuests(old).length > 0);
 	// pcs/lib/sbd.py, atb_has_to_be_enabled.
 	const isTied = edits.some(
 		({kind, after}) =>
@@ -159,7 +162,7 @@ export function unplannedForNodes(
 			'With sbd and no disk, pcs needs `auto_tie_breaker` for an even number of nodes without a QDevice, as on the way here. ' +
 				'It sets that only while the whole cluster is stopped.',
 		),
-		...next.cluster.members
+		...next.corosync.members
 			.filter(({device, votes}) => hasPcs && added.includes(device) && votes !== 1)
 			.map(({device, votes}) => `pcs gives ${device} one vote, and not ${votes}.`),
 		...when(

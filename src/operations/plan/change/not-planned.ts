@@ -1,6 +1,7 @@
 /** Describes the differences that the plan has no step for. */
+import {compact} from 'es-toolkit/array';
 import {joined, listed} from '../../../core/text.ts';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupsOf} from '../../../core/group-by.ts';
 import {isSameJson, ownValueOf} from '../../../core/merge-patch.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {shortened} from '../../../core/visible.ts';
@@ -14,23 +15,20 @@ export function notPlanned(
 	differences: readonly DesignDifference[],
 ): readonly string[] {
 	const others = differences.filter(({kind}) => kind === 'other');
-	const bySameChange = groupBy(others, ({path: [section, , ...rest], ...values}) =>
+	const bySameChange = groupsOf(others, ({path: [section, , ...rest], ...values}) =>
 		JSON.stringify([section, rest, verbOf(values)]),
 	);
 	const needed = stillNeeded(scope, differences);
-	return [
-		...(needed.length === 0
-			? []
-			: [
-					`No hardware is taken away: the gateway, guests, storage, migration, backups or a tunnel still use ${listed(needed)}.`,
-				]),
+	return compact([
+		needed.length > 0 &&
+			`No hardware is taken away: the gateway, guests, storage, migration, backups or a tunnel still use ${listed(needed)}.`,
 		...corosyncLines(scope),
 		...nodeidLines(scope),
 		...addressChanges(scope, differences).flatMap(({node, before, keptFor}) =>
 			keptFor === null ? [] : `${node} keeps ${before ?? ''}: ${keptFor}.`,
 		),
-		...[...bySameChange.values()].map(differenceLine),
-	];
+		...bySameChange.map(differenceLine),
+	]);
 }
 
 const UPGRADE =
@@ -60,35 +58,35 @@ function verbOf({before, after}: Pick<DesignDifference, 'before' | 'after'>): st
 }
 
 /** Keys that a reload does not apply, or that the engines do not reload. */
-const START_KEYS = new Map<string, (cluster: Cluster) => unknown>([
-	['transport', ({transport}) => transport],
-	['link_mode', ({linkMode}) => linkMode],
-	['wait_for_all', ({quorum}) => quorum.waitForAll],
-	['auto_tie_breaker', ({quorum}) => quorum.autoTieBreaker && quorum.autoTieBreakerNode],
-	['last_man_standing', ({quorum}) => quorum.lastManStanding && quorum.lastManStandingWindowMs],
-	['allow_downscale', ({quorum}) => quorum.allowDownscale],
-]);
+const startKeysOf = ({transport, linkMode, quorum}: Cluster) => ({
+	transport,
+	link_mode: linkMode,
+	wait_for_all: quorum.waitForAll,
+	auto_tie_breaker: quorum.autoTieBreaker && quorum.autoTieBreakerNode,
+	last_man_standing: quorum.lastManStanding && quorum.lastManStandingWindowMs,
+	allow_downscale: quorum.allowDownscale,
+});
 
 function corosyncLines({
-	old: {cluster: before},
-	next: {cluster: after},
+	old: {corosync: before},
+	next: {corosync: after},
 }: ChangeScope): readonly string[] {
 	const isPortMoved = after.rings.some(
 		({linkNumber, udpPort}) => udpPort !== (before.rings[linkNumber]?.udpPort ?? 5405 + linkNumber),
 	);
 	const isTlsChanged =
 		before.qdevice !== null && after.qdevice !== null && before.qdevice.tls !== after.qdevice.tls;
-	return [
-		...[...START_KEYS]
-			.filter(([, read]) => !isSameJson(read(before), read(after)))
+	return compact([
+		...Object.entries(startKeysOf(after))
+			.filter(([key, value]) => !isSameJson(ownValueOf(startKeysOf(before), key), value))
 			.map(
 				([key]) =>
 					`\`${key}\` changes. corosync reads it only when it starts, so all nodes would have to restart.`,
 			),
-		...(before.secauth === after.secauth ? [] : ['`secauth` changes.']),
-		...(isPortMoved ? ['`mcastport` of a link changes.'] : []),
-		...(isTlsChanged ? ['`tls` of the QDevice changes.'] : []),
-	];
+		before.secauth !== after.secauth && '`secauth` changes.',
+		isPortMoved && '`mcastport` of a link changes.',
+		isTlsChanged && '`tls` of the QDevice changes.',
+	]);
 }
 
 /** Reports the nodeids that will differ from those that the new design states. */
@@ -106,9 +104,9 @@ function nodeidLines(scope: ChangeScope): readonly string[] {
 /** The nodeid of every node of either design. */
 export function nodeidsOf({old, next, added}: ChangeScope): ReadonlyMap<string, number> {
 	const nodeids = new Map<string, number>(
-		old.cluster.members.map(({device, nodeid}) => [device, nodeid]),
+		old.corosync.members.map(({device, nodeid}) => [device, nodeid]),
 	);
-	for (const {device, nodeid} of next.cluster.members.filter(member =>
+	for (const {device, nodeid} of next.corosync.members.filter(member =>
 		added.includes(member.device),
 	)) {
 		const taken = [...nodeids.values()];

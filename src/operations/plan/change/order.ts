@@ -11,6 +11,7 @@ import {totemSettings, writtenTotemOf} from '../../../model/network/totem-timers
 import type {ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import {isSameLink, memberDevicesOf, type ChangeScope} from './scope.ts';
 import {lookupOf, portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {linkEndsOf} from '../../procedures/servers.ts';
 
 export type CorosyncEdit = {readonly before: ConfigFile; readonly after: ConfigFile} & Purpose;
 
@@ -27,7 +28,7 @@ export function firstAndLastConfigFiles(
 ): readonly [first: ConfigFile, last: ConfigFile] {
 	const fileOf = (cluster: Cluster, other: Cluster): ConfigFile => ({
 		version: 1,
-		nodes: memberDevicesOf(stage).filter(node => memberDevicesOf(cluster).includes(node)),
+		nodes: intersection(memberDevicesOf(stage), memberDevicesOf(cluster)),
 		settings: {
 			...stage,
 			rings: cluster.rings.map(ring => {
@@ -45,7 +46,7 @@ export function firstAndLastConfigFiles(
 		},
 		totem: writtenTotemOf(cluster.totem),
 	});
-	return [fileOf(old.cluster, next.cluster), fileOf(next.cluster, old.cluster)];
+	return [fileOf(old.corosync, next.corosync), fileOf(next.corosync, old.corosync)];
 }
 
 type EditSequence = {
@@ -68,8 +69,8 @@ export function editsBetween(
 	if (isSlower) {
 		setTimers(sequence);
 	}
-	const knetMtuBytes = Math.min(last.settings.knetMtuBytes ?? Infinity, loweredLinkMtuBytes(scope));
-	if (knetMtuBytes < (first.settings.knetMtuBytes ?? Infinity)) {
+	const knetMtuBytes = Math.min(knetMtuOf(last), loweredLinkMtuBytes(scope));
+	if (knetMtuBytes < knetMtuOf(first)) {
 		edit(sequence, {kind: 'knet-mtu'}, {knetMtuBytes});
 	}
 	const areNodesChanged = added.length + removed.length > 0;
@@ -103,21 +104,18 @@ export function editsBetween(
  * discovery, and the ring stalls until then, unless `knet_mtu` was lowered first.
  */
 function loweredLinkMtuBytes({old, next}: ChangeScope): number {
-	const {ports} = lookupOf(next.network);
-	const sizes = old.cluster.rings
-		.flatMap(({addresses}) => addresses)
-		.map(
-			end =>
-				[portOf(old.network, end).mtuBytes, ports.get(portKey(end))?.mtuBytes ?? Infinity] as const,
-		);
+	const {ports} = lookupOf(next);
+	const sizes = linkEndsOf(old).map(
+		end => [portOf(old, end).mtuBytes, ports.get(portKey(end))?.mtuBytes ?? Infinity] as const,
+	);
 	return Math.min(
 		...sizes.map(([fromBytes, toBytes]) => (toBytes < fromBytes ? toBytes : Infinity)),
 	);
 }
 
 export const hasNewLinks = ({old, next, kept}: ChangeScope): boolean =>
-	next.cluster.rings.some(
-		ring => !old.cluster.rings.some(candidate => isSameLink(candidate, ring, kept)),
+	next.corosync.rings.some(
+		ring => !old.corosync.rings.some(candidate => isSameLink(candidate, ring, kept)),
 	);
 
 /** The token and consensus timeouts together. It only compares two files' timers, so both are computed for three nodes. */
@@ -126,7 +124,7 @@ function newMembershipMs({totem}: ConfigFile): number {
 	return effectiveTokenMs + consensusMs;
 }
 
-const isPcs = ({scope}: EditSequence): boolean => scope.old.cluster.preset === 'rhel-ha';
+const isPcs = ({scope}: EditSequence): boolean => scope.old.corosync.preset === 'rhel-ha';
 
 /** What an edit replaces: the file's node list, its timers, or some of its other settings. */
 type Changes = Partial<Pick<ConfigFile, 'nodes' | 'totem'> & Omit<Cluster, 'totem'>>;
@@ -139,10 +137,9 @@ function edit(
 ): void {
 	const before = sequence.file;
 	const changed = {
-		...before,
+		...withSettings(before, settings),
 		nodes: nodes ?? before.nodes,
 		totem: totem ?? before.totem,
-		settings: {...before.settings, ...settings},
 	};
 	if (isSameJson(changed, before)) {
 		return;
@@ -154,9 +151,8 @@ function edit(
 		? changed.nodes.length === 2 && qdevice === null && !quorum.autoTieBreaker
 		: quorum.twoNode;
 	sequence.file = {
-		...changed,
+		...withSettings(changed, {quorum: {...quorum, twoNode}}),
 		version: before.version + 1,
-		settings: {...changed.settings, quorum: {...quorum, twoNode}},
 	};
 	sequence.edits.push({...purpose, before, after: sequence.file});
 }
@@ -239,3 +235,10 @@ function changeLinks(sequence: EditSequence): void {
 		remove(ring);
 	}
 }
+
+export const withSettings = (file: ConfigFile, settings: Partial<Cluster>): ConfigFile => ({
+	...file,
+	settings: {...file.settings, ...settings},
+});
+
+export const knetMtuOf = ({settings}: ConfigFile): number => settings.knetMtuBytes ?? Infinity;

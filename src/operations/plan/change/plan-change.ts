@@ -1,5 +1,5 @@
 /** Plans the change from one design of a cluster to another. The plan is simulated afterwards. */
-import {difference, intersection} from 'es-toolkit/array';
+import {difference, intersection, compact} from 'es-toolkit/array';
 import {joined} from '../../../core/text.ts';
 import {RingproofError} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -12,10 +12,10 @@ import {
 	designedFile,
 	findConfigFlaw,
 } from '../../../engines/scenario/config/config-file.ts';
-import {findPart} from '../parts.ts';
+import {findPart, isLostWith} from '../parts.ts';
 import type {Plan, ScenarioFrame, Section} from '../plan.types.ts';
 import type {PlanStep, ScenarioStep, StepCost} from '../../procedures/step.types.ts';
-import {givenOf, startOf} from '../state/start.ts';
+import {startOf, type PlanStart} from '../state/start.ts';
 import {faultSteps, healthStep} from '../expected.ts';
 import {nodeSelector} from '../../procedures/shell.ts';
 import {editStep, rescueSteps} from './config-steps.ts';
@@ -26,7 +26,7 @@ import {retireSteps} from './retire-steps.ts';
 import {mtuSteps} from './mtu-steps.ts';
 import {fencingSteps, unplannedForNodes} from './new-nodes.ts';
 import {nodeidsOf, notPlanned} from './not-planned.ts';
-import {type CorosyncEdit, editsBetween, firstAndLastConfigFiles} from './order.ts';
+import {type CorosyncEdit, editsBetween, firstAndLastConfigFiles, knetMtuOf} from './order.ts';
 import {type ChangeScope, scopeOf, type ChangeSide} from './scope.ts';
 import {buildStagingDesign} from './stage.ts';
 import {writtenEdit} from './written-edit.ts';
@@ -44,20 +44,19 @@ import {jobDeletionSteps, jobReplacementSteps} from './replication-steps.ts';
 import {transferNetworkSteps} from './transfer-networks.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {freezesCluster, isNoticed} from '../../../outcome/severity.ts';
+import {answerNo, cannotTell, planSection, slugOf, forecastOnly} from '../draft.ts';
+import {checksBeforeEmptying} from '../state/on-change.ts';
 
 export type ChangeRequest = {
 	readonly old: ChangeSide;
 	readonly next: ChangeSide;
-	/** Parts of the old design that are down already. */
-	readonly down: readonly Failure[];
-	/** Whether the running cluster was read, and its release has no `disarm-ha` command. */
-	readonly lacksDisarmCommand: boolean;
-	readonly checksBeforeEmptying: (node: DeviceId) => readonly PlanStep[];
+	/** The state of the running cluster. */
+	readonly start: PlanStart;
 	/** Compiles the new design with a patch. Throws a RingproofError with the mistakes of the result. */
 	readonly compile: (patch: Mapping) => Network;
 };
 
-type Change = Pick<ChangeRequest, 'lacksDisarmCommand' | 'checksBeforeEmptying'> & {
+type Change = Pick<ChangeRequest, 'start'> & {
 	readonly scope: ChangeScope;
 	readonly differences: readonly DesignDifference[];
 	/** The old design with all new hardware in place, on which the change is simulated. */
@@ -78,7 +77,7 @@ export function planChange(request: ChangeRequest): Plan {
 	const scope = scopeOf(request.old, request.next);
 	const differences = differencesOf(scope);
 	const dead = [...scope.kept, ...scope.removed].filter(node =>
-		request.down.some(part => part.dead.has(node)),
+		isLostWith(request.start.down, node),
 	);
 	const gone = intersection(dead, scope.removed);
 	const unplanned = [
@@ -102,11 +101,11 @@ export function planChange(request: ChangeRequest): Plan {
 		return {
 			...blank,
 			reason,
-			sections: [{id: 'conflict', title: 'Conflict', lines}, ...blank.sections],
+			sections: [planSection('conflict', 'Conflict', lines), ...blank.sections],
 		};
 	}
 	const [first, last] = firstAndLastConfigFiles(scope, stage.cluster);
-	const down = request.down.map(({id}) => findPart(stage, id));
+	const down = request.start.down.map(({id}) => findPart(stage, id));
 	const change = {...request, scope, differences, stage, first, last, down, dead};
 	const edits = editsBetween(scope, [first, last], dead);
 	const flaw = [first, ...edits.map(({after}) => after)]
@@ -121,7 +120,7 @@ export function planChange(request: ChangeRequest): Plan {
 	const gap =
 		cleanUpSteps(scope, differences).length === 0 ? null : describeMissingPath(scope.next);
 	if (gap !== null) {
-		return {...blank, answer: 'no', reason: `once the old parts are taken away, ${gap}`};
+		return {...blank, ...answerNo(`once the old parts are taken away, ${gap}`)};
 	}
 	const configBefore = writtenEdit(stage, designedFile(stage.cluster), first);
 	// `keys` are the top-level keys of the plan's scenario. These two give the design and the corosync.conf that it starts with.
@@ -133,24 +132,16 @@ export function planChange(request: ChangeRequest): Plan {
 
 /** Returns a plan without steps. Its only section lists what is not planned, and `withAnswer` counts those lines. */
 function blankPlan({old, next}: ChangeScope, unplanned: readonly string[]): Plan {
-	const slug = next.network.name
-		.toLowerCase()
-		.replaceAll(/[^a-z0-9]+/g, '-')
-		.slice(0, 50)
-		.replaceAll(/^-|-$/g, '');
-	return {
-		schemaVersion: 1,
+	const slug = slugOf(next.name, 50);
+	return forecastOnly(next, {
 		name: slug === '' ? 'change' : `change-to-${slug}`,
 		title: `Change ${old.file} to ${next.file}`,
-		design: next.file,
-		answer: 'cannot-tell',
-		reason: '',
-		evidence: 'static',
-		sections: [{id: 'not-planned', title: 'Not planned', lines: unplanned}],
+		...cannotTell(''),
+		sections: [planSection('not-planned', 'Not planned', unplanned)],
 		steps: [],
 		assumptions: [],
 		scenario: {before: [], keys: {}},
-	};
+	});
 }
 
 /** Compiles the patched design, or returns the first error message. */
@@ -180,9 +171,9 @@ function withSteps(blank: Plan, change: Change, edits: readonly CorosyncEdit[]):
 				})
 			: {
 					...blank,
-					answer: 'no',
-					reason:
+					...answerNo(
 						'the cluster has no quorum. Repair what is down, or plan nothing but a new link around it',
+					),
 				};
 	}
 	const mtu = mtuSteps(scope, differences);
@@ -190,17 +181,10 @@ function withSteps(blank: Plan, change: Change, edits: readonly CorosyncEdit[]):
 		(down.length === 0 ? null : describeBrokenLink(stage, edits, down)) ??
 		(mtu.steps.length === 0 ? null : describeNarrowCable(scope.next));
 	if (reason !== null) {
-		return {...blank, answer: 'no', reason};
+		return {...blank, ...answerNo(reason)};
 	}
 	// The forecast state of the old cluster with the parts that are down, which the first step checks.
-	const start = startOf(
-		givenOf({
-			design: scope.old.network,
-			file: scope.old.file,
-			down: down.map(({id}) => findPart(scope.old.network, id)),
-			live: null,
-		}),
-	);
+	const start = startOf({...change.start, maintenance: new Set(), live: null});
 	const work = workSteps(change, edits, {exposure, mtu: mtu.steps});
 	const steps = work.length === 0 ? [] : [healthStep(start, {isNetwork: true}), ...work];
 	const plan = withAnswer(blank, change, {before: mtu.before, steps});
@@ -216,14 +200,11 @@ function workSteps(
 	edits: readonly CorosyncEdit[],
 	{exposure, mtu}: {readonly exposure: Exposure; readonly mtu: readonly PlanStep[]},
 ): readonly PlanStep[] {
-	const {scope, differences, stage, first, last, dead, lacksDisarmCommand} = change;
+	const {scope, differences, stage, first, last, dead, start} = change;
 	// knet_mtu falls before the interfaces' MTU does, and rises after it.
 	const editsBeforeMtu =
 		edits.findLastIndex(
-			edit =>
-				edit.kind === 'knet-mtu' &&
-				(edit.after.settings.knetMtuBytes ?? Infinity) <
-					(edit.before.settings.knetMtuBytes ?? Infinity),
+			({kind, before, after}) => kind === 'knet-mtu' && knetMtuOf(after) < knetMtuOf(before),
 		) + 1;
 	const phasesOf = (some: readonly CorosyncEdit[]) =>
 		some.flatMap(edit => phasesOfEdit(change, edit, exposure));
@@ -236,29 +217,34 @@ function workSteps(
 			findGuestsOfDeadNodes(scope, dead).filter(({to}) => targets.includes(to)),
 		);
 	const deadJobs = dead.flatMap(node =>
-		jobDeletionSteps(scope.old.network, node, {on: running(first), isDead: true}),
+		jobDeletionSteps(scope.old, node, {on: running(first), isDead: true}),
 	);
-	return withHaDisarmedWhereDelicate({old: scope.old.network, stage, lacksDisarmCommand}, [
-		{steps: [...recovery(scope.kept), ...deadJobs], isDelicate: false, nodes: running(first)},
-		{steps: prepareSteps(scope, differences), isDelicate: renumbers, nodes: running(first)},
-		{steps: fencingSteps(scope, stage), isDelicate: false, nodes: running(first)},
+	const early = (steps: readonly PlanStep[], isDelicate = false): ChangePhase => ({
+		steps,
+		isDelicate,
+		nodes: running(first),
+	});
+	const late = (steps: readonly PlanStep[], isDelicate = false): ChangePhase => ({
+		steps,
+		isDelicate,
+		nodes: last.nodes,
+	});
+	return withHaDisarmedWhereDelicate(start, stage, [
+		early([...recovery(scope.kept), ...deadJobs]),
+		early(prepareSteps(scope, differences), renumbers),
+		early(fencingSteps(scope, stage)),
 		...phasesOf(edits.slice(0, editsBeforeMtu)),
-		{steps: mtu, isDelicate: true, nodes: running(first)},
+		early(mtu, true),
 		...phasesOf(edits.slice(editsBeforeMtu)),
-		{
-			steps: [
+		late(
+			[
 				...transferNetworkSteps(scope),
 				...hostNameSteps(scope, differences),
 				...cleanUpSteps(scope, differences),
 			],
-			isDelicate: renumbers,
-			nodes: last.nodes,
-		},
-		{
-			steps: [...recovery(scope.added), ...jobReplacementSteps(scope)],
-			isDelicate: false,
-			nodes: last.nodes,
-		},
+			renumbers,
+		),
+		late([...recovery(scope.added), ...jobReplacementSteps(scope)]),
 	]);
 }
 
@@ -285,13 +271,15 @@ function phasesOfEdit(
 	const cost = quorumCost(exposure, fatal, until);
 	const step = editStep(stage, edit, dead);
 	const isDelicate = needsDisarming(edit, exposure);
-	const nodes = edit.before.nodes.filter(
-		node => edit.after.nodes.includes(node) && !dead.includes(node),
-	);
+	const nodes = difference(intersection(edit.before.nodes, edit.after.nodes), dead);
 	if (edit.kind === 'remove-node' && isAlive) {
 		const {emptying, powerOff} = retireSteps(scope, stage, edit);
 		return [
-			{steps: [...change.checksBeforeEmptying(edit.node), ...emptying], isDelicate: false, nodes},
+			{
+				steps: [...checksBeforeEmptying(edit.node, change.start, scope.next), ...emptying],
+				isDelicate: false,
+				nodes,
+			},
 			{steps: [{...powerOff, cost}, step], isDelicate, nodes},
 		];
 	}
@@ -320,20 +308,15 @@ function afterwards(
 		initialExposure,
 	);
 	const nodeids = nodeidsOf(scope);
-	const renumbered = scope.next.cluster.members.filter(
+	const renumbered = scope.next.corosync.members.filter(
 		({device, nodeid}) => nodeids.get(device) !== nodeid,
 	);
-	const lines = [
-		...(fatal === null
-			? []
-			: [`Quorum is lost if ${fatal} fails, which the old cluster survives.`]),
-		...(renumbered.length === 0
-			? []
-			: [
-					`Write the real nodeids into ${scope.next.file}: ${joined(renumbered.map(({device}) => `${device} has ${nodeids.get(device) ?? 0}`))}.`,
-				]),
-	];
-	return [{id: 'afterwards', title: 'Afterwards', lines}];
+	const lines = compact([
+		fatal !== null && `Quorum is lost if ${fatal} fails, which the old cluster survives.`,
+		renumbered.length > 0 &&
+			`Write the real nodeids into ${scope.next.file}: ${joined(renumbered.map(({device}) => `${device} has ${nodeids.get(device) ?? 0}`))}.`,
+	]);
+	return [planSection('afterwards', 'Afterwards', lines)];
 }
 
 /** The steps of a change. `before` are scenario steps that set up its starting state, such as the old MTUs. A rescue begins without quorum. */

@@ -10,7 +10,7 @@ import {mtuGap} from '../../../engines/readings/expectations/mtu-answer.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {Plan} from '../plan.types.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
-import type {ChangeScope, ChangeSide} from './scope.ts';
+import {type ChangeScope, type ChangeSide, corosyncEndsOf, memberDevicesOf} from './scope.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {type CorosyncEdit, hasNewLinks} from './order.ts';
 import {storageOn} from './stage.ts';
@@ -18,6 +18,8 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {whyNotEmptied} from './retire-steps.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
+import {guestsOn} from '../../procedures/servers.ts';
+import {answerNo, cannotTell} from '../draft.ts';
 
 export function findChangeRefusal(
 	scope: ChangeScope,
@@ -29,41 +31,35 @@ export function findChangeRefusal(
 		const reason =
 			`${joined(off)} would miss the change, come back with an old \`config_version\` and exit, ` +
 			'which has hung pmxcfs on whole clusters. Start or remove what is down first';
-		return {answer: 'no', reason};
+		return answerNo(reason);
 	}
-	if ([old, next].some(({cluster}) => cluster.transport !== 'knet')) {
-		return {answer: 'cannot-tell', reason: 'changes are planned for corosync 3 over `knet` only'};
+	if ([old, next].some(({corosync}) => corosync.transport !== 'knet')) {
+		return cannotTell('changes are planned for corosync 3 over `knet` only');
 	}
 	const crowded = whyNotEmptied(scope);
 	if (crowded !== null) {
-		return {answer: 'no', reason: crowded};
+		return answerNo(crowded);
 	}
 	// With new links the old nodes go first, when their successors cannot take guests or copies yet.
 	const handsOver =
 		storageOn(old, removed).length > 0 ||
-		old.network.workload.services.some(
-			({name, server}) =>
-				removed.includes(server) &&
-				scope.added.some(node => node === guestNamed(next.network, name)?.server),
+		guestsOn(old, removed).some(({name}) =>
+			scope.added.some(node => node === guestNamed(next, name)?.server),
 		);
 	if (handsOver && scope.added.length > 0 && hasNewLinks(scope)) {
-		return {
-			answer: 'cannot-tell',
-			reason:
-				'the old nodes would go before the new ones can take over. Plan the nodes and the links one after the other, with a design in between',
-		};
+		return cannotTell(
+			'the old nodes would go before the new ones can take over. Plan the nodes and the links one after the other, with a design in between',
+		);
 	}
 	return kept.length === 0 || (kept.length < 2 && removed.length > 0 && hasNewLinks(scope))
-		? {
-				answer: 'cannot-tell',
-				reason:
-					'too few nodes stay up for this change. Plan it in two parts, with a design in between',
-			}
+		? cannotTell(
+				'too few nodes stay up for this change. Plan it in two parts, with a design in between',
+			)
 		: null;
 }
 
 /** Describes a cable of the new design that passes less than a server sends, or returns `null`. */
-export function describeNarrowCable({network}: ChangeSide): string | null {
+export function describeNarrowCable(network: Network): string | null {
 	const gap = mtuGap(network);
 	return (
 		gap &&
@@ -103,17 +99,11 @@ export function describeBrokenLink(
  * Describes a missing path in the new design. The simulation could hide it, because it keeps the old cables and
  * addresses to its end.
  */
-export function describeMissingPath({
-	network,
-	cluster: {members, rings, qdevice},
-}: ChangeSide): string | null {
-	const ends = [
-		...rings.flatMap(({addresses}) => addresses),
-		...(qdevice === null ? [] : [qdevice]),
-	];
-	for (const {device: from} of members) {
+export function describeMissingPath(side: ChangeSide): string | null {
+	const ends = corosyncEndsOf(side);
+	for (const from of memberDevicesOf(side.corosync)) {
 		const lost = ends.find(
-			({device, address}) => device !== from && pathTo(network, {from, address}) === null,
+			({device, address}) => device !== from && pathTo(side, {from, address}) === null,
 		);
 		if (lost !== undefined) {
 			return `${from} does not reach ${lost.device} at ${lost.address}`;

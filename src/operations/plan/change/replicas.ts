@@ -2,13 +2,13 @@
 import {difference, isSubset} from 'es-toolkit/array';
 import {intersects} from '../../../core/lists.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {proxmoxVersion} from '../../procedures/servers.ts';
+import {proxmoxVersion, replicaHoldersOf} from '../../procedures/servers.ts';
 import type {ChangeScope} from './scope.ts';
 
 /** Compares the replicas that a guest keeps with those of the new design. Returns `null` if no removed node held its disk. */
 export function replicasAfterRemoval({old, next, removed}: ChangeScope, name: string) {
-	const [before, guest] = [old, next].map(({network}) => guestNamed(network, name));
-	const holders = before?.replication ? [before.server, ...before.replication.devices] : [];
+	const [before, guest] = [old, next].map(network => guestNamed(network, name));
+	const holders = replicaHoldersOf(before);
 	if (guest === undefined || !intersects(holders, removed)) {
 		return null;
 	}
@@ -25,5 +25,4 @@ export function replicasAfterRemoval({old, next, removed}: ChangeScope, name: st
 
 /** Whether the steps around a removed node leave a guest with the replication of the new design. */
 export const isReplicationPlanned = (scope: ChangeScope, name: string): boolean =>
-	proxmoxVersion(scope.old.network) > 0 &&
-	replicasAfterRemoval(scope, name)?.isOtherwiseSame === true;
+	proxmoxVersion(scope.old) > 0 && replicasAfterRemoval(scope, name)?.isOtherwiseSame === true;

@@ -8,11 +8,17 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {scheduleOf} from '../../procedures/blocks.ts';
 import {nameInProxmox, vmidLookup} from '../../procedures/stop-or-migrate-guests.ts';
-import {isProxmoxNode, proxmoxVersion} from '../../procedures/servers.ts';
-import {BY_HAND, runOn} from '../../procedures/shell.ts';
+import {
+	isProxmoxNode,
+	proxmoxVersion,
+	guestsOf,
+	replicaHoldersOf,
+} from '../../procedures/servers.ts';
+import {runOn, instruction, manualStep} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {replicasAfterRemoval} from './replicas.ts';
 import type {ChangeScope} from './scope.ts';
+import {guestNamesIn} from '../evacuation.ts';
 
 /** A guest's jobs are numbered from 0, so this number and those after it are free. */
 const JOB_NUMBER = 90;
@@ -35,8 +41,8 @@ export function jobCreationSteps(
 
 /** Creates the jobs that take the place of those to a removed node. */
 export function jobReplacementSteps(scope: ChangeScope): readonly PlanStep[] {
-	const {network} = scope.next;
-	const jobs = network.workload.services
+	const network = scope.next;
+	const jobs = guestsOf(network)
 		.flatMap(({name}) => replicasAfterRemoval(scope, name) ?? [])
 		.flatMap(({guest, missing}) =>
 			missing.map((target, index) => ({guest, target, number: JOB_NUMBER + 1 + index})),
@@ -55,23 +61,22 @@ function creationSteps(
 	const byNode = groupBy(jobs, ({guest}) => guest.server);
 	const runForJobs = (line: (job: Job) => string) =>
 		[...byNode].flatMap(([node, nodeJobs]) => runOn([node], nodeJobs.map(line)));
-	const step: PlanStep = {
-		...BY_HAND,
-		title: `Replicate ${guestsText(network, uniq(jobs.map(({guest}) => guest.name)))} ${where}`,
+	const step = manualStep({
+		title: `Replicate ${guestsText(network, uniq(guestNamesIn(jobs)))} ${where}`,
 		text: `${text} That node needs a ZFS pool of the same name, and storage.cfg has to allow it there.`,
 		commands: runForJobs(job => {
 			const schedule = scheduleOf(job.guest.replication?.everyMs ?? 0);
 			return `pvesr create-local-job ${jobId(job)} ${shellLine([job.target, '--schedule', schedule])}`;
 		}),
-		check: {
-			text: 'Every replication job is `OK`, and the new ones have a `LastSync`. The first run copies the whole disk.',
-			commands: runOn([...byNode.keys()], 'pvesr status'),
-		},
-		wayBack: {
-			text: 'Delete the new jobs.',
-			commands: runForJobs(job => `pvesr delete ${jobId(job)}`),
-		},
-	};
+		check: instruction(
+			'Every replication job is `OK`, and the new ones have a `LastSync`. The first run copies the whole disk.',
+			runOn([...byNode.keys()], 'pvesr status'),
+		),
+		wayBack: instruction(
+			'Delete the new jobs.',
+			runForJobs(job => `pvesr delete ${jobId(job)}`),
+		),
+	});
 	return jobs.length > 0 && proxmoxVersion(network) > 0 ? [step] : [];
 }
 
@@ -92,14 +97,10 @@ export function jobDeletionSteps(
 	node: DeviceId,
 	{on, isDead}: Deletion,
 ): readonly PlanStep[] {
-	const hasJobs = network.workload.services.some(
-		({server, replication}) =>
-			replication !== null && [server, ...replication.devices].includes(node),
-	);
+	const hasJobs = guestsOf(network).flatMap(replicaHoldersOf).includes(node);
 	const firstNode = on.slice(0, 1);
 	const name = shellLine([node]);
-	const step: PlanStep = {
-		...BY_HAND,
+	const step = manualStep({
 		title: `Delete the replication jobs to ${node}`,
 		text:
 			`${isDead ? 'The node cannot clean up, so this needs `--force`.' : 'The removal runs in the background, and needs the node.'} ` +
@@ -108,9 +109,8 @@ export function jobDeletionSteps(
 			`ids=$(pvesr list | awk -v target=local/${name} '$2 == target {print $1}')`,
 			`for id in $ids; do pvesr delete "$id"${isDead ? ' --force' : ''}; done`,
 		]),
-		check: {text: `No job has the target ${node}.`, commands: runOn(firstNode, 'pvesr list')},
+		check: instruction(`No job has the target ${node}.`, runOn(firstNode, 'pvesr list')),
 		ifFails: 'Wait a few minutes for the next run of the replication, and look again.',
-		wayBack: null,
-	};
+	});
 	return hasJobs && isProxmoxNode(network, node) ? [step] : [];
 }

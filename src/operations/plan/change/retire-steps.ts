@@ -2,14 +2,28 @@
 import {uniq} from 'es-toolkit/array';
 import {joined} from '../../../core/text.ts';
 import type {ChangeScope, ChangeSide} from './scope.ts';
-import {BY_HAND, faultId, nodeSelector, runOn} from '../../procedures/shell.ts';
+import {
+	faultId,
+	nodeSelector,
+	runOn,
+	instruction,
+	manualStep,
+	planStep,
+	runOnFirst,
+} from '../../procedures/shell.ts';
 import {quorumCommand} from '../../procedures/health.ts';
 import {guestsMigrated, guestWords} from '../../procedures/stop-or-migrate-guests.ts';
 import {mayGoDown} from '../../procedures/power.ts';
 import {guestsText} from '../../../engines/readings/words.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import {formatBytes} from '../../../core/quantity-text.ts';
-import {isProxmoxNode} from '../../procedures/servers.ts';
+import {
+	isProxmoxNode,
+	guestsOf,
+	guestsOn,
+	monitorHostsOf,
+	osdHostsOf,
+} from '../../procedures/servers.ts';
 import {storesServedBy} from './differences.ts';
 import {storageOn} from './stage.ts';
 import {isKeptApartFrom, restartsToMove} from '../evacuation.ts';
@@ -40,37 +54,28 @@ export function retireSteps(
 				served.some(store => store.split(':')[0] === kind),
 		)
 		.map(path => `\`${path.join('.')}\``);
-	const storage: PlanStep = {
-		...BY_HAND,
+	const storage = manualStep({
 		title: `Move storage and addresses off ${node}`,
-		text: `${joined(sections)} of the old design names it. That move is not planned here.${scope.old.network.workload.ceph === null ? '' : cephOrder(scope)}`,
-		commands: [],
-		check: {
-			text: `No storage has a copy or a vote on ${node}, and all of it is healthy.`,
-			commands: [],
-		},
-		wayBack: {text: 'Create them there again.', commands: []},
-	};
-	const powerOff: PlanStep = {
+		text: `${joined(sections)} of the old design names it. That move is not planned here.${scope.old.workload.ceph === null ? '' : cephOrder(scope)}`,
+		check: instruction(`No storage has a copy or a vote on ${node}, and all of it is healthy.`),
+		wayBack: instruction('Create them there again.'),
+	});
+	const powerOff = planStep({
 		title: `Shut down ${node}`,
 		commands: runOn([node], 'systemctl poweroff'),
-		check: {
-			text: 'The others are quorate.',
-			commands: runOn(after.nodes.slice(0, 1), quorumCommand(stage)),
-		},
-		wayBack: {text: 'Power it on.', commands: []},
-		durationMs: allowedTimeMs(scope.old.network, 'server-shutdown'),
-		cost: null,
+		check: instruction('The others are quorate.', runOnFirst(after.nodes, quorumCommand(stage))),
+		wayBack: instruction('Power it on.'),
+		durationMs: allowedTimeMs(scope.old, 'server-shutdown'),
 		scenario: [
 			{fault: 'node-stop', target: `node:${node}`, id: faultId(stage, 'off', node)},
 			{expect: {quorate: nodeSelector(stage, after.nodes)}},
 		],
-	};
-	const finalCheck = mayGoDown(scope.old.network, [node]) ?? [];
+	});
+	const finalCheck = mayGoDown(scope.old, [node]) ?? [];
 	return {
 		emptying: [
 			...emptySteps(scope, stage, node),
-			...jobDeletionSteps(scope.old.network, node, {on: after.nodes, isDead: false}),
+			...jobDeletionSteps(scope.old, node, {on: after.nodes, isDead: false}),
 			sections.length > 0 ? storage : [],
 			finalCheck,
 		].flat(),
@@ -80,10 +85,7 @@ export function retireSteps(
 
 /** Explains in which order to change Ceph. It becomes healthy without a host only if the others can take all its copies. */
 function cephOrder({old, next}: ChangeScope): string {
-	const daemons = ({network: {workload}}: ChangeSide) =>
-		[...(workload.ceph?.osdHosts ?? []), ...(workload.ceph?.monitors ?? [])].map(
-			({device}) => device,
-		);
+	const daemons = (network: Network) => [...osdHostsOf(network), ...monitorHostsOf(network)];
 	const hosts = uniq(daemons(next));
 	const count = (side: ChangeSide, host: DeviceId): number =>
 		daemons(side).filter(daemonHost => daemonHost === host).length;
@@ -97,16 +99,14 @@ function cephOrder({old, next}: ChangeScope): string {
 
 /** Explains why the removed nodes cannot be emptied as the new design says, or returns `null` if they can. */
 export function whyNotEmptied({old, next, removed}: ChangeScope): string | null {
-	const {ceph} = next.network.workload;
+	const {ceph} = next.workload;
 	const hostCount = ceph?.osdHosts.length ?? 0;
-	const losesOsds = osdHostsAmong(old.network, removed).length > 0;
+	const losesOsds = osdHostsAmong(old, removed).length > 0;
 	if (ceph !== null && losesOsds && hostCount > 0 && hostCount < ceph.size) {
 		return `Ceph keeps ${ceph.size} copies on different hosts, and only ${hostCount} would remain`;
 	}
-	const moved = old.network.workload.services
-		.filter(({server}) => removed.includes(server))
-		.flatMap(({name}) => guestNamed(next.network, name) ?? []);
-	return moved.flatMap(guest => shortages(next.network, guest))[0] ?? null;
+	const moved = guestsOn(old, removed).flatMap(({name}) => guestNamed(next, name) ?? []);
+	return moved.flatMap(guest => shortages(next, guest))[0] ?? null;
 }
 
 function shortages(network: Network, {name, server, storage}: Guest): readonly string[] {
@@ -123,27 +123,22 @@ function shortages(network: Network, {name, server, storage}: Guest): readonly s
 		);
 }
 
+const rulesNaming = (node: DeviceId): string => `grep -sw ${shellLine([node])} /etc/pve/ha/*.cfg`;
+
 const hasRule = ({highlyAvailable, nodeRule}: Guest): boolean =>
 	highlyAvailable && nodeRule !== 'none';
 
 /** Takes a node out of the HA rules. The HA manager refuses a target outside a strict rule, and returns a guest to the node with the highest priority. */
 function ruleSteps(network: Network, node: DeviceId): readonly PlanStep[] {
-	const ruled = network.workload.services.filter(
-		guest => hasRule(guest) && guest.group.includes(node),
-	);
-	const step: PlanStep = {
-		...BY_HAND,
+	const ruled = guestsOf(network).filter(guest => hasRule(guest) && guest.group.includes(node));
+	const step = manualStep({
 		title: `Take ${node} out of the HA rules`,
 		text:
 			`Give ${guestWords(network, ruled)} the nodes and priorities of the new design first. ` +
 			'With the old ones the HA manager would refuse a migration, or undo it.',
-		commands: [],
-		check: {
-			text: `No rule or group names ${node}.`,
-			commands: runOn([node], `grep -sw ${shellLine([node])} /etc/pve/ha/*.cfg`),
-		},
-		wayBack: {text: `Put ${node} back into the rules.`, commands: []},
-	};
+		check: instruction(`No rule or group names ${node}.`, runOn([node], rulesNaming(node))),
+		wayBack: instruction(`Put ${node} back into the rules.`),
+	});
 	return ruled.length > 0 && isProxmoxNode(network, node) ? [step] : [];
 }
 
@@ -156,31 +151,26 @@ function separationSteps(
 	const names = moves
 		.filter(([{name}, to]) => isKeptApartFrom(moved, name, to))
 		.map(([{name}]) => name);
-	const step: PlanStep = {
-		...BY_HAND,
+	const step = manualStep({
 		title: `Lift the HA rules that keep ${guestsText(network, names)} apart`,
 		text: 'The new design puts guests on one node that a rule keeps apart, and the HA manager would refuse that migration.',
-		commands: [],
-		check: {
-			text: 'No negative resource affinity rule names two guests that are to share a node.',
-			commands: [],
-		},
-		wayBack: {text: 'Restore those rules.', commands: []},
-	};
+		check: instruction(
+			'No negative resource affinity rule names two guests that are to share a node.',
+		),
+		wayBack: instruction('Restore those rules.'),
+	});
 	return names.length > 0 ? [step] : [];
 }
 
 function emptySteps(
-	{old: {network}, next}: ChangeScope,
+	{old: network, next}: ChangeScope,
 	stage: Network,
 	from: DeviceId,
 ): readonly PlanStep[] {
-	const moves = network.workload.services
-		.filter(({server}) => server === from)
-		.flatMap(guest => {
-			const to = guestNamed(next.network, guest.name)?.server;
-			return to === undefined ? [] : [[guest, to] as const];
-		});
+	const moves = guestsOn(network, [from]).flatMap(guest => {
+		const to = guestNamed(next, guest.name)?.server;
+		return to === undefined ? [] : [[guest, to] as const];
+	});
 	const restarted = moves.map(([guest]) => guest).filter(guest => restartsToMove(network, guest));
 	const cost =
 		restarted.length === 0
@@ -200,28 +190,24 @@ function emptySteps(
 			? null
 			: guestsMigrated(withNewNodes, {from, moves: byHand, migrationMs: 0, cost}).open;
 	const isProxmox = isProxmoxNode(network, from);
-	return network.workload.services.length === 0
+	return guestsOf(network).length === 0
 		? []
 		: [
 				...jobCreationSteps(network, moves),
 				...ruleSteps(network, from),
 				...separationSteps(network, moves),
-				{
-					...BY_HAND,
+				manualStep({
 					title: `Evacuate ${from}`,
 					text:
 						'Move its guests to where the new design has ' +
 						`them.${byHand.length < moves.length ? ' The HA manager moves those whose rule has changed, so wait for it.' : ''}`,
 					commands: migration?.commands ?? [],
-					check: {
-						text: `No guest is left on ${from}, and no HA rule names it.`,
-						commands: runOn(isProxmox ? [from] : [], [
-							'qm list; pct list',
-							`grep -sw ${shellLine([from])} /etc/pve/ha/*.cfg`,
-						]),
-					},
+					check: instruction(
+						`No guest is left on ${from}, and no HA rule names it.`,
+						runOn(isProxmox ? [from] : [], ['qm list; pct list', rulesNaming(from)]),
+					),
 					wayBack: migration?.wayBack ?? null,
 					cost,
-				},
+				}),
 			];
 }

@@ -1,18 +1,26 @@
 /** What two designs of one cluster differ in, as far as corosync is concerned: its nodes, and the hardware beneath its links. */
-import {difference, intersection} from 'es-toolkit/array';
+import {difference, intersection, compact} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
-import {deviceOf, portKey, portOf, serverIds} from '../../../model/network/queries/lookup.ts';
+import {
+	deviceOf,
+	portKey,
+	portOf,
+	serverIds,
+	namesBelow,
+} from '../../../model/network/queries/lookup.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {addressesOf, linkEndsOf} from '../../procedures/servers.ts';
 
 /** One of the two designs. */
-export type ChangeSide = {
+export type ChangeSide = Network & {
 	readonly file: string;
 	readonly spec: DesignSpec;
-	readonly network: Network;
-	readonly cluster: Cluster;
+	/** The cluster with the defaults that its corosync.conf was created with. */
+	readonly corosync: Cluster;
 };
 
 export type ChangeScope = {
@@ -37,19 +45,18 @@ export type Hardware = {
 	readonly overlays: ReadonlySet<string>;
 };
 
-export const memberDevicesOf = ({members}: Cluster): readonly DeviceId[] =>
-	members.map(({device}) => device);
+export const memberDevicesOf = ({members}: Cluster): readonly DeviceId[] => devicesOfEnds(members);
 
 export function scopeOf(old: ChangeSide, next: ChangeSide): ChangeScope {
-	const [before, after] = [memberDevicesOf(old.cluster), memberDevicesOf(next.cluster)];
+	const [before, after] = [memberDevicesOf(old.corosync), memberDevicesOf(next.corosync)];
 	return {
 		old,
 		next,
 		kept: intersection(before, after),
 		added: difference(after, before),
 		removed: difference(before, after),
-		coming: hardwareOnlyOf(next, old.cluster),
-		going: hardwareOnlyOf(old, next.cluster),
+		coming: hardwareOnlyOf(next, old.corosync),
+		going: hardwareOnlyOf(old, next.corosync),
 	};
 }
 
@@ -60,18 +67,15 @@ export const isSameLink = (ring: Ring, other: Ring, kept: readonly DeviceId[]): 
 export const addressOnRing = ({addresses}: Ring, node: DeviceId): string | undefined =>
 	addresses.find(({device}) => device === node)?.address;
 
-function hardwareOnlyOf({network, cluster}: ChangeSide, other: Cluster): Hardware {
+function hardwareOnlyOf(network: ChangeSide, other: Cluster): Hardware {
+	const cluster = network.corosync;
 	const arbiter = cluster.qdevice?.device;
 	const machines = new Set<string>([
-		...memberDevicesOf(cluster).filter(node => !memberDevicesOf(other).includes(node)),
+		...difference(memberDevicesOf(cluster), memberDevicesOf(other)),
 		...(arbiter === undefined || arbiter === other.qdevice?.device ? [] : [arbiter]),
 	]);
-	const known = new Set(
-		other.rings.flatMap(({addresses}) => addresses.map(({address}) => address)),
-	);
-	const linkEnds = cluster.rings
-		.flatMap(({addresses}) => addresses)
-		.filter(({address}) => !known.has(address));
+	const known = new Set(addressesOf(linkEndsOf({cluster: other})));
+	const linkEnds = linkEndsOf(network).filter(({address}) => !known.has(address));
 	const subnets = linkEnds.flatMap(end => portOf(network, end).addresses.map(subnetOf));
 	// An arbiter that stays moves with the links, or to another address of its own.
 	const arbiterEnds = (arbiter === undefined ? [] : deviceOf(network, arbiter).ports)
@@ -111,9 +115,15 @@ function hardwareOnlyOf({network, cluster}: ChangeSide, other: Cluster): Hardwar
 /** Lists an interface and all that it is built on, the NICs last. */
 export function withPortsBeneath(network: Network, {device, port}: PortRef): readonly PortRef[] {
 	const {over} = portOf(network, {device, port});
-	const beneath = over === null ? [] : over.kind === 'vlan' ? [over.port] : over.ports;
+
 	return [
 		{device, port},
-		...beneath.flatMap(name => withPortsBeneath(network, {device, port: name})),
+		...namesBelow(over).flatMap(name => withPortsBeneath(network, {device, port: name})),
 	];
 }
+
+/** The ends of corosync's links, and the QDevice's. */
+export const corosyncEndsOf = (side: ChangeSide) => [
+	...linkEndsOf(side),
+	...compact([side.corosync.qdevice]),
+];

@@ -2,6 +2,8 @@
  * Builds the staging design, on which a change is simulated: the old one, with all hardware that the plan adds already in place. Its corosync
  * section only has to name every node and the QDevice, since the scenario says what corosync.conf holds at each step.
  */
+import {uniqWith} from 'es-toolkit/array';
+import {valueAt} from '../../../core/shape-problems.ts';
 import {isSameJson, keysOf, mergePatch, ownValueOf} from '../../../core/merge-patch.ts';
 import {isMapping, type Mapping} from '../../../core/ranges.ts';
 import {NAMED_KINDS} from '../../../model/design/storage.ts';
@@ -85,10 +87,7 @@ function roleOnStage(before: unknown, after: unknown): unknown {
 
 function union(before: unknown, after: unknown): unknown {
 	if (Array.isArray(before) && Array.isArray(after)) {
-		const items = [before, after].flat<unknown[]>();
-		return items.filter(
-			(item, index) => items.findIndex(other => isSameJson(other, item)) === index,
-		);
+		return uniqWith([before, after].flat<unknown[]>(), isSameJson);
 	}
 	return isMapping(before) && isMapping(after)
 		? Object.fromEntries(
@@ -99,9 +98,6 @@ function union(before: unknown, after: unknown): unknown {
 			)
 		: (before ?? after);
 }
-
-const valueAt = (holder: unknown, path: readonly string[]): unknown =>
-	path.reduce(ownValueOf, holder);
 
 function bothAddresses(
 	{old}: ChangeScope,
@@ -116,11 +112,11 @@ function bothAddresses(
 }
 
 /** Returns the MTU of an interface, a switch or a cable. A cable that states none sets no limit. */
-function mtuBytesAt({spec, network}: ChangeSide, path: readonly string[]): number {
+function mtuBytesAt(side: ChangeSide, path: readonly string[]): number {
 	const [section, name = '', , port = ''] = path;
-	const written = valueAt(spec, path);
+	const written = valueAt(side.spec, path);
 	if (section === 'servers') {
-		return lookupOf(network).ports.get(`${name}.${port}`)?.mtuBytes ?? 0;
+		return lookupOf(side).ports.get(`${name}.${port}`)?.mtuBytes ?? 0;
 	}
 	return typeof written === 'number' ? written : section === 'cables' ? Infinity : 1500;
 }
@@ -154,7 +150,7 @@ function nodeidSettings(scope: ChangeScope): readonly Setting[] {
 	const nodeids = nodeidsOf(scope);
 	const matchesNewDesign =
 		removed.length === 0 &&
-		next.cluster.members.every(({device, nodeid}) => nodeids.get(device) === nodeid);
+		next.corosync.members.every(({device, nodeid}) => nodeids.get(device) === nodeid);
 	return [...nodeids].map(([node, nodeid]): Setting => {
 		const path = ['servers', node, 'nodeid'];
 		return [path, matchesNewDesign ? valueAt(next.spec, path) : nodeid];
@@ -165,7 +161,7 @@ function corosyncOf(scope: ChangeScope): Mapping | undefined {
 	const {old, next, added, removed} = scope;
 	const [before, after] = [old.spec.stack.corosync, next.spec.stack.corosync];
 	const device = qdeviceOnStage(scope);
-	const firstLinks = [...old.cluster.rings.slice(0, 1), ...next.cluster.rings.slice(0, 1)];
+	const firstLinks = [...old.corosync.rings.slice(0, 1), ...next.corosync.rings.slice(0, 1)];
 	// If nodes both come and go, neither design's links cover all of them. Each node then gets its port on the first link, the old one if it has both.
 	const over = Object.fromEntries(
 		firstLinks
@@ -184,7 +180,7 @@ function corosyncOf(scope: ChangeScope): Mapping | undefined {
 
 function qdeviceOnStage({old, next}: ChangeScope): unknown {
 	const [before, after] = [old.spec.stack.corosync, next.spec.stack.corosync];
-	const {quorum} = old.cluster;
+	const {quorum} = old.corosync;
 	const refusesQdevice = quorum.autoTieBreaker || quorum.lastManStanding || quorum.allowDownscale;
 	return refusesQdevice ? undefined : (after?.quorum?.device ?? before?.quorum?.device);
 }

@@ -6,11 +6,12 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {guestsText} from '../../../engines/readings/words.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {isProxmoxNode} from '../../procedures/servers.ts';
+import {isProxmoxNode, guestsOn} from '../../procedures/servers.ts';
 import {listing, recoveryLines} from '../../procedures/stop-or-migrate-guests.ts';
-import {BY_HAND, runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, manualStep} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import type {ChangeScope} from './scope.ts';
+import {guestNamesIn} from '../evacuation.ts';
 
 export type StrandedGuest = {
 	readonly guest: Guest;
@@ -31,14 +32,12 @@ export function findGuestsOfDeadNodes(
 		if (guest.highlyAvailable) {
 			return guest.group.some(node => !dead.includes(node) && hasDisk(node)) ? 'manager' : 'none';
 		}
-		return hasDisk(to) && isProxmoxNode(old.network, guest.server) ? 'step' : 'none';
+		return hasDisk(to) && isProxmoxNode(old, guest.server) ? 'step' : 'none';
 	};
-	return old.network.workload.services
-		.filter(({server}) => dead.includes(server))
-		.flatMap(guest => {
-			const to = guestNamed(next.network, guest.name)?.server;
-			return to === undefined ? [] : {guest, to, recovery: recoveryOf(guest, to)};
-		});
+	return guestsOn(old, dead).flatMap(guest => {
+		const to = guestNamed(next, guest.name)?.server;
+		return to === undefined ? [] : {guest, to, recovery: recoveryOf(guest, to)};
+	});
 }
 
 /** A line for the list of what is not planned, for each guest that no step brings back. */
@@ -66,22 +65,18 @@ function remedy(guest: Guest, to: DeviceId, dead: readonly DeviceId[]): string {
 }
 
 export function recoverySteps(
-	{old: {network}, kept}: ChangeScope,
+	{old: network, kept}: ChangeScope,
 	stranded: readonly StrandedGuest[],
 ): readonly PlanStep[] {
-	const namesOf = (some: readonly StrandedGuest[]): string =>
-		guestsText(
-			network,
-			some.map(({guest}) => guest.name),
-		);
+	const namesText = (some: readonly StrandedGuest[]): string =>
+		guestsText(network, guestNamesIn(some));
 	const byStep = stranded.filter(({recovery}) => recovery === 'step');
 	const byManager = stranded.filter(({recovery}) => recovery === 'manager');
 	const homes = joined(uniq(byStep.map(({guest}) => guest.server)));
 	const replicated = byStep.filter(({guest}) => guest.storage === 'local');
 	const targets = [...groupBy(byStep, ({to}) => to)];
-	const recover: PlanStep = {
-		...BY_HAND,
-		title: `Recover ${namesOf(byStep)} from ${homes}`,
+	const recover = manualStep({
+		title: `Recover ${namesText(byStep)} from ${homes}`,
 		text: `First cut the power of ${homes}: a guest that runs twice destroys its disk. Nothing else restarts a guest outside HA.`,
 		commands: targets.flatMap(([to, movedGuests]) =>
 			runOn(
@@ -97,32 +92,28 @@ export function recoverySteps(
 		ifFails:
 			'The error names what the guest lacks on its new node, such as a local ISO image or a device. ' +
 			'Take that out of its configuration, or restore the guest from a backup.',
-		wayBack: null,
 		cost:
 			replicated.length === 0
 				? null
 				: {
 						consequence: 'interrupted',
-						text: `What ${namesOf(replicated)} wrote after the last replication is lost.`,
+						text: `What ${namesText(replicated)} wrote after the last replication is lost.`,
 					},
-	};
+	});
 	const places = [...groupBy(byManager, ({to}) => to)].map(
-		([to, movedGuests]) => `${namesOf(movedGuests)} to ${to}`,
+		([to, movedGuests]) => `${namesText(movedGuests)} to ${to}`,
 	);
-	const verify: PlanStep = {
-		...BY_HAND,
-		title: `Check that the HA manager has recovered ${namesOf(byManager)}`,
+	const verify = manualStep({
+		title: `Check that the HA manager has recovered ${namesText(byManager)}`,
 		text: `The manager chooses the node. To match the new design, migrate ${places.join('; ')}.`,
-		commands: [],
-		check: {
-			text: 'Each of them is started on a node that stays.',
-			commands: kept
+		check: instruction(
+			'Each of them is started on a node that stays.',
+			kept
 				.slice(0, 1)
 				.flatMap(node =>
 					runOn([node], isProxmoxNode(network, node) ? 'ha-manager status' : 'crm_mon -1r'),
 				),
-		},
-		wayBack: null,
-	};
+		),
+	});
 	return [...(byStep.length > 0 ? [recover] : []), ...(byManager.length > 0 ? [verify] : [])];
 }

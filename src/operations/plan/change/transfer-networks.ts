@@ -4,7 +4,7 @@ import {joined} from '../../../core/text.ts';
 import {isSameJson, ownValueOf} from '../../../core/merge-patch.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import {runOn} from '../../procedures/shell.ts';
+import {runOn, instruction, planStep, runOnFirst} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {subnetFor} from '../../procedures/subnet-for.ts';
 import {memberDevicesOf, type ChangeScope} from './scope.ts';
@@ -17,8 +17,7 @@ type Transfer = (typeof TRANSFERS)[number];
 function canFollow({old, next}: ChangeScope, transfer: Transfer): boolean {
 	const [before, after] = [old, next].map(({spec}) => ownValueOf(spec.traffic, transfer));
 	return (
-		proxmoxVersion(old.network) > 0 &&
-		isSameJson(ownValueOf(before, 'over'), ownValueOf(after, 'over'))
+		proxmoxVersion(old) > 0 && isSameJson(ownValueOf(before, 'over'), ownValueOf(after, 'over'))
 	);
 }
 
@@ -27,7 +26,7 @@ export const transferLeftOn = (scope: ChangeScope, address: string): Transfer | 
 	TRANSFERS.find(
 		transfer =>
 			!canFollow(scope, transfer) &&
-			scope.old.network.traffic[transfer].ends?.some(end => end.address === address) === true,
+			scope.old.traffic[transfer].ends?.some(end => end.address === address) === true,
 	);
 
 /** A migration fails when its target has no address in the subnet that datacenter.cfg names (pve-cluster, SSHInfo.pm). */
@@ -35,12 +34,12 @@ export function transferNetworkSteps(scope: ChangeScope): readonly PlanStep[] {
 	const {old, next, kept} = scope;
 	// Before version 9, replication has no option of its own.
 	const options = TRANSFERS.filter(
-		transfer => transfer === 'migration' || proxmoxVersion(old.network) >= 9,
+		transfer => transfer === 'migration' || proxmoxVersion(old) >= 9,
 	);
 	const moves = options.flatMap(transfer => {
-		const ends = next.network.traffic[transfer].ends ?? [];
-		const before = subnetFor(old.network, old.network.traffic[transfer].ends ?? []);
-		const after = subnetFor(next.network, ends);
+		const ends = next.traffic[transfer].ends ?? [];
+		const before = subnetFor(old, old.traffic[transfer].ends ?? []);
+		const after = subnetFor(next, ends);
 		if (before === null || after === null || !canFollow(scope, transfer)) {
 			return [];
 		}
@@ -50,31 +49,28 @@ export function transferNetworkSteps(scope: ChangeScope): readonly PlanStep[] {
 		return [];
 	}
 	const set = (side: 'before' | 'after') =>
-		runOn(
-			kept.slice(0, 1),
+		runOnFirst(
+			kept,
 			moves.map(
 				move => `pvesh set /cluster/options --${move.transfer} type=secure,network=${move[side]}`,
 			),
 		);
 	const subnets = uniq(moves.map(({after}) => after));
 	return [
-		{
+		planStep({
 			title: `Move ${joined(moves.map(({transfer}) => `the ${transfer} network`))}`,
 			text:
 				'Migration and replication fail once a node has no address in the subnet that datacenter.cfg names. ' +
 				'If that file says `type=insecure` today, keep that word in the command.',
 			commands: set('after'),
-			check: {
-				text: `The file names ${joined(subnets)}, and every node has an address there.`,
-				commands: runOn(memberDevicesOf(next.cluster), [
+			check: instruction(
+				`The file names ${joined(subnets)}, and every node has an address there.`,
+				runOn(memberDevicesOf(next.corosync), [
 					"grep -E '^(migration|replication):' /etc/pve/datacenter.cfg",
 					...subnets.map(subnet => `ip -br address show to ${subnet}`),
 				]),
-			},
-			wayBack: {text: 'Name the old subnet again.', commands: set('before')},
-			durationMs: 0,
-			cost: null,
-			scenario: [],
-		},
+			),
+			wayBack: instruction('Name the old subnet again.', set('before')),
+		}),
 	];
 }

@@ -1,12 +1,12 @@
 /** Renders a plan as a document. Rollback commands are kept apart from the steps, so that nobody pastes them by mistake. */
 import {difference} from 'es-toolkit/array';
-import {joined} from '../../../core/text.ts';
 import {aside, commands, list, section, text} from '../../../report/document/blocks.ts';
 import type {Block, Blocks, Document} from '../../../report/document/document.types.ts';
 import type {Commands, PlanStep, WayBack} from '../../procedures/step.types.ts';
 import type {Plan, Section} from '../plan.types.ts';
-import {nameRanges} from '../../../core/name-ranges.ts';
 import {formatPlanAnswer, EXPERIMENTAL, roundedDuration} from './words.ts';
+import {formatNameRanges} from '../../procedures/blocks.ts';
+import {planSection} from '../draft.ts';
 
 const TONES = {yes: 'pass', no: 'fail', 'cannot-tell': 'unknown'} as const;
 
@@ -23,7 +23,7 @@ const HOW =
 export function planDocument(plan: Plan): Document {
 	const {title, answer, reason, steps, assumptions} = plan;
 	const tone = plan.onlyIf === undefined ? TONES[answer] : 'unknown';
-	const sections = [...plan.sections, {id: 'assumed', title: 'Assumed', lines: assumptions}];
+	const sections = [...plan.sections, planSection('assumed', 'Assumed', assumptions)];
 	const later = sections.filter(candidate => isBackground(plan, candidate));
 	return {
 		title,
@@ -106,7 +106,7 @@ const waysBack = (steps: readonly PlanStep[]): Blocks =>
 const boxOf = ({on, purpose, lines, expected}: Commands): Block => ({
 	...commands(
 		lines,
-		`${on.length > 1 ? 'each of ' : ''}${joined(nameRanges(on))}${purpose === undefined ? '' : `, ${purpose}`}`,
+		`${on.length > 1 ? 'each of ' : ''}${formatNameRanges(on)}${purpose === undefined ? '' : `, ${purpose}`}`,
 	),
 	expected,
 });

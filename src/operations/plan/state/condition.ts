@@ -1,5 +1,6 @@
 /** Adds a condition to a plan's "yes" when something that it depends on could not be read. */
 import type {Plan} from '../plan.types.ts';
+import {planSection} from '../draft.ts';
 
 type Condition = {
 	/** The clause that follows "Yes, but only if ". */
@@ -26,10 +27,7 @@ export function withCondition(plan: Plan, {onlyIf, reason, why}: Condition): Pla
 		sections:
 			why === undefined
 				? plan.sections
-				: [
-						{id: SECTION_ID, title: 'Not known', lines: [...(earlier?.lines ?? []), why]},
-						...others,
-					],
+				: [planSection(SECTION_ID, 'Not known', [...(earlier?.lines ?? []), why]), ...others],
 	};
 }
 

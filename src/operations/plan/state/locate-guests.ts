@@ -8,6 +8,7 @@ import type {Live} from './live.types.ts';
 import {serverAt} from './members.ts';
 import {type GuestOnNode, type Ties, tiesOf} from './ties.ts';
 import type {MachineFiles} from '../../import/input/collect.ts';
+import {guestsOf} from '../../procedures/servers.ts';
 
 const OFF = /^(stopped|disabled|error)$/;
 
@@ -18,7 +19,7 @@ export function readGuests(
 	reports: ReadonlyMap<DeviceId, MachineFacts>,
 ): Pick<Live, 'guests' | 'otherGuests'> & Ties {
 	const designed = new Map(
-		design.workload.services
+		guestsOf(design)
 			.filter(({vmid}) => vmid === undefined)
 			.map(({name}) => [name.replaceAll('_', '-'), name]),
 	);
@@ -42,7 +43,7 @@ export function readGuests(
 			`guest-${id}`,
 			`${kind === 'vm' ? 'vm' : 'ct'}-${id}`,
 		];
-		const byId = design.workload.services.find(({vmid}) => vmid === Number(id))?.name;
+		const byId = guestsOf(design).find(({vmid}) => vmid === Number(id))?.name;
 		return {
 			guest,
 			label: normalizedName === '' ? id : normalizedName,
@@ -68,7 +69,7 @@ export function readGuests(
 		}
 	}
 	// A guest that only `qm list` shows could be any guest of the design that has not been found.
-	const isAllFound = design.workload.services.every(({name}) => guests.has(name));
+	const isAllFound = guestsOf(design).every(({name}) => guests.has(name));
 	const listedOnly = [...reports].flatMap(([node, {runningGuests}]) =>
 		runningGuests
 			.filter(id => isAllFound && !found.some(({guest}) => guest.id === id))

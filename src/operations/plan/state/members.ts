@@ -1,4 +1,5 @@
 /** Which node of the design a report means, and what corosync says of its votes and links. */
+import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import {configuredNodes, newestConfiguration} from '../../import/cluster/corosync.ts';
 import {serverNameOfHost} from '../../import/cluster/names.ts';
@@ -7,29 +8,37 @@ import {createNotes} from '../../../model/draft/import-notes.ts';
 import type {ReportedState, VotesState} from '../../import/state.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Live, LiveLink, Votes} from './live.types.ts';
+import {serversOf} from '../../../model/network/queries/lookup.ts';
+import {addressesOf, heldAddressesOf} from '../../procedures/servers.ts';
 
 export function statesOf<Kind extends ReportedState['kind']>(
 	{state}: MachineFacts,
 	kind: Kind,
 ): readonly Extract<ReportedState, {kind: Kind}>[] {
-	return state
-		.map(({value}) => value)
-		.filter((value): value is Extract<ReportedState, {kind: Kind}> => value.kind === kind);
+	return valuesOf(state).filter(
+		(value): value is Extract<ReportedState, {kind: Kind}> => value.kind === kind,
+	);
 }
 
 /** Finds a server by its name, with or without a domain, or by one of its addresses. */
-export function serverAt({devices}: Network, host: string): DeviceId | undefined {
-	const servers = devices.filter(({kind}) => kind === 'server');
+export function serverAt(network: Network, host: string): DeviceId | undefined {
+	const servers = serversOf(network);
 	const names = [host, serverNameOfHost(host)].map(name => name.toLowerCase());
 	return (
 		servers.find(({id}) => names.includes(id.toLowerCase())) ??
-		servers.find(({ports}) =>
-			ports.some(({addresses}) =>
-				addresses.some(({address}) => address === host.replace(/%.*/, '')),
-			),
-		)
+		servers.find(server => addressesOf(heldAddressesOf(server)).includes(host.replace(/%.*/, '')))
 	)?.id;
 }
+
+/** Finds the servers of those hosts that the design has. */
+export const serversAt = (design: Network, hosts: readonly string[]): readonly DeviceId[] =>
+	uniq(hosts.flatMap(host => serverAt(design, host) ?? []));
+
+/** Makes a map of the entries whose server was found. */
+export const byServer = <Value>(
+	entries: readonly (readonly [DeviceId | undefined, Value])[],
+): ReadonlyMap<DeviceId, Value> =>
+	new Map(entries.filter((entry): entry is readonly [DeviceId, Value] => entry[0] !== undefined));
 
 type Corosync = Pick<Live, 'votes' | 'links' | 'strangers'>;
 
@@ -50,7 +59,7 @@ export function readCorosync(design: Network, facts: MachineFacts): Corosync {
 		const hosts = named.filter(({nodeid}) => nodeid === id).map(({host}) => host);
 		return hosts.length === 0
 			? design.cluster?.members.find(({nodeid}) => nodeid === id)?.device
-			: hosts.map(host => serverAt(design, host)).find(Boolean);
+			: serversAt(design, hosts)[0];
 	};
 	const view = decisiveView(views);
 	const members = view?.members.map(member => ({...member, node: nodeOf(member.nodeid)})) ?? [];
@@ -61,11 +70,7 @@ export function readCorosync(design: Network, facts: MachineFacts): Corosync {
 			? null
 			: {
 					...view,
-					members: new Map(
-						members.flatMap(({node, votes: memberVotes}) =>
-							node === undefined ? [] : [[node, memberVotes] as const],
-						),
-					),
+					members: byServer(members.map(member => [member.node, member.votes])),
 					withoutDeviceVote: members.flatMap(({node, hasDeviceVote}) =>
 						hasDeviceVote === true ? [] : (node ?? []),
 					),
@@ -100,3 +105,7 @@ function decisiveView(views: readonly VotesState[]): VotesState | undefined {
 	const sorted = views.toSorted((a, b) => a.total - b.total);
 	return sorted.find(({isQuorate}) => isQuorate) ?? sorted.at(-1);
 }
+
+/** The facts without the lines that they were read from. */
+export const valuesOf = <Value>(facts: readonly {readonly value: Value}[]): Value[] =>
+	facts.map(({value}) => value);

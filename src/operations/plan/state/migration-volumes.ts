@@ -6,6 +6,7 @@
 import type {MachineFacts, GuestConfig, GuestTie, HeldVolume} from '../../import/facts.types.ts';
 import {isLeftBehind} from '../../import/parts/guest-needs.ts';
 import {storageScope} from '../../import/storage-scope.ts';
+import {valuesOf} from './members.ts';
 
 export type VolumeContext = {
 	readonly guest: GuestConfig;
@@ -19,10 +20,15 @@ const LINKED_CLONE = /(^|\/)base(vol)?-\d+-[^/]*\//;
 /** Captures the VMID of a volume's owner, as in `101/vm-101-disk-0.qcow2` in a folder, and `vm-101-disk-0` on other storage. */
 const OWNER = /(?:^|\/)(\d+)\/[^/]+$|^(?:vm|subvol|base|basevol)-(\d+)-/;
 
-const blocks = (why: string): GuestTie => ({effect: 'blocks', why});
+export const blocks = (why: string): GuestTie => ({effect: 'blocks', why});
 
-const typeOf = (name: string | null, {storages}: MachineFacts): string | undefined =>
-	storages.find(({value}) => value.name === name)?.value.type;
+export const unsure = (why: string): GuestTie => ({effect: 'unsure', why});
+
+export const storageNamed = (name: string | null, {storages}: MachineFacts) =>
+	valuesOf(storages).find(storage => storage.name === name);
+
+const typeOf = (name: string | null, facts: MachineFacts): string | undefined =>
+	storageNamed(name, facts)?.type;
 
 export const volumeLabel = ({key, isAttached, isInSnapshot}: HeldVolume): string =>
 	isInSnapshot && !isAttached ? `${key} of a snapshot` : key;

@@ -16,7 +16,11 @@ import {
 	tiesOfVolume,
 	type VolumeContext,
 	volumeLabel,
+	blocks,
+	unsure,
+	storageNamed,
 } from './migration-volumes.ts';
+import {replicaHoldersOf} from '../../procedures/servers.ts';
 
 export type ClusterFacts = {
 	readonly design: Network;
@@ -40,8 +44,11 @@ type Context = ClusterFacts &
 		readonly replicas: readonly DeviceId[];
 	};
 
-const whyOf = (ties: readonly GuestTie[], effect: GuestTie['effect']): readonly string[] =>
-	uniq(ties.filter(tie => tie.effect === effect).map(({why}) => why));
+function findingsOf(ties: readonly (GuestTie | null)[]): Pick<Migratability, 'refusal' | 'doubts'> {
+	const whyOf = (effect: GuestTie['effect']) =>
+		uniq(ties.flatMap(tie => (tie?.effect === effect ? tie.why : [])));
+	return {refusal: whyOf('blocks')[0] ?? null, doubts: whyOf('unsure')};
+}
 
 export function migratabilityOf(placed: PlacedGuest, cluster: ClusterFacts): Migratability {
 	const {guest, node: home} = placed;
@@ -59,8 +66,7 @@ export function migratabilityOf(placed: PlacedGuest, cluster: ClusterFacts): Mig
 	);
 	const hasNoPeer = byProcessor.every(tie => tie?.effect === 'blocks');
 	return {
-		refusal: whyOf(ties, 'blocks')[0] ?? (hasNoPeer ? byProcessor[0]?.why : null) ?? null,
-		doubts: whyOf(ties, 'unsure'),
+		...findingsOf([...ties, ...(hasNoPeer ? byProcessor : [])]),
 		targetAt: node => targetOf(node, context),
 	};
 }
@@ -76,16 +82,14 @@ function replicasOf(
 				.filter(({value}) => value.guest === guest.id)
 				.flatMap(({value: {source, target}}) => [source ?? target, target])
 				.flatMap(node => serverAt(design, node) ?? [])
-		: designed?.replication
-			? [designed.server, ...designed.replication.devices]
-			: [];
+		: replicaHoldersOf(designed);
 	return ends.filter(node => node !== home);
 }
 
 function inactiveJobTies({guest, facts}: Context): readonly GuestTie[] {
 	const why = 'one of its replication jobs is disabled or marked for removal';
 	return facts.replication.some(({value}) => value.guest === guest.id && !value.isActive)
-		? [{effect: 'unsure', why}]
+		? [unsure(why)]
 		: [];
 }
 
@@ -107,10 +111,9 @@ function targetOf(target: DeviceId, context: Context): MigrationTarget {
 		processorTie(guest, ends),
 		versionTie(guest, ends),
 		coresTie(target, context),
-	].filter(tie => tie !== null);
+	];
 	return {
-		refusal: whyOf(ties, 'blocks')[0] ?? null,
-		doubts: whyOf(ties, 'unsure'),
+		...findingsOf(ties),
 		needsReplica: needsReplica(target, context),
 		copies,
 	};
@@ -122,13 +125,13 @@ function storageTie(
 	{design, facts, reports}: Context,
 ): GuestTie | null {
 	const name = volume.storage ?? '';
-	const nodes = facts.storages.find(({value}) => value.name === name)?.value.nodes ?? null;
+	const nodes = storageNamed(name, facts)?.nodes ?? null;
 	const where = `${volumeLabel(volume)} is on the storage ${name}`;
 	if (nodes !== null && !nodes.some(node => (serverAt(design, node) ?? node) === target)) {
-		return {effect: 'blocks', why: `${where}, which storage.cfg limits to ${listed(nodes)}`};
+		return blocks(`${where}, which storage.cfg limits to ${listed(nodes)}`);
 	}
 	return reports.get(target)?.inactiveStorages.some(({value}) => value === name) === true
-		? {effect: 'blocks', why: `${where}, which is inactive there`}
+		? blocks(`${where}, which is inactive there`)
 		: null;
 }
 
@@ -145,10 +148,7 @@ function needsReplica(target: DeviceId, context: Context): boolean {
 function coresTie(target: DeviceId, {guest, design, facts}: Context): GuestTie | null {
 	const node = facts.resources.find(({value}) => serverAt(design, value.node) === target)?.value;
 	return guest.kind === 'vm' && node !== undefined && (guest.cpuCores ?? 0) > node.cpuCores
-		? {
-				effect: 'blocks',
-				why: `it has ${guest.cpuCores ?? 0} CPUs, and that node has ${node.cpuCores}`,
-			}
+		? blocks(`it has ${guest.cpuCores ?? 0} CPUs, and that node has ${node.cpuCores}`)
 		: null;
 }
 
@@ -173,14 +173,11 @@ function processorTie({kind, migration}: GuestConfig, reports: Reports): GuestTi
 	if (source.vendor !== target.vendor) {
 		const between = `between processors of ${[source.vendor, target.vendor].sort().join(' and ')}`;
 		return PASSED_THROUGH.test(cpu)
-			? {effect: 'blocks', why: `\`cpu: ${cpu}\` can crash a running VM that moves ${between}`}
-			: {
-					effect: 'unsure',
-					why: `a live migration ${between} is not guaranteed to work, whatever the CPU type`,
-				};
+			? blocks(`\`cpu: ${cpu}\` can crash a running VM that moves ${between}`)
+			: unsure(`a live migration ${between} is not guaranteed to work, whatever the CPU type`);
 	}
 	const why = `\`cpu: ${cpu}\` needs the same features of the processors ${source.model} and ${target.model}`;
-	return source.model === target.model || PORTABLE.test(cpu) ? null : {effect: 'unsure', why};
+	return source.model === target.model || PORTABLE.test(cpu) ? null : unsure(why);
 }
 
 /** The packages that run a guest, the most telling first. */
@@ -199,9 +196,7 @@ function versionTie({kind}: GuestConfig, reports: Reports): GuestTie | null {
 			sourceVersion === targetVersion
 			? []
 			: {
-					name,
-					sourceVersion,
-					targetVersion,
+					versions: `${name}, ${targetVersion} instead of ${sourceVersion}`,
 					isOlder: naturalOrder(targetVersion, sourceVersion) < 0,
 				};
 	});
@@ -209,11 +204,10 @@ function versionTie({kind}: GuestConfig, reports: Reports): GuestTie | null {
 	if (found === undefined) {
 		return null;
 	}
-	const {name, sourceVersion, targetVersion, isOlder} = found;
-	return {
-		effect: 'unsure',
-		why: isOlder
-			? `a target has an older version of ${name}, ${targetVersion} instead of ${sourceVersion}`
-			: `a target has a newer version of ${name}, ${targetVersion} instead of ${sourceVersion}, so the way back leads to an older one`,
-	};
+	const {isOlder, versions} = found;
+	return unsure(
+		isOlder
+			? `a target has an older version of ${versions}`
+			: `a target has a newer version of ${versions}, so the way back leads to an older one`,
+	);
 }

@@ -12,13 +12,16 @@ import {
 	type PlannedMigration,
 	refusalAt,
 	withMigrationCondition,
+	migrationTarget,
 } from '../migrations.ts';
 import type {Plan} from '../plan.types.ts';
 import {assessStop} from '../stop/assess.ts';
-import {lockAmong} from '../stop/objections.ts';
+import {lockAmong, brokenLinks} from '../stop/objections.ts';
 import {lostSection, verdictOn} from '../stop/plan-stop.ts';
 import type {Live} from './live.types.ts';
 import type {PlanStart} from './start.ts';
+import {guestsOf} from '../../procedures/servers.ts';
+import {answerNo} from '../draft.ts';
 
 /** @param next the new design */
 export function withStateRead(plan: Plan, start: PlanStart, next: Network): Plan {
@@ -37,7 +40,7 @@ function answeredByState(
 	}
 	// A stop of no parts finds the objections and doubts that apply to any work.
 	const general = verdictOn(assessStop(start, []));
-	const broken = live.links.find(({isConnected}) => !isConnected);
+	const [broken] = brokenLinks(live);
 	const doubt =
 		broken === undefined ? null : `corosync’s link ${broken.linkNumber} is down between some nodes`;
 	const reason = plan.answer === 'yes' ? (general.reason ?? doubt) : null;
@@ -45,14 +48,14 @@ function answeredByState(
 	return {
 		...plan,
 		...(reason !== null && {answer: general.answer === 'no' ? 'no' : 'cannot-tell', reason}),
-		...(refusal !== null && {answer: 'no', reason: refusal}),
+		...(refusal !== null && answerNo(refusal)),
 		sections: [lostSection(start), ...plan.sections.filter(({id}) => id !== 'lost')],
 	};
 }
 
 /** The running guests of the nodes that the change removes. */
 function migrationsTo(next: Network, {network, off}: PlanStart): readonly PlannedMigration[] {
-	return network.workload.services
+	return guestsOf(network)
 		.filter(({name, server}) => !off.has(name) && !memberIds(next).includes(server))
 		.flatMap((guest): readonly PlannedMigration[] => {
 			const target = guestNamed(next, guest.name)?.server;
@@ -80,9 +83,7 @@ function whyRefused({guest, targets: [target]}: PlannedMigration, live: Live): s
 	const getsJob = replication?.devices.includes(target) === false;
 	const why =
 		live.obstacles.get(name)?.find(({node}) => node === target)?.why ??
-		(getsJob
-			? live.migratability.get(name)?.targetAt(target).refusal
-			: refusalAt(live, name, target)) ??
+		(getsJob ? migrationTarget(live, name, target)?.refusal : refusalAt(live, name, target)) ??
 		null;
 	return why === null
 		? (lockAmong([guest], live)?.reason ?? null)

@@ -1,5 +1,5 @@
 /** Reads a cluster's state from reports and command output, with the readers of `import`. */
-import {uniq} from 'es-toolkit/array';
+import {uniq, compact} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import {invalid} from '../../../core/errors.ts';
 import {groupBy} from '../../../core/group-by.ts';
@@ -16,9 +16,10 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {readGuests} from './locate-guests.ts';
 import type {Live} from './live.types.ts';
 import {lostParts} from './lost-parts.ts';
-import {readCorosync, serverAt, statesOf} from './members.ts';
+import {readCorosync, serverAt, statesOf, valuesOf, byServer, serversAt} from './members.ts';
 import {readReportTimes} from './report-age.ts';
 import {readWarnings} from './warnings.ts';
+import {namesOf} from '../../procedures/servers.ts';
 
 /** @throws RingproofError (65) where the files hold nothing that a reader knows */
 export function readLive(design: Network, files: readonly InputFile[]): Live {
@@ -30,18 +31,16 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 	if (machines.length === 0 && problems.length === 0) {
 		throw invalid(
 			'nothing-to-import',
-			`Nothing in ${files.length === 0 ? 'the reports' : listed(files.map(({name}) => name))} shows the state of a cluster.`,
+			`Nothing in ${files.length === 0 ? 'the reports' : listed(namesOf(files))} shows the state of a cluster.`,
 			'Give the output of `pvereport`, `pvecm status`, `corosync-cfgtool -n`, `ceph status` or `ha-manager status`.',
 		);
 	}
 	const facts = joinFacts(machines.map(machine => machine.facts));
-	const reports = new Map(
-		[...groupBy(machines, machine => serverOf(design, machine))].flatMap(
-			([server, serverMachines]) =>
-				server === undefined
-					? []
-					: [[server, joinFacts(serverMachines.map(machine => machine.facts))] as const],
-		),
+	const reports = byServer(
+		[...groupBy(machines, machine => serverOf(design, machine))].map(([server, same]) => [
+			server,
+			joinFacts(same.map(machine => machine.facts)),
+		]),
 	);
 	const corosync = readCorosync(design, facts);
 	const ceph = readCeph(design, facts);
@@ -62,12 +61,10 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 		),
 		lacksDisarmCommand: lacksDisarmCommand(facts),
 		reported: new Set(reports.keys()),
-		problems: [
+		problems: compact([
 			...problems,
-			...(unknownFiles.length === 0
-				? []
-				: [`Not read, as of an unknown kind: ${listed(unknownFiles)}.`]),
-		],
+			unknownFiles.length > 0 && `Not read, as of an unknown kind: ${listed(unknownFiles)}.`,
+		]),
 		strangers: uniq([...corosync.strangers, ...ceph.strangers]),
 		nics: new Map([...reports].flatMap(([server, report]) => nicsOf(design, server, report))),
 		withoutStorage: new Map(
@@ -75,10 +72,10 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 		),
 		ha: readHa(design, facts),
 		warnings: readWarnings(design, facts),
-		otherCephServices: otherCephServicesOf(facts).map(({title, hosts, hasSpare}) => {
-			const servers = hosts.map(host => serverAt(design, host));
-			return {title, hasSpare, hosts: servers.every(server => server !== undefined) ? servers : []};
-		}),
+		otherCephServices: otherCephServicesOf(facts).map(service => ({
+			...service,
+			hosts: allServersAt(design, service.hosts),
+		})),
 	};
 	return {...known, down: lostParts(design, known)};
 }
@@ -95,26 +92,23 @@ function lacksDisarmCommand({versions}: MachineFacts): boolean {
 
 /** The free memory of each node. If several reports differ, the lowest figure counts. */
 const readMemory = (design: Network, facts: MachineFacts): Live['freeMemoryBytes'] =>
-	new Map(
+	byServer(
 		statesOf(facts, 'memory')
 			.toSorted((a, b) => b.freeBytes - a.freeBytes)
-			.flatMap(({node, freeBytes}) => {
-				const server = serverAt(design, node);
-				return server === undefined ? [] : [[server, freeBytes] as const];
-			}),
+			.map(({node, freeBytes}) => [serverAt(design, node), freeBytes]),
 	);
 
 /** Finds a machine in the design by its host name, else by its addresses, else by the name of its file or folder. */
 function serverOf(design: Network, {facts, source}: MachineFiles): DeviceId | undefined {
 	const hosts =
 		facts.hostname.length > 0
-			? facts.hostname.map(({value}) => value)
+			? valuesOf(facts.hostname)
 			: [
 					...ownAddresses(facts),
 					baseName(source),
 					...facts.state.map(({from}) => baseName(from.file)),
 				];
-	return hosts.map(host => serverAt(design, host)).find(Boolean);
+	return serversAt(design, hosts)[0];
 }
 
 /** Returns whether each NIC works. A NIC in an LACP bond counts as seen only if the bond's state was read and shows a partner. */
@@ -157,9 +151,9 @@ function hasLacpPartner(facts: MachineFacts, nicOfBond: string): boolean {
 }
 
 const inactiveGuestStorages = (report: MachineFacts, {storages}: MachineFacts): readonly string[] =>
-	report.inactiveStorages
-		.map(({value}) => value)
-		.filter(name => storages.some(({value}) => value.name === name && value.holdsGuests));
+	valuesOf(report.inactiveStorages).filter(name =>
+		storages.some(({value}) => value.name === name && value.holdsGuests),
+	);
 
 /** Matches the placement group states with reduced redundancy. Scrubbing and moving complete copies are not among them. */
 const LACKS_COPIES = /degraded|undersized|recover|peer|stale|down|incomplete|inconsistent|unfound/;
@@ -175,49 +169,39 @@ function readCeph(
 	// If reports disagree about an OSD, it counts as down.
 	const sorted = statesOf(facts, 'osd').toSorted((a, b) => Number(b.isUp) - Number(a.isUp));
 	const osds = [...new Map(sorted.map(osd => [osd.id, osd])).values()];
-	const byHost = [...groupBy(osds, ({host}) => host)].map(([host, hostOsds]) => ({
-		host,
-		hostOsds,
-		server: serverAt(design, host),
-	}));
-	const [pool = null] = facts.pools
-		.map(({value}) => value)
+	const byHost = [...groupBy(osds, ({host}) => host)];
+	const [pool = null] = valuesOf(facts.pools)
 		.filter(({name}) => !/^(\.mgr|device_health_metrics)$/.test(name))
 		.sort((a, b) => a.size - a.minSize - (b.size - b.minSize));
 	const monitorsOut = statesOf(facts, 'ceph').flatMap(view => view.monitorsOut);
-	const managers = (views[0]?.managers ?? []).map(name => serverAt(design, name));
+
 	return {
 		ceph:
 			views.length === 0
 				? null
 				: {
 						unclean: unclean.find(states => states.length > 0) ?? [],
-						managers: managers.every(node => node !== undefined) ? managers : [],
+						managers: allServersAt(design, views[0]?.managers ?? []),
 						blocks: uniq(views.flatMap(({blocks}) => blocks)),
 						hasError: views.some(({hasError}) => hasError),
-						monitorsOut: uniq(monitorsOut.flatMap(name => serverAt(design, name) ?? [])),
+						monitorsOut: serversAt(design, monitorsOut),
 					},
 		osds:
 			osds.length === 0
 				? null
-				: new Map(
-						byHost.flatMap(({server, hostOsds}) =>
-							server === undefined ? [] : [[server, hostOsds] as const],
-						),
-					),
+				: byServer(byHost.map(([host, hostOsds]) => [serverAt(design, host), hostOsds])),
 		pool,
-		strangers: [
-			...byHost.filter(({server}) => server === undefined).map(({host}) => host),
-			...monitorsOut.filter(name => serverAt(design, name) === undefined),
-		],
+		strangers: [...byHost.map(([host]) => host), ...monitorsOut].filter(
+			host => serverAt(design, host) === undefined,
+		),
 	};
 }
 
 function readHa(design: Network, facts: MachineFacts): Live['ha'] {
 	const views = statesOf(facts, 'ha');
 	const nodes = (names: readonly string[]): ReadonlySet<DeviceId> =>
-		new Set(names.flatMap(name => serverAt(design, name) ?? []));
-	const services = facts.haServices.map(({value}) => value);
+		new Set(serversAt(design, names));
+	const services = valuesOf(facts.haServices);
 	const states = views.map(({armedState}) => armedState);
 	const state =
 		(['disarming', 'disarmed'] as const).find(candidate => states.includes(candidate)) ?? 'armed';
@@ -242,4 +226,10 @@ function readHa(design: Network, facts: MachineFacts): Live['ha'] {
 						.map(service => `${service.id} (${service.state})`),
 				),
 			};
+}
+
+/** The servers of these hosts, or none if the design lacks one of them. */
+function allServersAt(design: Network, hosts: readonly string[]): readonly DeviceId[] {
+	const servers = hosts.map(host => serverAt(design, host));
+	return servers.every(server => server !== undefined) ? servers : [];
 }

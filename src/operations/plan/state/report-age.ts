@@ -3,6 +3,8 @@ import type {InputFile} from '../../import/input/collect.ts';
 import type {Plan} from '../plan.types.ts';
 import {withCondition} from './condition.ts';
 import type {Live, ReportTime} from './live.types.ts';
+import {cannotTell} from '../draft.ts';
+import {namesOf} from '../../procedures/servers.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -32,7 +34,7 @@ export function readReportTimes(
 		const wallClock = new Date(`${time} +0000`).toISOString().slice(0, 16).replace('T', ' ');
 		return [{text: zone === undefined ? wallClock : `${wallClock} ${zone}`, latestMs}];
 	});
-	const dated = new Set(files.filter(({text}) => WITH_ZONE.test(text)).map(({name}) => name));
+	const dated = new Set(namesOf(files.filter(({text}) => WITH_ZONE.test(text))));
 	return {
 		taken: times.toSorted((a, b) => a.latestMs - b.latestMs)[0] ?? null,
 		isDated: sources.every(source => dated.has(source)),
@@ -47,7 +49,7 @@ export function withAgeOfState(plan: Plan, {taken, isDated}: Live, nowMs: number
 	}
 	if (taken !== null && nowMs - taken.latestMs > HOUR_MS) {
 		const reason = `the state was read on ${taken.text}, over an hour ago. Read it again. Back then the answer was yes: ${plan.reason}`;
-		return {...dated, answer: 'cannot-tell', reason};
+		return {...dated, ...cannotTell(reason)};
 	}
 	if (taken !== null && isDated && taken.latestMs - nowMs <= SKEW_MS) {
 		return dated;

@@ -17,8 +17,9 @@ import type {SurvivingState} from '../../../outcome/forecast/surviving-state.typ
 import {about, idsOf} from '../../../outcome/disruptions.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isNoticed} from '../../../outcome/severity.ts';
+import {guestsOf} from '../../procedures/servers.ts';
 
-export type Given = {
+type Given = {
 	readonly design: Network;
 	/** The path of the design's file, for use in commands. */
 	readonly file: string;
@@ -40,14 +41,13 @@ export type PlanStart = Given & {
 	readonly isHaDisarmed: boolean;
 };
 
-export function givenOf(given: Omit<Given, 'maintenance'>): Given {
-	const {down, live} = given;
-	return {
+/** Adds the parts that the reports show to be down or in maintenance. */
+export const startAsRead = (given: Omit<Given, 'maintenance'>): PlanStart =>
+	startOf({
 		...given,
-		down: uniqueParts([...down, ...(live?.down.map(({part}) => part) ?? [])]),
-		maintenance: live?.ha?.maintenance ?? new Set(),
-	};
-}
+		down: uniqueParts([...given.down, ...(given.live?.down.map(({part}) => part) ?? [])]),
+		maintenance: given.live?.ha?.maintenance ?? new Set(),
+	});
 
 export function startOf(given: Given): PlanStart {
 	const {design, down, maintenance, live} = given;
@@ -75,7 +75,7 @@ export function startOf(given: Given): PlanStart {
 
 /** Returns the guests that run on without their disks. */
 export const hangingGuests = ({network, surviving, off}: PlanStart): readonly Guest[] =>
-	network.workload.services.filter(
+	guestsOf(network).filter(
 		({name, server, storage}) =>
 			off.has(name) &&
 			surviving.powered.has(server) &&
@@ -88,10 +88,7 @@ export const underHa = (network: Network, isDisarmed: boolean): Network =>
 
 export function forecastFailure(network: Network, failure: Failure): Forecast {
 	const [found] = forecastAll(network, [failure]);
-	if (found === undefined) {
-		bug('The forecast has one answer for each failure.');
-	}
-	return found;
+	return found ?? bug('The forecast has one answer for each failure.');
 }
 
 /** @throws RingproofError (65) for a design that has nothing to keep running */

@@ -9,6 +9,9 @@ import type {Plan} from '../plan.types.ts';
 import {withCondition} from './condition.ts';
 import type {PlanStart} from './start.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
+import {planSection, withSection} from '../draft.ts';
+import {isLostWith} from '../parts.ts';
+import {namesOf} from '../../procedures/servers.ts';
 
 /**
  * `import` makes a server of its own of every address that storage.cfg or corosync.conf names, unless a guest's configuration has
@@ -30,12 +33,12 @@ export function withPossibleGuestServers(
 	).filter(id => !memberIds(network).includes(id) && !services.some(({machine}) => machine === id));
 	// No server keeps its own disks on the storage that it serves.
 	const guestsFor = (server: DeviceId): readonly string[] => [
-		...running
-			.filter(
+		...namesOf(
+			running.filter(
 				({storage}) =>
 					!stores.some(store => store.name === storage && store.dataHosts.includes(server)),
-			)
-			.map(({name}) => name),
+			),
+		),
 		...halted.flatMap(node => live?.otherGuests.get(node) ?? []),
 	];
 	const servers = outside.filter(server => guestsFor(server).length > 0);
@@ -72,7 +75,7 @@ export function withWarnings(
 	stopped: readonly Failure[],
 ): Plan {
 	const staysOn = (node: DeviceId): boolean =>
-		surviving.powered.has(node) && !stopped.some(({dead}) => dead.has(node));
+		surviving.powered.has(node) && !isLostWith(stopped, node);
 	return (live?.warnings ?? [])
 		.filter(({node}) => node === undefined || staysOn(node))
 		.reduce((sofar, warning) => withCondition(sofar, warning), plan);
@@ -83,6 +86,8 @@ export function withOmissions(plan: Plan, {design}: PlanStart): Plan {
 	const lines = design.unconfirmed
 		.filter(({kind, confirmed}) => kind === 'dropped' && confirmed)
 		.map(({text}) => text);
-	const section = {id: 'left-out', title: 'Left out of the design, as you confirmed', lines};
-	return lines.length === 0 ? plan : {...plan, sections: [...plan.sections, section]};
+
+	return lines.length === 0
+		? plan
+		: withSection(plan, planSection('left-out', 'Left out of the design, as you confirmed', lines));
 }

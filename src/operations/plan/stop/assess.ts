@@ -4,9 +4,9 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Removal} from '../../../model/network/queries/removal.ts';
 import {statesUsers} from '../../../model/network/queries/users.ts';
 import {hasWatchdogs} from '../../../model/network/queries/moved-guests.ts';
-import {planEvacuation, type Evacuation} from '../evacuation.ts';
+import {planEvacuation, type Evacuation, guestNamesIn} from '../evacuation.ts';
 import {withGuestsAt} from '../../../model/workload/maintenance.ts';
-import {isServer, combineParts} from '../parts.ts';
+import {isServer, combineParts, isLostWith} from '../parts.ts';
 import {forecastAll, type PlanStart, underHa} from '../state/start.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
@@ -17,6 +17,10 @@ import {onlyFor} from '../../../outcome/disruptions.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {listAdded} from '../../../outcome/root-causes.ts';
 import {isNoticed} from '../../../outcome/severity.ts';
+import {intersects} from '../../../core/lists.ts';
+import {portKey} from '../../../model/network/queries/lookup.ts';
+import {guestsOf, linkEndsOf, namesOf} from '../../procedures/servers.ts';
+import {isPowered, isQuorate, quorateNodes, reachesStore} from '../surviving.ts';
 
 export type StopAssessment = Evacuation & {
 	readonly start: PlanStart;
@@ -53,14 +57,14 @@ export function assessStop(start: PlanStart, parts: readonly Failure[]): StopAss
 		combineParts(design, down),
 		failure,
 	]) as readonly [Forecast, Forecast];
-	const surviving = after.surviving;
+	const {surviving} = after;
 	const removal = removalOfDamage([failure.damage]);
 	const reportedElsewhere = new Set([
-		...evacuation.pinned.map(({name}) => name),
-		...evacuation.stuck.map(({guest}) => guest.name),
-		...network.workload.services
-			.filter(({machine}) => machine !== null && nodes.includes(machine))
-			.map(({name}) => name),
+		...namesOf(evacuation.pinned),
+		...guestNamesIn(evacuation.stuck),
+		...namesOf(
+			guestsOf(network).filter(({machine}) => machine !== null && nodes.includes(machine)),
+		),
 	]);
 	const losses = onlyFor(
 		listAdded(after.outcome.disruptions, before.outcome.disruptions),
@@ -75,9 +79,7 @@ export function assessStop(start: PlanStart, parts: readonly Failure[]): StopAss
 		removal,
 		surviving,
 		halted: [...start.surviving.powered].filter(server => failure.dead.has(server)),
-		outvoted: [...(start.surviving.quorate ?? [])].filter(
-			node => surviving.powered.has(node) && surviving.quorate?.has(node) !== true,
-		),
+		outvoted: quorateNodes(start).filter(node => isPowered(after, node) && !isQuorate(after, node)),
 		losses: [...losses, ...listAdded(usersLeftBehind(start.network, evacuation), losses)],
 		allLosses: after.outcome.disruptions.filter(isNoticed),
 	};
@@ -101,18 +103,22 @@ function usersLeftBehind(network: Network, {moves}: Evacuation): readonly Disrup
 /** Whether HA must be disarmed, because a node loses quorum or a stopped switch carries corosync (pve-docs, ha-manager). */
 export function needsDisarming({start, parts, outvoted, moves}: StopAssessment): boolean {
 	const {design} = start;
-	const ringEnds = design.cluster?.rings.flatMap(({addresses}) => addresses) ?? [];
+	const ringEnds = linkEndsOf(design).map(portKey);
 	const ringSwitches = design.segments
-		.filter(({ports}) =>
-			ports.some(({device, port}) =>
-				ringEnds.some(end => end.device === device && end.port === port),
-			),
-		)
+		.filter(({ports}) => intersects(ports.map(portKey), ringEnds))
 		.flatMap(({switches}) => switches);
-	const isSwitchWork = parts.some(({dead}) => ringSwitches.some(id => dead.has(id)));
+	const isSwitchWork = ringSwitches.some(id => isLostWith(parts, id));
 	return (
 		hasWatchdogs(design) &&
 		!start.isHaDisarmed &&
 		(outvoted.length > 0 || (isSwitchWork && moves.size === 0))
 	);
 }
+
+/** The servers that stop, and those that keep running but lose access to Ceph. */
+export const hostsLeavingCeph = (assessment: StopAssessment): readonly DeviceId[] => [
+	...assessment.halted,
+	...[...(assessment.start.surviving.users.get('ceph') ?? [])].filter(
+		host => isPowered(assessment, host) && !reachesStore(assessment, 'ceph', host),
+	),
+];

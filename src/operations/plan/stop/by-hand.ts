@@ -11,6 +11,7 @@ import {isProxmoxNode} from '../../procedures/servers.ts';
 import {isKeptApartFrom} from '../evacuation.ts';
 import {withGuestsAt} from '../../../model/workload/maintenance.ts';
 import type {StopAssessment} from './assess.ts';
+import {migrationTarget} from '../migrations.ts';
 
 /** The nodes that take guests during the stop. */
 function openNodes({start, halted}: StopAssessment): readonly DeviceId[] {
@@ -69,7 +70,7 @@ export function copyableGuests(assessment: StopAssessment): readonly Guest[] {
 	const {start, network, pinned} = assessment;
 	const suits = (guest: Guest, node: DeviceId): boolean =>
 		isAllowedByRules(network, guest, node) &&
-		(start.live?.migratability.get(guest.name)?.targetAt(node).refusal ?? null) === null;
+		(migrationTarget(start.live, guest.name, node)?.refusal ?? null) === null;
 	return pinned.filter(
 		guest =>
 			guest.storage === 'local' &&

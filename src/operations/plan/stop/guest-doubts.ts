@@ -1,8 +1,9 @@
 /** Finds reasons in a running cluster's state why guests may not be able to move as forecast. */
+import {compact} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupBy, groupsOf} from '../../../core/group-by.ts';
 import type {Live} from '../state/live.types.ts';
-import {type PlannedMigration, refusalAt} from '../migrations.ts';
+import {type PlannedMigration, refusalAt, migrationTarget} from '../migrations.ts';
 import type {StopAssessment} from './assess.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -13,16 +14,14 @@ import {formatNameList} from '../../../engines/readings/words.ts';
 export function doubtsAboutGuests(assessment: StopAssessment, live: Live): readonly string[] {
 	const {design} = assessment.start;
 	const hasHaGuests = (live.ha?.occupied.size ?? 0) > 0;
-	return [
-		...(hasHaGuests && movedGuests(design).length === 0
-			? [
-					'the cluster has HA guests, whose watchdogs reset nodes, and the design has none; import the cluster again',
-				]
-			: []),
+	return compact([
+		hasHaGuests &&
+			movedGuests(design).length === 0 &&
+			'the cluster has HA guests, whose watchdogs reset nodes, and the design has none; import the cluster again',
 		...doubtsAboutTargets(assessment, live),
 		...doubtsAboutSpace(assessment, live),
 		...possibleObstacles(assessment, live).slice(0, 3),
-	];
+	]);
 }
 
 function doubtsAboutTargets({moves}: StopAssessment, live: Live): readonly string[] {
@@ -30,25 +29,24 @@ function doubtsAboutTargets({moves}: StopAssessment, live: Live): readonly strin
 		const storages = live.withoutStorage.get(node) ?? [];
 		const neededBytes = sum(coming.map(([{memoryBytes}]) => memoryBytes));
 		const freeBytes = live.freeMemoryBytes.get(node) ?? Infinity;
-		return [
-			...(storages.length === 0
-				? []
-				: [`guests may move to ${node}, where ${formatNameList(storages)} is not active`]),
+		return compact([
+			storages.length > 0 &&
+				`guests may move to ${node}, where ${formatNameList(storages)} is not active`,
 			...(neededBytes <= freeBytes
 				? []
 				: [
 						`the guests that move to ${node} have ${formatBytes(neededBytes)} of memory, and only ${formatBytes(freeBytes)} are free there now`,
 					]),
-		];
+		]);
 	});
 }
 
 /** Reports targets with too little space for the copied disks. That is only a doubt, because a thin volume may need less than its size. */
 function doubtsAboutSpace({moves}: StopAssessment, live: Live): readonly string[] {
 	const copies = [...moves].flatMap(([{name}, node]) =>
-		(live.migratability.get(name)?.targetAt(node).copies ?? []).map(copy => ({...copy, node})),
+		(migrationTarget(live, name, node)?.copies ?? []).map(copy => ({...copy, node})),
 	);
-	return [...groupBy(copies, ({node, storage}) => `${node} ${storage}`).values()].flatMap(same => {
+	return groupsOf(copies, ({node, storage}) => `${node} ${storage}`).flatMap(same => {
 		const [{node, storage}] = same;
 		const neededBytes = sum(same.map(({sizeBytes}) => sizeBytes));
 		const freeBytes = live.freeDiskBytes.get(node)?.get(storage) ?? Infinity;

@@ -1,26 +1,26 @@
 /** Whether a stop is allowed by the forecast, and if not, what has to happen first. */
-import {difference, uniq} from 'es-toolkit/array';
+import {difference, uniq, compact} from 'es-toolkit/array';
 import {formatCommand} from '../../../core/design-commands.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import {formatNameList, nodesText} from '../../../engines/readings/words.ts';
 import {guestWords} from '../../procedures/stop-or-migrate-guests.ts';
-import {whyStuck, withoutGuests} from '../evacuation.ts';
+import {whyStuck, withGuests, guestNamesIn} from '../evacuation.ts';
 import {withGuestsAt} from '../../../model/workload/maintenance.ts';
-import {formatPartNames, serverPart, combineParts} from '../parts.ts';
+import {formatPartNames, serverPart, removalOf} from '../parts.ts';
 import {hangingGuests, type PlanStart, startOf} from '../state/start.ts';
 import {assessStop, type StopAssessment} from './assess.ts';
 import {placesByHand} from './by-hand.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {migrationPairs} from '../../../model/workload/traffic/networks.ts';
-import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
 import {findRootCause} from '../../../outcome/root-causes.ts';
 import {describeHarm} from '../../../report/failures/harm.ts';
 import {idsOf} from '../../../outcome/disruptions.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isHarm, isQuorumLoss, isQuorumOrStorageLoss, isStorageLoss} from './losses.ts';
+import {guestsOf, guestsOn, homesOf} from '../../procedures/servers.ts';
 
 /** Why a stop is not allowed. `reason` and `first` are clauses that follow a colon, and have no full stop. */
 export type Objection = {
@@ -59,7 +59,7 @@ function whyNot(assessment: StopAssessment): string | null {
 
 /** Guests leave before the stop, so only the parts that are down already are in their way. Pacemaker migrates none of its own. */
 function whyNoMigration({start: {design, down}, moves}: StopAssessment): string | null {
-	const removal = removalOfDamage([combineParts(design, down).damage]);
+	const removal = removalOf(design, down);
 	const lost = [...moves]
 		.filter(([{highlyAvailable}]) => !highlyAvailable || haManagerOf(design) !== 'pacemaker')
 		.map(([guest, to]) => ({guest, from: guest.server, to}))
@@ -95,9 +95,7 @@ export const outvotedWithGuests = ({
 	network,
 	start,
 }: StopAssessment): readonly DeviceId[] =>
-	outvoted.filter(node =>
-		network.workload.services.some(({name, server}) => server === node && !start.off.has(name)),
-	);
+	outvoted.filter(node => guestsOn(network, [node]).some(({name}) => !start.off.has(name)));
 
 /** More parts than this are not tried one by one. */
 const REPAIRS_TRIED_MAX = 8;
@@ -157,8 +155,16 @@ function remedyForStuckGuests(assessment: StopAssessment): Omit<Objection, 'reas
 	const keptApart = assessment.stuck.filter(
 		({guest, refusal}) => refusal.kind === 'kept-apart' && !byHand.has(guest),
 	);
-	const names = keptApart.map(({guest}) => guest.name);
-	if (names.length > 0 && helps(withoutGuests(start.network, names))) {
+	const names = guestNamesIn(keptApart);
+	if (
+		names.length > 0 &&
+		helps(
+			withGuests(
+				start.network,
+				guestsOf(start.network).filter(({name}) => !names.includes(name)),
+			),
+		)
+	) {
 		return {
 			first: `shut ${formatNameList(names)} down first, or disable that HA rule for the time of the work`,
 			advice: [
@@ -172,9 +178,7 @@ function remedyForStuckGuests(assessment: StopAssessment): Omit<Objection, 'reas
 /** The nodes whose guests the stop would harm. */
 function nodesInTheWay(assessment: StopAssessment): readonly DeviceId[] {
 	const harmed = new Set(idsOf(certainLossesOf(assessment)));
-	const homes = assessment.network.workload.services
-		.filter(({name}) => harmed.has(name))
-		.map(({server}) => server);
+	const homes = homesOf(guestsOf(assessment.network).filter(({name}) => harmed.has(name)));
 	return uniq([...homes, ...outvotedWithGuests(assessment)]);
 }
 
@@ -188,10 +192,8 @@ function generalAdvice(assessment: StopAssessment): readonly string[] {
 			: ['Shut down guests that you can spare, or make a place for them on another node.'];
 	}
 	const losesStorage = certainLossesOf(assessment).some(isStorageLoss);
-	return [
-		...(losesStorage
-			? ['Shut the guests down before their storage goes: `--shutdown` has the steps.']
-			: []),
+	return compact([
+		losesStorage && 'Shut the guests down before their storage goes: `--shutdown` has the steps.',
 		`Only a change to the cluster avoids this. \`${formatCommand('advise', start.design)}\` looks for one.`,
-	];
+	]);
 }

@@ -3,9 +3,8 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
 import {listTrafficLoads, loadTitle} from '../../../model/workload/traffic/loads.ts';
 import {fullestTitle, worstRoundTrip} from '../../../model/workload/traffic/round-trips.ts';
-import {combineParts} from '../parts.ts';
+import {removalOf} from '../parts.ts';
 import type {StopAssessment} from './assess.ts';
-import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
 
 /**
  * Describes the delay on the best remaining link, or returns `null` if some link stays within the design's limit. For
@@ -21,7 +20,7 @@ export function migrationDelay({start, moves}: StopAssessment): string | null {
 		return null;
 	}
 	const limitMs = Math.min(...limits.map(({value}) => value));
-	const removal = removalOfDamage([combineParts(design, down).damage]);
+	const removal = removalOf(design, down);
 	const rings = (design.cluster?.rings ?? []).filter(({addresses}) => {
 		const [from, ...others] = addresses.filter(
 			({device}) => surviving.quorate?.has(device) === true,

@@ -1,12 +1,12 @@
 /** What one more failure would cost while the part is stopped. */
-import {capital} from '../../../core/text.ts';
-import {groupBy} from '../../../core/group-by.ts';
-import {combineParts} from '../parts.ts';
+import {compact} from 'es-toolkit/array';
+import {sumBy} from 'es-toolkit/math';
+import {groupsOf} from '../../../core/group-by.ts';
+import {combineParts, otherFailures} from '../parts.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {type StopAssessment, needsDisarming} from './assess.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
-import {tableFailuresOf} from '../../../outcome/catalogue/failures.ts';
 import {failuresText} from '../../../report/failures/failure-names.ts';
 import {findRootCause, listAdded} from '../../../outcome/root-causes.ts';
 import {damagesData, severityOf, stopsMoreThanGuests} from '../../../outcome/severity.ts';
@@ -20,9 +20,7 @@ export type Further = {readonly failure: Failure; readonly losses: readonly Disr
 export function furtherFailures(assessment: StopAssessment): readonly Further[] {
 	const {start, parts, network, allLosses} = assessment;
 	const downParts = [...start.down, ...parts];
-	const failures = tableFailuresOf(start.design).filter(
-		({id}) => !downParts.some(downPart => downPart.id === id),
-	);
+	const failures = otherFailures(start.design, downParts);
 	const forecasts = forecastAll(
 		underHa(network, start.isHaDisarmed || needsDisarming(assessment)),
 		failures.map(failure => combineParts(start.design, [...downParts, failure])),
@@ -44,12 +42,10 @@ export function oneMoreLines(
 		.filter(({losses}) => losses.length > 0)
 		.map(further => ({...further, weight: weightOf(further.losses)}))
 		.sort((a, b) => b.weight - a.weight);
-	const groups = [
-		...groupBy(
-			harmful,
-			({failure, losses}) => `${failureKind(failure)} ${findRootCause(losses) ?? ''}`,
-		).values(),
-	];
+	const groups = groupsOf(
+		harmful,
+		({failure, losses}) => `${failureKind(failure)} ${findRootCause(losses) ?? ''}`,
+	);
 	const lines = groups.slice(0, LINES_MAX).map(([worst, ...others]) => {
 		const named = [worst.failure, ...others.map(({failure}) => failure)] as const;
 		const failuresPhrase = failuresText(
@@ -66,17 +62,12 @@ export function oneMoreLines(
 	});
 	const leftOutCount = groups.slice(LINES_MAX).flat().length;
 	const harmlessCount = outcomes.length - harmful.length;
-	return [
+	return compact([
 		...lines,
-		...(leftOutCount > 0 ? [`${leftOutCount} more failures cost less than these.`] : []),
-		...(harmlessCount > 0
-			? [
-					capital(
-						`${harmful.length > 0 ? 'the other' : 'all'} ${harmlessCount} single failures stop nothing.`,
-					),
-				]
-			: []),
-	];
+		leftOutCount > 0 && `${leftOutCount} more failures cost less than these.`,
+		harmlessCount > 0 &&
+			`${harmful.length > 0 ? 'The other' : 'All'} ${harmlessCount} single failures stop nothing.`,
+	]);
 }
 
 /**
@@ -85,5 +76,5 @@ export function oneMoreLines(
  */
 function weightOf(losses: readonly Disruption[]): number {
 	const factor = losses.some(damagesData) ? 1e12 : losses.some(stopsMoreThanGuests) ? 1e6 : 1;
-	return factor * losses.reduce((sum, loss) => sum + loss.ids.length * severityOf(loss) ** 2, 0);
+	return factor * sumBy(losses, loss => loss.ids.length * severityOf(loss) ** 2);
 }

@@ -8,6 +8,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {faultSteps} from '../expected.ts';
 import {allowedTimeMs} from '../../../model/network/times.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
+import {switchesOf} from '../../../model/network/queries/lookup.ts';
 
 /** The timetable allows this long for pressing a button, or for plugging a cable in and seeing its link. */
 const BY_HAND_MS = 60_000;
@@ -34,13 +35,13 @@ export function partOff(
 		...step,
 		id: faultId(network, `${part.kind.slice(0, 6)}${index === 0 ? '' : index}-off`, name),
 	}));
-	const {open, close} = bracket(
+	return bracket(
 		{
 			title: `${off} ${name}`,
 			...(isReboot && {
 				text: 'Save its configuration, install the vendor’s update, and reboot it.',
+				wayBack: null,
 			}),
-			commands: [],
 			check: during.check,
 			ifFails: isReboot
 				? `Wait until ${name} is back, and stop there.`
@@ -54,7 +55,6 @@ export function partOff(
 			...(heldMs > 0 && {
 				text: `A switch of an MLAG pair keeps its MLAG ports down for ${formatDurationMs(heldMs)} after a boot. It answers before they forward traffic.`,
 			}),
-			commands: [],
 			check: after.check,
 			durationMs: isCable ? BY_HAND_MS : allowedTimeMs(network, 'switch-boot') + heldMs,
 			// A switch that is back takes a while to forward, and no expectation would wait for that.
@@ -65,13 +65,12 @@ export function partOff(
 			],
 		},
 	);
-	return {open: isReboot ? {...open, wayBack: null} : open, close};
 }
 
-/** Returns how long the MLAG ports of these switches stay down after a boot. One that finds no peer waits for the reload timer. */
-export function mlagHoldMs({devices}: Network, booting: ReadonlySet<DeviceId>): number {
-	const unions = devices.flatMap(device =>
-		device.kind === 'switch' && booting.has(device.id) ? (device.union ?? []) : [],
+/** Returns how long the MLAG ports of these switches, or of all, stay down after a boot. One that finds no peer waits for the reload timer. */
+export function mlagHoldMs(network: Network, booting?: ReadonlySet<DeviceId>): number {
+	const unions = switchesOf(network).flatMap(({id, union}) =>
+		booting?.has(id) === false ? [] : (union ?? []),
 	);
 	const isBothPeersOff = (name: string): boolean =>
 		unions.filter(union => union.name === name).length > 1;

@@ -1,4 +1,5 @@
 /** Plans a stop, and answers whether it is safe now. */
+import {compact} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import {formatGiB} from '../../../model/workload/capacity.ts';
 import {overflowsInAnyOrder} from '../../../model/workload/other-orders.ts';
@@ -23,29 +24,28 @@ import {usersBasisOf} from '../../../judge/impact/users-summary.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {describeHarm} from '../../../report/failures/harm.ts';
 import {isHarm, isQuorumOrStorageLoss} from './losses.ts';
+import {guestsOf} from '../../procedures/servers.ts';
+import {planSection, slugOf, forecastOnly} from '../draft.ts';
 
 export function planStop(start: PlanStart, parts: readonly Failure[]): Plan {
 	const assessment = assessStop(start, parts);
 	const {answer, reason, sections, unforeseen = null} = verdictOn(assessment);
 	const isNetwork = !parts.every(isServer);
-	const plan: Plan = {
-		schemaVersion: 1,
-		name: scenarioName(['stop', ...parts.map(nameInId)]),
+	const plan = forecastOnly(start, {
+		name: slugOf(`stop-${parts.map(nameInId).join('-')}`, 60),
 		title: `Stop ${formatPartNames(parts)}`,
-		design: start.file,
 		answer,
 		reason: reason ?? keptText([assessment]),
-		evidence: 'static',
 		sections: [
 			...sections,
 			lostSection(start),
-			{id: 'cost', title: 'Cost of this stop alone', lines: costLines(assessment, unforeseen)},
+			planSection('cost', 'Cost of this stop alone', costLines(assessment, unforeseen)),
 			...(unforeseen === null ? [oneMoreSection(assessment, 'One more failure meanwhile')] : []),
 		],
 		steps: [healthStep(start, {isNetwork}), ...stopSteps(assessment, {isReboot: false})],
 		assumptions: listStopAssumptions(start, [assessment]),
 		scenario: frameOf(start, {hasRestarts: restartedGuestsOf(assessment).length > 0}),
-	};
+	});
 	return withMigrationCondition(plan, start, listPlannedMigrations(assessment));
 }
 
@@ -67,11 +67,11 @@ export function verdictOn(assessment: StopAssessment): StopAnswer {
 			...(foreseen === null && {unforeseen: reason}),
 			reason: first === null ? reason : `${reason}. ${capital(first)}`,
 			sections: [
-				{
-					id: 'remedy',
-					title: 'Remedy',
-					lines: [...(first === null ? [] : [`${capital(first)}.`]), ...advice],
-				},
+				planSection(
+					'remedy',
+					'Remedy',
+					compact([first !== null && `${capital(first)}.`, ...advice]),
+				),
 			],
 		};
 	}
@@ -85,11 +85,11 @@ export function verdictOn(assessment: StopAssessment): StopAnswer {
 		answer: reason === null ? 'yes' : 'cannot-tell',
 		reason,
 		sections: [
-			{
-				id: 'unknown',
-				title: 'Not known',
-				lines: doubts.map(text => sentence(assessment.start.design, text)),
-			},
+			planSection(
+				'unknown',
+				'Not known',
+				doubts.map(text => sentence(assessment.start.design, text)),
+			),
 		],
 	};
 }
@@ -124,50 +124,30 @@ function guesses({network, losses, halted, failure, parts}: StopAssessment): rea
 	const isCephOpen =
 		network.workload.ceph?.osdHosts.length === 0 && halted.length > 0 && failure.dead.size > 1;
 	const isUsersWayOpen =
-		network.workload.services.length > 0 &&
+		guestsOf(network).length > 0 &&
 		usersBasisOf(network).basis === 'unknown' &&
 		parts.some(mayCutUsersOff);
-	return [
-		...(isCephOpen
-			? [
-					'the design does not say where Ceph’s OSDs are, so nobody knows how many copies would remain; add `stack.ceph.osds`',
-				]
-			: []),
-		...(isUsersWayOpen
-			? ['the design does not say which network the guests are on; give them `users`']
-			: []),
-		...(users === null
-			? []
-			: [`the design does not say where users are, and by its likeliest reading ${users}`]),
-		...(open.length === 0
-			? []
-			: [
-					`the import left ${open.length === 1 ? 'an open question' : `${open.length} open questions`}; ` +
-						`confirm ${oneOrMany(open, 'it', 'them')} under \`unconfirmed\` in the design`,
-				]),
-	];
+	return compact([
+		isCephOpen &&
+			'the design does not say where Ceph’s OSDs are, so nobody knows how many copies would remain; add `stack.ceph.osds`',
+		isUsersWayOpen && 'the design does not say which network the guests are on; give them `users`',
+		users !== null &&
+			`the design does not say where users are, and by its likeliest reading ${users}`,
+		open.length > 0 &&
+			`the import left ${open.length === 1 ? 'an open question' : `${open.length} open questions`}; ` +
+				`confirm ${oneOrMany(open, 'it', 'them')} under \`unconfirmed\` in the design`,
+	]);
 }
 
-export const lostSection = (start: PlanStart): Section => ({
-	id: 'lost',
-	title: 'Lost already',
-	lines: lostLines(start),
-});
+export const lostSection = (start: PlanStart): Section =>
+	planSection('lost', 'Lost already', lostLines(start));
 
 /** Lists what one more failure would cost. The list is empty if quorum or storage is already lost. */
 export function oneMoreSection(assessment: StopAssessment, title: string): Section {
 	const isLost = assessment.allLosses.some(isQuorumOrStorageLoss);
-	return {
-		id: 'one-more-failure',
+	return planSection(
+		'one-more-failure',
 		title,
-		lines: isLost ? [] : oneMoreLines(assessment, furtherFailures(assessment)),
-	};
+		isLost ? [] : oneMoreLines(assessment, furtherFailures(assessment)),
+	);
 }
-
-const scenarioName = (words: readonly string[]): string =>
-	words
-		.join('-')
-		.toLowerCase()
-		.replaceAll(/[^a-z0-9]+/g, '-')
-		.slice(0, 60)
-		.replace(/-$/, '');

@@ -1,9 +1,9 @@
 /** The steps of one stop. Most come as a `Bracket`, a step and the one that undoes it, and `nested` undoes them in the opposite order. */
-import {intersection, uniq} from 'es-toolkit/array';
+import {intersection, uniq, compact, partition} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {guestsText, formatNameList} from '../../../engines/readings/words.ts';
+import {formatNameList} from '../../../engines/readings/words.ts';
 import {migrationJob} from '../../../model/workload/traffic/jobs.ts';
 import {isHaManaged} from '../../../engines/interface/cluster-daemons.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
@@ -11,7 +11,12 @@ import {restartsToMove} from '../evacuation.ts';
 import {isServer} from '../parts.ts';
 import type {Instruction, PlanStep, StepCost} from '../../procedures/step.types.ts';
 import {noout, okToStop} from '../../procedures/ceph.ts';
-import {guestsMigrated, guestsShutDown, TOOLS} from '../../procedures/stop-or-migrate-guests.ts';
+import {
+	guestsMigrated,
+	guestsShutDown,
+	TOOLS,
+	guestWords,
+} from '../../procedures/stop-or-migrate-guests.ts';
 import {hasMaintenanceMode, maintenanceMode} from '../../procedures/ha.ts';
 import {
 	backAsBefore,
@@ -22,11 +27,18 @@ import {
 	keepsStorage,
 	runningMembers,
 } from '../expected.ts';
-import {type Bracket, faultId, mergeCommandBlocks, nested, runOn} from '../../procedures/shell.ts';
-import {quorumCommand} from '../../procedures/health.ts';
+import {
+	type Bracket,
+	faultId,
+	mergeCommandBlocks,
+	nested,
+	instruction,
+	runOnFirst,
+} from '../../procedures/shell.ts';
+import {quorumCommand, LINKS_COMMAND} from '../../procedures/health.ts';
 import {type Checkpoint, mayGoDown, serversOff, updateStep} from '../../procedures/power.ts';
 import {partOff} from './part-off.ts';
-import {type StopAssessment, needsDisarming} from './assess.ts';
+import {type StopAssessment, needsDisarming, hostsLeavingCeph} from './assess.ts';
 import {copyableGuests, placesByHand} from './by-hand.ts';
 import {outvotedWithGuests} from './judge.ts';
 import {listPlannedMigrations} from './guest-doubts.ts';
@@ -34,6 +46,9 @@ import {checkOfMigrations, type PlannedMigration} from '../migrations.ts';
 import {stopCost, tieTexts} from './words.ts';
 import {joined} from '../../../core/text.ts';
 import {isHarm, isQuorumLoss, isStorageLoss} from './losses.ts';
+import {sentences} from '../../procedures/blocks.ts';
+import {monitorHostsOf, namesOf} from '../../procedures/servers.ts';
+import {isPowered, isQuorate, quorateNodes, reachesStore} from '../surviving.ts';
 
 type StopOptions = {
 	readonly isReboot: boolean;
@@ -77,7 +92,7 @@ export function stopSteps(
 		]),
 		...(isReboot ? halted.map(server => updateStep(design, server)) : []),
 		disarms ? disarming(start, disarmId) : null,
-		noout(start.network, [...halted, ...cutOffHosts(assessment)]),
+		noout(start.network, hostsLeavingCeph(assessment)),
 		mayGoDown(design, halted, {questions, isRefusalForetold: losesStorage}),
 		halted.length === 0
 			? null
@@ -100,24 +115,18 @@ export function stopSteps(
 }
 
 /** Adds a check of corosync's links, because quorum alone does not show whether a spare link remains. */
-function withLinks(checkpoint: Checkpoint, {start, surviving}: StopAssessment): Checkpoint {
-	const quorate = [...(surviving.quorate ?? [])];
-	if (start.design.cluster?.transport !== 'knet' || quorate.length < 2) {
+function withLinks(checkpoint: Checkpoint, assessment: StopAssessment): Checkpoint {
+	const quorate = quorateNodes(assessment);
+	if (assessment.start.design.cluster?.transport !== 'knet' || quorate.length < 2) {
 		return checkpoint;
 	}
 	const text = `${checkpoint.check.text} Each quorate node is still connected on at least one link.`;
 	const commands = mergeCommandBlocks([
 		...checkpoint.check.commands,
-		...runOn(quorate.slice(0, 1), 'corosync-cfgtool -n'),
+		...runOnFirst(quorate, LINKS_COMMAND),
 	]);
-	return {...checkpoint, check: {text, commands}};
+	return {...checkpoint, check: instruction(text, commands)};
 }
-
-/** Returns the servers that keep running but lose access to Ceph. */
-export const cutOffHosts = ({start, surviving}: StopAssessment): readonly DeviceId[] =>
-	[...(start.surviving.users.get('ceph') ?? [])].filter(
-		host => surviving.powered.has(host) && surviving.users.get('ceph')?.has(host) !== true,
-	);
 
 /** The shortest time assumed for a migration. It applies to a design without sizes or speeds. */
 const MIGRATION_MS_MIN = 30_000;
@@ -143,8 +152,7 @@ function evacuationSteps(assessment: StopAssessment, node: DeviceId): readonly (
 	const {start, moves, pinned} = assessment;
 	const {network, design, maintenance} = start;
 	const leaving = [...moves].filter(([{server}]) => server === node);
-	const byHand = leaving.filter(([guest]) => !guest.highlyAvailable);
-	const byManager = leaving.filter(([guest]) => guest.highlyAvailable);
+	const [byManager, byHand] = partition(leaving, ([guest]) => guest.highlyAvailable);
 	const staying = pinned.filter(({server}) => server === node);
 	const figures = (some: typeof leaving) => {
 		const guests = some.map(([guest]) => guest);
@@ -152,12 +160,12 @@ function evacuationSteps(assessment: StopAssessment, node: DeviceId): readonly (
 		return {migrationMs: Math.max(MIGRATION_MS_MIN, durationMs ?? 0), cost: restartCost(guests)};
 	};
 	const restartCost = (guests: readonly Guest[]): StepCost | null => {
-		const names = guests.filter(guest => restartsToMove(design, guest)).map(({name}) => name);
-		return names.length === 0
+		const restarted = guests.filter(guest => restartsToMove(design, guest));
+		return restarted.length === 0
 			? null
-			: {consequence: 'interrupted', text: `A restart of ${guestsText(network, names)}.`};
+			: {consequence: 'interrupted', text: `A restart of ${guestWords(network, restarted)}.`};
 	};
-	const managedInDesign = new Set(movedGuests(design).map(({name}) => name));
+	const managedInDesign = new Set(namesOf(movedGuests(design)));
 	// Maintenance mode is used even without HA guests, because it keeps the manager from sending any there.
 	const entersMaintenance =
 		isHaManaged(design, node) && !maintenance.has(node) && !start.isHaDisarmed;
@@ -194,35 +202,32 @@ function evacuationSteps(assessment: StopAssessment, node: DeviceId): readonly (
 function whyStaying(assessment: StopAssessment, guests: readonly Guest[]): string {
 	const {live} = assessment.start;
 	const copyable = intersection(copyableGuests(assessment), guests);
-	const others = guests
-		.filter(guest => !copyable.includes(guest) && live?.unmovable.has(guest.name) !== true)
-		.map(({name}) => name);
+	const others = namesOf(
+		guests.filter(guest => !copyable.includes(guest) && live?.unmovable.has(guest.name) !== true),
+	);
 	const commands = uniq(copyable.map(({kind}) => TOOLS[kind])).map(
 		({tool, moving}) => `\`${tool} migrate VMID NODE ${moving.join(' ')}\``,
 	);
-	return [
+	return sentences(
 		...tieTexts(assessment.start, guests).map(text => `${text}.`),
 		others.length > 0 && `No other node suits the disks and HA rules of ${formatNameList(others)}.`,
 		copyable.length > 0 &&
-			`To avoid the downtime, you can try to migrate ${formatNameList(copyable.map(({name}) => name))} instead, with ${joined(commands)}. ` +
+			`To avoid the downtime, you can try to migrate ${formatNameList(namesOf(copyable))} instead, with ${joined(commands)}. ` +
 				'That copies the local disks, so the target needs a storage of the same name with enough free space, and the memory.',
-	]
-		.filter(text => text !== false)
-		.join(' ');
+	);
 }
 
 /** Returns the check and the expectation during the stop. They describe a safe stop, so that an unsafe one fails in `prove`. */
 function checkpointDuringStop(assessment: StopAssessment): Checkpoint {
-	const {start, surviving, outvoted, losses} = assessment;
+	const {start, outvoted, losses} = assessment;
 	const {design} = start;
-	const running = runningMembers(start).filter(node => surviving.powered.has(node));
+	const running = runningMembers(start).filter(node => isPowered(assessment, node));
 	const outvotedHosts = outvotedWithGuests(assessment);
 	const quorate = running.filter(
 		node => losses.some(isQuorumLoss) || !outvoted.includes(node) || outvotedHosts.includes(node),
 	);
 	const hasStorage =
-		losses.some(isStorageLoss) ||
-		(hasAllStorage(start) && keepsStorage(start.surviving, surviving));
+		losses.some(isStorageLoss) || (hasAllStorage(start) && keepsStorage(start, assessment));
 	return {
 		check: duringCheck(assessment, running),
 		expect: expectStep(design, {quorate, hasStorage}),
@@ -230,30 +235,29 @@ function checkpointDuringStop(assessment: StopAssessment): Checkpoint {
 }
 
 /** The check during a stop, which tells the operator to expect what the plan predicts. */
-function duringCheck(
-	{start: {design}, surviving, losses}: StopAssessment,
-	running: readonly DeviceId[],
-): Instruction {
-	const quorate = running.filter(node => surviving.quorate?.has(node) === true);
-	const monitors = (design.workload.ceph?.monitors ?? [])
-		.map(({device}) => device)
-		.filter(
-			device => surviving.users.get('ceph')?.has(device) === true && !losses.some(isStorageLoss),
-		);
-	const signs = [
+function duringCheck(assessment: StopAssessment, running: readonly DeviceId[]): Instruction {
+	const {
+		start: {design},
+		losses,
+	} = assessment;
+	const quorate = running.filter(node => isQuorate(assessment, node));
+	const monitors = monitorHostsOf(design).filter(
+		host => reachesStore(assessment, 'ceph', host) && !losses.some(isStorageLoss),
+	);
+	const signs = compact([
 		design.cluster === null
 			? 'The other servers answer'
 			: quorate.length > 0
 				? 'The cluster is quorate'
 				: 'No node has quorum, as forecast, and none is reset',
-		...(monitors.length > 0 ? ['all placement groups are `active`'] : []),
+		monitors.length > 0 && 'all placement groups are `active`',
 		losses.some(isHarm) ? 'nothing is lost beyond this step’s cost' : 'the guests answer',
-	];
-	return {
-		text: `${signs.join('; ')}.`,
-		commands: mergeCommandBlocks([
-			...runOn(quorate.slice(0, 1), quorumCommand(design)),
-			...runOn(monitors.slice(0, 1), 'ceph pg stat'),
+	]);
+	return instruction(
+		`${signs.join('; ')}.`,
+		mergeCommandBlocks([
+			...runOnFirst(quorate, quorumCommand(design)),
+			...runOnFirst(monitors, 'ceph pg stat'),
 		]),
-	};
+	);
 }

@@ -2,34 +2,35 @@
  * Finds the states that could not be read and that a stop depends on. A part matters if the cluster can run without it now, but not during the stop.
  * For example, a second corosync link may be dead without any effect until the switch of the first link is stopped.
  */
-import {uniq} from 'es-toolkit/array';
+import type {Forecast} from '../../../outcome/forecast/forecast.ts';
+import {uniq, compact} from 'es-toolkit/array';
 import {formatCommand} from '../../../core/design-commands.ts';
-import {groupBy} from '../../../core/group-by.ts';
+import {groupsOf} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {intersects} from '../../../core/lists.ts';
+import {intersects, unorderedPairs} from '../../../core/lists.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';
-import {portKey} from '../../../model/network/queries/lookup.ts';
+import {portKey, lookupOf} from '../../../model/network/queries/lookup.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import type {Cable, Network} from '../../../model/network/network.types.ts';
 import {haManagerOf, guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {formatNameList, nodesText} from '../../../engines/readings/words.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import {combineParts} from '../parts.ts';
+import {combineParts, otherFailures} from '../parts.ts';
 import type {Live} from '../state/live.types.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {osdHostsAmong} from '../../procedures/ceph.ts';
-import type {StopAssessment} from './assess.ts';
-import {isBetween, keepsLink} from './objections.ts';
-import {cutOffHosts} from './stop-steps.ts';
+import {hostsLeavingCeph, type StopAssessment} from './assess.ts';
+import {isBetween, keepsLink, brokenLinks} from './objections.ts';
 import {doubtsAboutGuests} from './guest-doubts.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
-import {tableFailuresOf} from '../../../outcome/catalogue/failures.ts';
 import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
 import {rootOf} from '../../../outcome/causes.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {listAdded} from '../../../outcome/root-causes.ts';
 import {isHarm, isStorageLoss} from './losses.ts';
+import {monitorHostsOf} from '../../procedures/servers.ts';
+import {isPowered, isQuorate, quorateNodes} from '../surviving.ts';
 
 /** Returns clauses that follow "Cannot tell: ". Each names an unread state, and says how to find it out. */
 export function unreadThatMatters(assessment: StopAssessment): readonly string[] {
@@ -52,10 +53,10 @@ const CEPH = 'Ceph’s health was not read (`ceph status` and `ceph osd tree`)';
 function unreadStates(assessment: StopAssessment, live: Live): readonly string[] {
 	const {start, halted, moves} = assessment;
 	const {design, network} = start;
-	const hosts = osdHostsAmong(network, [...halted, ...cutOffHosts(assessment)]);
+	const hosts = osdHostsAmong(network, hostsLeavingCeph(assessment));
 	const movesHaGuests = [...moves.keys()].some(({highlyAvailable}) => highlyAvailable);
 	const others = halted.flatMap(node => live.otherGuests.get(node) ?? []);
-	return [
+	return compact([
 		live.strangers.length > 0 &&
 			`the cluster has ${formatNameList(live.strangers)}, which the design lacks; \`${formatCommand('audit', design)}\` shows the differences`,
 		design.cluster !== null && live.votes === null && VOTES,
@@ -68,15 +69,14 @@ function unreadStates(assessment: StopAssessment, live: Live): readonly string[]
 			`${nodesText(design, halted)} also runs ${formatNameList(others)}, which the design lacks; import the cluster again`,
 		doubtfulLink(assessment, live),
 		...assessment.parts.map(part => live.down.find(lost => lost.part.id === part.id)?.sign),
-	].filter(text => typeof text === 'string');
+	]);
 }
 
 /** Reports Ceph services that are not modelled and would lose their last daemon. Their users are unknown, so that is a doubt and not a "no". */
 function lastCephDaemons(assessment: StopAssessment, live: Live): readonly string[] {
-	const {halted, surviving} = assessment;
-	const leaving = [...halted, ...cutOffHosts(assessment)];
+	const leaving = hostsLeavingCeph(assessment);
 	const isGone = (host: DeviceId): boolean =>
-		leaving.includes(host) || !surviving.powered.has(host);
+		leaving.includes(host) || !isPowered(assessment, host);
 	return live.otherCephServices
 		.filter(({hosts, hasSpare}) =>
 			// Of several daemons without a spare, each is either needed or out of order.
@@ -96,15 +96,13 @@ const unreadHa = (design: Network): string =>
 		: 'it was not read which nodes are in standby; add the output of `cibadmin -Q` with `--report`';
 
 /** Reports two nodes whose links were not read. A link that is down between pve1 and pve2 may also be down between pve1 and pve3. */
-function doubtfulLink(assessment: StopAssessment, {links}: Live): string | null {
-	const members = [...(assessment.surviving.quorate ?? [])];
-	const broken = links.filter(({isConnected}) => !isConnected);
-	const pairs = members.flatMap((member, index) =>
-		members.slice(index + 1).map(other => [member, other] as const),
-	);
+function doubtfulLink(assessment: StopAssessment, live: Live): string | null {
+	const broken = brokenLinks(live);
+	const pairs = unorderedPairs(quorateNodes(assessment));
 	const isLikelyUp = (ends: readonly [DeviceId, DeviceId]) => (number: number) =>
-		links.some(link => link.linkNumber === number && link.isConnected && isBetween(link, ends)) ||
-		!broken.some(link => link.linkNumber === number && intersects(link.ends, ends));
+		live.links.some(
+			link => link.linkNumber === number && link.isConnected && isBetween(link, ends),
+		) || !broken.some(link => link.linkNumber === number && intersects(link.ends, ends));
 	const pair =
 		broken.length === 0
 			? undefined
@@ -120,9 +118,8 @@ const COMPOSITE: readonly Failure['kind'][] = ['site', 'shared-risk'];
 function unreadParts(assessment: StopAssessment, live: Live): readonly string[] {
 	const {start, parts, network, allLosses} = assessment;
 	const {design, down} = start;
-	const candidates = tableFailuresOf(design).filter(
-		({id, kind}) =>
-			!COMPOSITE.includes(kind) && ![...down, ...parts].some(excluded => excluded.id === id),
+	const candidates = otherFailures(design, [...down, ...parts]).filter(
+		({kind}) => !COMPOSITE.includes(kind),
 	);
 	const forecasts = forecastAll(
 		underHa(network, start.isHaDisarmed),
@@ -132,32 +129,29 @@ function unreadParts(assessment: StopAssessment, live: Live): readonly string[] 
 		]),
 	);
 	const gaps = candidates.flatMap((failure, index) => {
-		const [alone, both] = [forecasts[2 * index], forecasts[2 * index + 1]];
-		const hidden = listAdded(both?.outcome.disruptions ?? [], [
-			...(alone?.outcome.disruptions ?? []),
+		const [alone, both] = forecasts.slice(2 * index, 2 * index + 2) as [Forecast, Forecast];
+		const hidden = listAdded(both.outcome.disruptions, [
+			...alone.outcome.disruptions,
 			...allLosses,
 		]).filter(isHarm);
-		const losesVoter = [...(alone?.surviving.quorate ?? [])].some(
-			node =>
-				assessment.surviving.quorate?.has(node) === true &&
-				both?.surviving.quorate?.has(node) !== true,
+		const losesVoter = quorateNodes(alone).some(
+			node => isQuorate(assessment, node) && !isQuorate(both, node),
 		);
-		const isNeededNow = [...(start.surviving.quorate ?? [])].some(
-			node =>
-				live.votes?.members.has(node) === true && alone?.surviving.quorate?.has(node) === false,
+		const isNeededNow = quorateNodes(start).some(
+			node => live.votes?.members.has(node) === true && !isQuorate(alone, node),
 		);
 		return hidden.length === 0 && !losesVoter
 			? []
 			: gapsOf({design, live, failure, hidden, losesVoter, isNeededNow});
 	});
 	const states = gaps.filter(gap => typeof gap === 'string');
-	const unseen = groupBy(
+	const unseen = groupsOf(
 		gaps.filter(gap => typeof gap !== 'string'),
 		({kind}) => kind,
 	);
 	return [
 		...states,
-		...[...unseen.values()].map(
+		...unseen.map(
 			some => `this stop relies on ${formatNameList(some.map(nameInId))}, whose state was not read`,
 		),
 	];
@@ -238,13 +232,7 @@ const cablesOf = ({cables}: Network, {damage, dead}: Failure): readonly Cable[] 
 /** Whether the part's cables belong to a bond. A corosync link stays connected over one member, so it shows nothing about the other. */
 function isBonded(design: Network, failure: Failure): boolean {
 	return cablesOf(design, failure).some(({a, b}) =>
-		[a, b].some(({device, port}) =>
-			design.devices.some(
-				({id, ports}) =>
-					id === device &&
-					ports.some(({over}) => over?.kind === 'bond' && over.ports.includes(port)),
-			),
-		),
+		[a, b].some(end => lookupOf(design).masters.get(portKey(end))?.over?.kind === 'bond'),
 	);
 }
 
@@ -252,8 +240,7 @@ function isSeen(design: Network, live: Live, failure: Failure): boolean {
 	const isUp = (server: DeviceId): boolean =>
 		live.reported.has(server) ||
 		live.osds?.has(server) === true ||
-		(live.ceph !== null &&
-			design.workload.ceph?.monitors.some(({device}) => device === server) === true) ||
+		(live.ceph !== null && monitorHostsOf(design).includes(server)) ||
 		(live.votes !== null &&
 			(live.votes.members.has(server) || server === design.cluster?.qdevice?.device));
 	if (failure.kind === 'server' || failure.kind === 'arbiter') {
@@ -264,6 +251,6 @@ function isSeen(design: Network, live: Live, failure: Failure): boolean {
 		return failure.damage.tunnels === undefined;
 	}
 	return cablesOf(design, failure).some(({a, b}) =>
-		[a, b].some(({device, port}) => live.nics.get(portKey({device, port})) === true),
+		[a, b].some(end => live.nics.get(portKey(end)) === true),
 	);
 }

@@ -1,5 +1,5 @@
 /** The sentences about a stop: what it keeps, what it costs, what was lost before, and what is assumed. */
-import {difference, isSubset, uniq} from 'es-toolkit/array';
+import {difference, isSubset, uniq, compact} from 'es-toolkit/array';
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
@@ -11,7 +11,7 @@ import {serverMemory} from '../../../model/workload/capacity.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestWords} from '../../procedures/stop-or-migrate-guests.ts';
 import {restartsToMove, whyStuck, withHaDisarmed} from '../evacuation.ts';
-import {formatPartNames} from '../parts.ts';
+import {formatPartNames, isLostWith} from '../parts.ts';
 import type {StepCost} from '../../procedures/step.types.ts';
 import {sentence} from '../render/words.ts';
 import type {Live} from '../state/live.types.ts';
@@ -25,6 +25,9 @@ import {describeHarm} from '../../../report/failures/harm.ts';
 import {onlyFor} from '../../../outcome/disruptions.ts';
 import {listAdded} from '../../../outcome/root-causes.ts';
 import {isQuorumOrStorageLoss} from './losses.ts';
+import {isOrAre} from '../../procedures/blocks.ts';
+import {guestsOf, namesOf, osdHostsOf} from '../../procedures/servers.ts';
+import {brokenLinks} from './objections.ts';
 
 export const restartedGuestsOf = ({start, moves}: StopAssessment): readonly Guest[] =>
 	[...moves.keys()].filter(guest => restartsToMove(start.design, guest));
@@ -32,10 +35,10 @@ export const restartedGuestsOf = ({start, moves}: StopAssessment): readonly Gues
 /** Describes what one or several stops keep, such as "quorum and storage are kept, and the guests have room". */
 export function keptText(assessments: readonly [StopAssessment, ...StopAssessment[]]): string {
 	const {design} = assessments[0].start;
-	const kept = [
-		...(design.cluster === null ? [] : ['quorum']),
-		...(sharedStores(design).length === 0 ? [] : ['storage']),
-	];
+	const kept = compact([
+		design.cluster !== null && 'quorum',
+		sharedStores(design).length > 0 && 'storage',
+	]);
 	const moved = assessments.flatMap(restartedGuestsOf);
 	const outvoted = uniq(assessments.flatMap(assessment => assessment.outvoted));
 	const stops = [
@@ -48,10 +51,8 @@ export function keptText(assessments: readonly [StopAssessment, ...StopAssessmen
 		? '. Limit the migration’s bandwidth, since it delays corosync on every link'
 		: '';
 	const stays =
-		kept.length === 0
-			? 'the other servers keep running'
-			: `${joined(kept)} ${oneOrMany(kept, 'is', 'are')} kept`;
-	if (design.workload.services.length + stops.length === 0) {
+		kept.length === 0 ? 'the other servers keep running' : `${isOrAre(joined(kept), kept)} kept`;
+	if (guestsOf(design).length + stops.length === 0) {
 		return stays;
 	}
 	return stops.length === 0
@@ -70,30 +71,31 @@ function undisturbedText(assessments: readonly [StopAssessment, ...StopAssessmen
 }
 
 const outvotedText = (network: Network, nodes: readonly string[]): string =>
-	`${nodesText(network, nodes)} ${oneOrMany(nodes, 'is', 'are')} cut off from the cluster meanwhile`;
+	`${isOrAre(nodesText(network, nodes), nodes)} cut off from the cluster meanwhile`;
 
 function shutdownTexts(
 	assessments: readonly [StopAssessment, ...StopAssessment[]],
 ): readonly string[] {
 	const {network} = assessments[0].start;
 	const copyable = assessments.flatMap(copyableGuests);
-	const tied = assessments.flatMap(({pinned}) => pinned).filter(guest => !copyable.includes(guest));
+	const tied = difference(
+		assessments.flatMap(({pinned}) => pinned),
+		copyable,
+	);
 	const shutDown = (some: readonly Guest[]): string =>
-		`${guestWords(network, some)} ${oneOrMany(some, 'is', 'are')} shut down meanwhile`;
-	return [
+		`${isOrAre(guestWords(network, some), some)} shut down meanwhile`;
+	return compact([
 		tied.length > 0 && shutDown(tied),
 		copyable.length > 0 &&
 			`${shutDown(copyable)} unless you migrate ${oneOrMany(copyable, 'it with its', 'them with their')} local disks`,
-	].filter(text => text !== false);
+	]);
 }
 
 /** Says what the reports show against the migration of these guests, once for those with the same obstacle. */
 export function tieTexts({live}: PlanStart, some: readonly Guest[]): readonly string[] {
-	const names = some.map(({name}) => name);
+	const names = namesOf(some);
 	return [...groupBy(names, name => live?.unmovable.get(name))].flatMap(([why, same]) =>
-		why === undefined
-			? []
-			: `${formatNameList(same)} ${oneOrMany(same, 'is', 'are')} not migrated: ${why}`,
+		why === undefined ? [] : `${isOrAre(formatNameList(same), same)} not migrated: ${why}`,
 	);
 }
 
@@ -110,7 +112,7 @@ export function costLines(
 	const migrated = difference([...moves.keys()], moved);
 	const targets = uniq(migrated.flatMap(guest => moves.get(guest) ?? []));
 	const delay = migrationDelay(assessment);
-	const texts = [
+	const texts = compact([
 		unforeseen,
 		describeHarm(network, losses),
 		disarmedText(assessment),
@@ -119,12 +121,12 @@ export function costLines(
 		...tieTexts(start, assessment.pinned),
 		moved.length > 0 && restartText(start.network, moved),
 		migrated.length > 0 &&
-			`${guestWords(start.network, migrated)} ${oneOrMany(migrated, 'is', 'are')} to migrate to ${nodesText(network, targets)}, or else to be shut down`,
+			`${isOrAre(guestWords(start.network, migrated), migrated)} to migrate to ${nodesText(network, targets)}, or else to be shut down`,
 		delay !== null &&
 			`${capital(delay)}. Set \`bwlimit: migration=…\` in datacenter.cfg below that cable’s rate`,
 		...redundancyTexts(assessment),
 		onlyManagerText(assessment),
-	].filter(text => typeof text === 'string');
+	]);
 	return texts.length === 0
 		? ['Nothing stops and nothing moves.']
 		: texts.map(text => sentence(start.design, text));
@@ -202,33 +204,28 @@ export function lostLines({
 	const stated = down.filter(({id}) => !read.some(({part}) => part.id === id));
 	const names = [...maintenance];
 	const harm = describeHarm(network, losses);
-	return [
-		stated.length > 0 &&
-			`${formatPartNames(stated)} ${oneOrMany(stated, 'is', 'are')} down, as you state`,
+	return compact([
+		stated.length > 0 && `${isOrAre(formatPartNames(stated), stated)} down, as you state`,
 		...read.map(({sign}) => sign),
 		...(live === null ? [] : corosyncTexts(live)),
 		live !== null && uncleanText(live),
-		names.length > 0 &&
-			`${nodesText(design, names)} ${oneOrMany(names, 'is', 'are')} in maintenance mode`,
+		names.length > 0 && `${isOrAre(nodesText(design, names), names)} in maintenance mode`,
 		live !== null && unarmedText(live),
 		harm,
-	]
-		.filter(text => typeof text === 'string')
-		.map(text => sentence(design, text));
+	]).map(text => sentence(design, text));
 }
 
-function corosyncTexts({links, votes}: Live): readonly string[] {
-	const broken = links.filter(({isConnected}) => !isConnected);
-	return [
+function corosyncTexts(live: Live): readonly string[] {
+	const {votes} = live;
+	return compact([
 		votes !== null &&
 			votes.total < votes.expected &&
 			`corosync has ${votes.total} of ${votes.expected} expected votes, and needs ${votes.needed}`,
-		...uniq(broken.map(({linkNumber}) => linkNumber)).map(number => {
-			const pairs = broken.filter(({linkNumber}) => linkNumber === number);
+		...[...groupBy(brokenLinks(live), ({linkNumber}) => linkNumber)].map(([number, pairs]) => {
 			const more = pairs.length > 1 ? `, and for ${pairs.length - 1} more of the pairs` : '';
-			return `corosync’s link ${number} is down between ${joined(pairs[0]?.ends ?? [])}${more}`;
+			return `corosync’s link ${number} is down between ${joined(pairs[0].ends)}${more}`;
 		}),
-	].filter(text => typeof text === 'string');
+	]);
 }
 
 const uncleanText = ({ceph}: Live): string | null =>
@@ -246,36 +243,27 @@ export function listStopAssumptions(
 	const {design, network, down} = start;
 	const targets = new Set(assessments.flatMap(({moves}) => [...moves.values()]));
 	const unsized = [...targets].filter(node => !serverMemory(design).has(node));
-	const lostHosts = (network.workload.ceph?.osdHosts ?? [])
-		.map(({device}) => device)
-		.filter(host => down.some(({dead}) => dead.has(host)));
-	return [
+	const lostHosts = osdHostsOf(network).filter(host => isLostWith(down, host));
+	return compact([
 		...readingAssumptions(start),
-		...(lostHosts.length === 0
-			? []
-			: [
-					`Ceph has not rebuilt the copies of ${nodesText(design, lostHosts)} elsewhere. ` +
-						'A rebuild counts once the cluster shows those OSDs out and all placement groups clean.',
-				]),
-		...(design.workload.ceph?.osdHosts.length === 0 &&
-		assessments.some(({halted}) => halted.length > 0)
-			? ['Ceph’s data survives the loss of one server. The design does not say where the OSDs are.']
-			: []),
-		...(unsized.length === 0
-			? []
-			: [
-					`The guests fit on ${nodesText(design, unsized)}, whose memory the design does not state.`,
-				]),
+		lostHosts.length > 0 &&
+			`Ceph has not rebuilt the copies of ${nodesText(design, lostHosts)} elsewhere. ` +
+				'A rebuild counts once the cluster shows those OSDs out and all placement groups clean.',
+		design.workload.ceph?.osdHosts.length === 0 &&
+			assessments.some(({halted}) => halted.length > 0) &&
+			'Ceph’s data survives the loss of one server. The design does not say where the OSDs are.',
+		unsized.length > 0 &&
+			`The guests fit on ${nodesText(design, unsized)}, whose memory the design does not state.`,
 		...design.unconfirmed
 			.filter(({confirmed}) => !confirmed)
 			.slice(0, 3)
 			.map(({text}) => `The design has not confirmed this: ${text}`),
-	];
+	]);
 }
 
 /** Lists what is assumed because the running cluster was not read, or only in part. */
 function readingAssumptions({design, down, live}: PlanStart): readonly string[] {
-	const unplaced = design.workload.services.filter(({name}) => live?.guests.has(name) !== true);
+	const unplaced = guestsOf(design).filter(({name}) => live?.guests.has(name) !== true);
 	return [
 		live === null
 			? `${down.length === 0 ? 'Everything' : 'Everything else'} is healthy, and the cluster is as designed: ` +
