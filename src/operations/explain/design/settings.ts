@@ -1,41 +1,36 @@
 /** Finds the settings that the logs show to be wrong or different from the design. */
-import {uniq, compact} from 'es-toolkit/array';
+import {compact} from 'es-toolkit/array';
 import {memberVotes} from '../../../model/network/queries/votes.ts';
 import {quorumFor} from '../../../model/cluster/votequorum/forecast.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {formatNameList} from '../../../engines/readings/words.ts';
-import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {isKind} from '../reading/lines.ts';
+import {sentenceOf} from '../wording/describe.ts';
+import {findCauseRemedies} from '../wording/remedies.ts';
 
-export function findWrongSettings(
-	{cluster}: Network,
-	{observations}: ClusterLog,
-): readonly string[] {
-	const nodesWith = (kind: LogEventKind): readonly string[] =>
-		uniq(observations.filter(line => line.kind === kind).map(({node}) => node));
-	const refused = observations.find(isKind('settings-refused'));
-	const nodesWithKeyErrors = nodesWith('key-differs');
-	const mtuError = observations.find(
-		({kind, size}) => kind === 'mtu-differs' && size !== undefined,
-	);
-	return compact([
-		refused !== undefined &&
-			`corosync on ${refused.node} refused its settings (${refused.what ?? 'see the line'}): compare /etc/corosync/corosync.conf on all nodes.`,
-		nodesWithKeyErrors.length > 0 &&
-			`${formatNameList(nodesWithKeyErrors)} received packets of another key: compare /etc/corosync/authkey.`,
-		mtuError !== undefined &&
-			`Packets of ${mtuError.size} bytes did not get through on link ${mtuError.link}: a port on the way has a smaller MTU, or set totem.knet_mtu.`,
+export function findWrongSettings({cluster}: Network, log: ClusterLog): readonly string[] {
+	const {observations} = log;
+	const complaints = [
+		log.ofKind('settings-refused')[0],
+		log.ofKind('key-differs')[0],
+		log.ofKind('mtu-differs').find(({size}) => size !== undefined),
+	];
+	return [
+		...compact(complaints).map(line =>
+			[sentenceOf(log, line), ...findCauseRemedies({cause: line.kind, atMs: line.atMs}, log)].join(
+				' ',
+			),
+		),
 		...(cluster === null
 			? []
 			: [
 					...tokenLine(cluster.totem.effectiveTokenMs, observations),
 					...votesLine(cluster, observations),
 				]),
-	]);
+	];
 }
 
 function tokenLine(designMs: number, observations: readonly Observation[]): readonly string[] {

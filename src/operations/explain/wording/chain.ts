@@ -14,18 +14,23 @@ import {isByWatchdog} from '../timeline/node-stops.ts';
 export const describeEventChain = (facts: OutageFacts): readonly ChainStep[] =>
 	[
 		linksStep,
-		tokenStep,
+		plainSteps('token-lost'),
 		partitionStep,
 		flapStep,
-		syncStep,
+		plainSteps('sync-stuck'),
+
 		quorumSteps,
 		lockStep,
 		endSteps,
-		plainSteps,
+		plainSteps('messages-lost', 'device-vote-lost', 'fencing', 'fence-failed'),
 		recoveredStep,
 	]
 		.flatMap(stepsOf => stepsOf(facts))
 		.sort(byTime);
+
+/** A step at the first of these lines, if there is one. */
+const atFirstOf = (lines: readonly Observation[], text: string): readonly ChainStep[] =>
+	lines.slice(0, 1).map(first => stepAt(first, text));
 
 function linksStep(facts: OutageFacts): readonly ChainStep[] {
 	const [first, ...rest] = onlyKind(facts.during, 'link-down');
@@ -43,41 +48,13 @@ function linksStep(facts: OutageFacts): readonly ChainStep[] {
 	return [stepAt(first, `${capitalizeClause(facts, text)}.`)];
 }
 
-function tokenStep(facts: OutageFacts): readonly ChainStep[] {
-	const lost = onlyKind(facts.during, 'token-lost');
-	const first = lost.find(({ms}) => ms !== undefined) ?? lost[0];
-	if (first === undefined) {
-		return [];
-	}
-	const {ms, consensusMs} = first;
-	const text =
-		ms === undefined || consensusMs === undefined
-			? describeObservation(first, facts)
-			: `corosync waited ${formatDurationMs(ms)} for the token, then gave the others ${formatDurationMs(consensusMs)} to answer`;
-	return [stepAt(first, `${capitalizeClause(facts, text)}.`)];
-}
-
-const PLAIN: readonly LogEventKind[] = [
-	'messages-lost',
-	'device-vote-lost',
-	'fencing',
-	'fence-failed',
-];
-
-const plainSteps = (facts: OutageFacts): readonly ChainStep[] =>
-	PLAIN.flatMap(kind => onlyKind(facts.during, kind).slice(0, 1)).map(line => stepOf(facts, line));
-
-function syncStep({members, during}: OutageFacts): readonly ChainStep[] {
-	const stuck = onlyKind(during, 'sync-stuck');
-	const [first] = stuck;
-	if (first === undefined) {
-		return [];
-	}
-	const text =
-		`${formatNameList(sortedNodesIn(stuck))} joined a new membership of ${first.nodes?.length ?? members.length} nodes, ` +
-		'but never finished synchronising: quorum was there, and nothing could be written to /etc/pve.';
-	return [stepAt(first, text)];
-}
+/** The first line of each of these kinds is a step by itself. */
+const plainSteps =
+	(...kinds: readonly LogEventKind[]) =>
+	(facts: OutageFacts): readonly ChainStep[] =>
+		kinds
+			.flatMap(kind => onlyKind(facts.during, kind).slice(0, 1))
+			.map(line => stepOf(facts, line));
 
 /** The fewest memberships that count as flapping. One failure and its repair cause fewer. */
 const FLAPS_MIN = 6;
@@ -150,18 +127,13 @@ function quorumSteps({outage, during}: OutageFacts): readonly ChainStep[] {
 		outage.losses.filter(({status}) => status !== 'down').map(({node}) => node),
 	);
 	const lost = onlyKind(during, 'quorum-lost').filter(({node}) => running.has(node));
-	const [first] = lost;
-	if (first === undefined) {
-		return [];
-	}
+
 	const nodes = sortedNodesIn(lost);
-	const all = nodes.length > 1 && outage.nobodyMs > 0;
-	return [
-		stepAt(
-			first,
-			`${all ? `No node had quorum any more` : `${formatNameList(nodes)} lost quorum`}.`,
-		),
-	];
+	const isAll = nodes.length > 1 && outage.nobodyMs > 0;
+	return atFirstOf(
+		lost,
+		isAll ? 'No node had quorum any more.' : `${formatNameList(nodes)} lost quorum.`,
+	);
 }
 
 function lockStep({during}: OutageFacts): readonly ChainStep[] {
@@ -169,7 +141,7 @@ function lockStep({during}: OutageFacts): readonly ChainStep[] {
 	const text =
 		`${formatNameList(sortedNodesIn(found))} could no longer write to /etc/pve` +
 		`${hasKind(found, 'lock-lost') ? ', so the HA manager could not renew its lock' : ''}.`;
-	return found.slice(0, 1).map(first => stepAt(first, text));
+	return atFirstOf(found, text);
 }
 
 function endSteps({ends}: OutageFacts): readonly ChainStep[] {
@@ -194,5 +166,5 @@ function endSteps({ends}: OutageFacts): readonly ChainStep[] {
 function recoveredStep({during}: OutageFacts): readonly ChainStep[] {
 	const moved = onlyKind(during, 'recovered');
 	const text = `The HA manager started ${formatNameList(uniq(moved.map(({what = 'a guest'}) => what)))} on other nodes.`;
-	return moved.slice(0, 1).map(first => stepAt(first, text));
+	return atFirstOf(moved, text);
 }

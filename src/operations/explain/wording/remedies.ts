@@ -43,7 +43,7 @@ const REMEDIES: Partial<Record<LoggedCause, string>> = {
 	'port-missing':
 		'Compare `ip link` with the network configuration: a new kernel or NIC renames ports, unless their names are pinned.',
 	'clock-stepped':
-		'Let chrony step the clock at boot only, and check the hardware clock and its battery.',
+		'A clock that jumps forward can expire a watchdog. Let chrony step it at boot only, and check the hardware clock and its battery.',
 	'clock-skew':
 		'Run chrony on all monitors against the same servers; `chronyc tracking` shows the offset.',
 	'reservation-conflict':
@@ -121,12 +121,6 @@ const BY_DETAIL: Partial<Record<string, string>> = {
 const FOR_PROXMOX: Partial<Record<LoggedCause, string>> = {
 	'disk-full':
 		'Free space on the root file system (`df -h /`), restart pve-cluster, and alert before it fills again.',
-	'network-restarted':
-		'Apply network changes to one node at a time, with its HA guests moved away.',
-	'port-missing':
-		'Compare `ip link` with /etc/network/interfaces: a new kernel or NIC renames ports, unless their names are pinned.',
-	'clock-stepped':
-		'A clock that jumps forward by a minute expires the HA watchdog. Let chrony step it at boot only, and check the hardware clock and its battery.',
 	'out-of-memory':
 		'Leave memory for the host: guests and the ZFS cache together must not take all of it.',
 	'settings-changed':
