@@ -86,7 +86,7 @@ export function inferLossPattern(onset: Onset, log: ClusterLog): Pattern | null 
 			);
 		return ranOn && !mayHavePaused(reach.node, onset, log) ? 'node-network' : null;
 	}
-	return isPairApart(onset, log) ? 'partition' : (PATTERNS[reach?.kind ?? 'unclear'] ?? null);
+	return isPairApart(onset, log) ? 'partition' : patternOf(reach);
 }
 
 /** Whether both nodes of a two-node cluster were running when they lost each other. */
@@ -113,3 +113,6 @@ const PATTERNS: Partial<Record<BreakExtent['kind'], Pattern>> = {
 	sides: 'partition',
 	'one-way': 'partition',
 };
+
+const patternOf = (reach: BreakExtent | null): Pattern | null =>
+	reach && (PATTERNS[reach.kind] ?? null);
