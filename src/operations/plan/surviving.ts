@@ -14,8 +14,5 @@ export const quorateNodes = ({surviving}: WithState): readonly DeviceId[] => [
 	...(surviving.quorate ?? []),
 ];
 
-export const reachesStore = (
-	{surviving}: WithState,
-	store: string,
-	server: DeviceId,
-): boolean => surviving.users.get(store)?.has(server) === true;
+export const reachesStore = ({surviving}: WithState, store: string, server: DeviceId): boolean =>
+	surviving.users.get(store)?.has(server) === true;

@@ -121,30 +121,28 @@ export const STAMPS: readonly Form[] = [
 ];
 
 /** The offsets in minutes east of UTC, for those abbreviations of the tz database that mean only one zone. */
-const ZONES: ReadonlyMap<string, number> = new Map(
-	Object.entries({
-		Z: 0,
-		UTC: 0,
-		GMT: 0,
-		WET: 0,
-		WEST: 60,
-		CET: 60,
-		CEST: 120,
-		EET: 120,
-		EEST: 180,
-		MSK: 180,
-		EST: -300,
-		EDT: -240,
-		CDT: -300,
-		MST: -420,
-		MDT: -360,
-		PST: -480,
-		PDT: -420,
-		JST: 540,
-		AEST: 600,
-		AEDT: 660,
-	}),
-);
+const ZONES: Partial<Record<string, number>> = {
+	Z: 0,
+	UTC: 0,
+	GMT: 0,
+	WET: 0,
+	WEST: 60,
+	CET: 60,
+	CEST: 120,
+	EET: 120,
+	EEST: 180,
+	MSK: 180,
+	EST: -300,
+	EDT: -240,
+	CDT: -300,
+	MST: -420,
+	MDT: -360,
+	PST: -480,
+	PDT: -420,
+	JST: 540,
+	AEST: 600,
+	AEDT: 660,
+};
 
 type Day = {readonly month: string; readonly day: string; readonly year: string | undefined};
 
@@ -188,7 +186,7 @@ const localTime = (dayMs: number | null, time: Time): Stamp | null =>
 function minutesEast(zone: string): number | null {
 	const [, sign, hours, minutes = '0'] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone) ?? [];
 	if (sign === undefined) {
-		return ZONES.get(zone) ?? null;
+		return ZONES[zone] ?? null;
 	}
 	return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
 }

@@ -11,7 +11,7 @@
  *   [MAIN  ] Completed service synchronization, …       until then nobody can use it
  */
 import {ids, type Rule, type LogEvent} from './sign.types.ts';
-import {NO_SPACE, aboutName, captured} from './shared-signs.ts';
+import {NO_SPACE, aboutName, captured, ABOUT_COROSYNC} from './shared-signs.ts';
 
 /** Exit codes with one meaning (exec/util.h). */
 const EXITS: Partial<Record<string, string>> = {
@@ -169,20 +169,16 @@ export const COROSYNC: readonly Rule[] = [
 	[
 		/Node was shut down by a signal|Unloading all Corosync service engines|Corosync Cluster Engine exiting normally/,
 		'daemon-stopped',
-		{what: 'corosync'},
+		ABOUT_COROSYNC,
 	],
 	[/Corosync Cluster Engine exiting with status (-?\d+)/, ([status = '']) => corosyncExit(status)],
-	[
-		/Corosync Cluster Engine.*(?:started and ready|starting up)/,
-		'daemon-started',
-		{what: 'corosync'},
-	],
+	[/Corosync Cluster Engine.*(?:started and ready|starting up)/, 'daemon-started', ABOUT_COROSYNC],
 ];
 
 /** The log messages of corosync-qdevice 2.4 and 3 (qdevices/qdevice-net-*.c, qdevice-model-net.c, qdevice-votequorum.c, qdevice-cmap.c). */
 export const QDEVICE_LOG_RULES: readonly Rule[] = [
-	[/Can't dispatch (?:votequorum|cmap) messages/, 'daemon-away', {what: 'corosync'}],
-	[/Failed to initialize the (?:votequorum|cmap) API/, 'daemon-missing', {what: 'corosync'}],
+	[/Can't dispatch (?:votequorum|cmap) messages/, 'daemon-away', ABOUT_COROSYNC],
+	[/Failed to initialize the (?:votequorum|cmap) API/, 'daemon-missing', ABOUT_COROSYNC],
 	[
 		/Server didn't send echo reply message on time|Can't connect to qnetd|(?:^|error +)Connect timeout|Server closed connection|POLL_ERR \(\d+\) on main socket|Unhandled error when (?:reading from|sending message to) server/,
 		'device-vote-lost',

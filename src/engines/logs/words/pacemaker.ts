@@ -3,7 +3,7 @@
  * sbd (src/sbd-inquisitor.c, sbd-md.c, sbd-common.c).
  */
 import {anyOfPatterns, ids, type Rule, type LogEvent, type ReadSigns} from './sign.types.ts';
-import {NO_SPACE, aboutName, failedStart, captured} from './shared-signs.ts';
+import {NO_SPACE, aboutName, failedStart, captured, ABOUT_COROSYNC} from './shared-signs.ts';
 
 /** Reasons that only repeat what corosync reported. */
 const WAS_LOST = /no longer part of the cluster|un-?expectedly down/;
@@ -146,7 +146,7 @@ export const PACEMAKER: readonly Rule[] = [
 	[
 		/Connection to (?:the )?CPG API failed|Lost connection to (?:cluster layer|Corosync)/,
 		'daemon-away',
-		{what: 'corosync'},
+		ABOUT_COROSYNC,
 	],
 	[
 		/(pacemaker-\w+)\[\d+\] terminated with signal|[Cc]hild process (\w+) terminated with signal/,
@@ -176,6 +176,6 @@ export const SBD: readonly Rule[] = [
 		/Received command (?:reset|off|crashdump) from|requested a (?:reset|shutoff|crashdump)/,
 		'was-fenced',
 	],
-	[/Lost connection to corosync/, 'daemon-away', {what: 'corosync'}],
+	[/Lost connection to corosync/, 'daemon-away', ABOUT_COROSYNC],
 	[/(?:Rebooting|resetting) system|sbd is self-fencing/, 'watchdog-expired'],
 ];

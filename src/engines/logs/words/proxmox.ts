@@ -4,7 +4,7 @@
  */
 import type {Rule} from './sign.types.ts';
 import {PROXMOX_STORAGE} from './storage.ts';
-import {aboutName, failedStart, captured} from './shared-signs.ts';
+import {aboutName, failedStart, captured, ABOUT_COROSYNC} from './shared-signs.ts';
 
 export const PMXCFS: readonly Rule[] = [
 	[/node lost quorum/, 'quorum-lost'],
@@ -14,8 +14,8 @@ export const PMXCFS: readonly Rule[] = [
 	[/\] notice: members: ([\d/, ]+)$/, 'own-id'],
 	[/cpg_(?:send_message|join) (?:retry \d+|retried \d\d|failed)/, 'writes-stuck'],
 	// pmxcfs's library calls fail as soon as corosync is gone, for whatever reason.
-	[/(?:quorum|cmap|cpg)_dispatch failed/, 'daemon-away', {what: 'corosync'}],
-	[/(?:quorum|cmap|cpg)_initialize failed/, 'daemon-missing', {what: 'corosync'}],
+	[/(?:quorum|cmap|cpg)_dispatch failed/, 'daemon-away', ABOUT_COROSYNC],
+	[/(?:quorum|cmap|cpg)_initialize failed/, 'daemon-missing', ABOUT_COROSYNC],
 	[/(database or disk is full|No space left on device)/, 'disk-full'],
 	[
 		/(disk I\/O error|database disk image is malformed|attempt to write a readonly database|file is not a database|found entry with duplicate name|missing directory inode|parent is not a directory|DB load failed|unable to open database)/,

@@ -37,3 +37,5 @@ export const failedStart =
 	([reason = '']) => ({kind: 'start-failed', what: `${daemon}: ${reason}`});
 
 export const NO_SPACE: Rule = [/(No space left on device)/, 'disk-full'];
+
+export const ABOUT_COROSYNC = {what: 'corosync'};

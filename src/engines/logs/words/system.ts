@@ -2,6 +2,7 @@
 import {corosyncExit} from './corosync.ts';
 import {UNCLEAN_BOOT, aboutPort} from './kernel.ts';
 import type {Rule, LogEvent} from './sign.types.ts';
+import {ABOUT_COROSYNC} from './shared-signs.ts';
 
 const daemonOf = (unit: string): string => (unit === 'pve-cluster' ? 'pmxcfs' : unit);
 
@@ -36,7 +37,7 @@ export const SYSTEMD: readonly Rule[] = [
 	[
 		/Stopp(?:ing|ed) (?:corosync\.service - )?Corosync Cluster Engine/,
 		'daemon-stopped',
-		{what: 'corosync'},
+		ABOUT_COROSYNC,
 	],
 	[
 		/(corosync|pve-cluster|pve-ha-\w+|watchdog-mux|pacemaker|sbd)\.service: (?:[Mm]ain process exited, code=(?:killed|dumped|exited, status=[1-9])|Watchdog timeout|A process of this unit has been killed by the OOM)/,

@@ -3,6 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';
+import {hasKind} from '../reading/lines.ts';
 
 /** The lines about one death lie this far apart at most, because freeing a large VM's memory takes a while. It is a guess. */
 export const ONE_DEATH_MS = 60_000;
@@ -38,6 +39,6 @@ function withGuest(line: Observation, log: ClusterLog): readonly Observation[] {
 
 /** The HA manager's first line about a guest on a lost node, if no line tells of the node's fencing itself. */
 export const unexplainedRecovery = (log: ClusterLog): readonly Observation[] =>
-	(['fencing', 'fenced', 'recovered'] as const).some(kind => log.ofKind(kind).length > 0)
+	hasKind(log.observations, 'fencing', 'fenced', 'recovered')
 		? []
 		: log.ofKind('guest-fenced').slice(0, 1);

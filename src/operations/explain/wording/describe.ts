@@ -35,6 +35,11 @@ const osd = (node: string, what: string): string => what || `an OSD on ${node}`;
 const cephDaemon = (node: string, what: string): string => what || `a Ceph daemon on ${node}`;
 const because = ({detail}: Observation): string => (detail === undefined ? '' : `: ${detail}`);
 
+const ofTunnel =
+	(change: string): Describe =>
+	(node, what, {peers}) =>
+		`the ${what} tunnel of ${node}${peers === '' ? '' : ` to ${peers}`} ${change}`;
+
 const lostStorage: Describe = (node, _what, line) => `${node} ${lostStorageClause(line)}`;
 
 const WORDS: Partial<Record<LogEventKind, Describe>> = {
@@ -110,10 +115,8 @@ const WORDS: Partial<Record<LogEventKind, Describe>> = {
 	'storage-split': damageClause,
 	'data-damaged': damageClause,
 	'port-up': (node, what) => `the network port ${what} of ${node} has its link again`,
-	'tunnel-down': (node, what, {peers}) =>
-		`the ${what} tunnel of ${node}${peers === '' ? '' : ` to ${peers}`} went down`,
-	'tunnel-up': (node, what, {peers}) =>
-		`the ${what} tunnel of ${node}${peers === '' ? '' : ` to ${peers}`} is up again`,
+	'tunnel-down': ofTunnel('went down'),
+	'tunnel-up': ofTunnel('is up again'),
 	'tunnel-stopped': (node, what) => `the ${what} daemon on ${node} was stopped`,
 	'tunnel-started': (node, what) => `the ${what} daemon on ${node} started`,
 	stall: (node, _what, line) =>

@@ -22,7 +22,8 @@ const FENCE_HANDLERS = [
 export function drbdStep(resource: DrbdResource, context: ExportContext): SetupStep {
 	const {network} = context;
 	const {name, store, nodes, copies, allowsTwoPrimaries} = resource;
-	const [all, withDisk] = [devicesOfEnds(nodes), devicesOfEnds(nodes).slice(0, copies)];
+	const all = devicesOfEnds(nodes);
+	const withDisk = all.slice(0, copies);
 	const minor = network.workload.drbd.indexOf(resource);
 	const [set, id] = [`drbd-${name}`, storageId(network, store)];
 	const text = resourceText(resource, minor, context);
