@@ -4,6 +4,7 @@ import {minOf} from '../../core/lists.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {editDesignData} from '../../model/edit/edit-design.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {answersOf} from '../../operations/acceptance/match.ts';
 import type {Measured} from '../../operations/acceptance/measure.ts';
 import {pingIn, roundTripPing, samplesOf} from '../../operations/acceptance/read/pings.ts';
 import {measurementsOf, putPings, type SentRun} from '../../operations/pings/entries.ts';
@@ -26,10 +27,7 @@ export function withMeasurements(text: string, measured: Measured): string {
 
 const runsOf = ({pairs, pinged, network}: Measured): readonly SentRun[] =>
 	pairs.flatMap(pair => {
-		const ping = pingIn(
-			pinged.get(pair.from) ?? new Map(),
-			roundTripPing(pair, samplesOf(network)),
-		);
+		const ping = pingIn(answersOf(pinged, pair.from), roundTripPing(pair, samplesOf(network)));
 		return ping === undefined
 			? []
 			: {from: pair.from.server.id, run: ping.run, source: 'ringproof audit --measure'};
@@ -38,7 +36,7 @@ const runsOf = ({pairs, pinged, network}: Measured): readonly SentRun[] =>
 /** Returns the measured speed of each cable. Uplinks are left out, because their rate is set by a contract and not by the NIC. */
 function speedsOf({nics}: Measured): ReadonlyMap<string, number> {
 	const read = nics.flatMap(({cable, node, name}) => {
-		const speed = node.machine?.facts.speeds.find(({value}) => value.nic === name)?.value;
+		const speed = node.machine?.facts.speeds.find(speed => speed.nic === name);
 		return speed === undefined || cable.kind === 'uplink'
 			? []
 			: {id: cable.id, bps: speed.megabits * 1e6};

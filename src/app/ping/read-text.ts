@@ -28,7 +28,7 @@ export function runsIn(output: string, file: string | undefined): readonly PingR
 	if (sent.length === 0 || unreadLine === undefined) {
 		const message = `${name} ${output.trim() === '' ? 'is empty' : 'has no reply and no summary of a ping'}.`;
 		const remedy = `${WHAT_IS_READ} fping prints its summary on standard error, so add \`2>&1\`.`;
-		throw invalidInput([{code: 'no-ping', message, remedy}]);
+		throw invalid('no-ping', message, remedy);
 	}
 	const message = `Line ${unreadLine.number} looks like a part of a ping, but is not understood. Lost or slow replies may be in it.`;
 	const remedy = `${WHAT_IS_READ} Copy it to its last line. For any other program, write the figures under \`pings\`.`;

@@ -5,6 +5,7 @@ import {EXIT, usage} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {readInput} from '../../core/files/read.ts';
 import type {Comparison, Difference} from '../../operations/audit/audit.ts';
+import {NAME_A_SOURCE} from '../collect/api-options.ts';
 import {nothingToImport, readImported} from '../import/import-files.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {visibleText} from '../../report/markup.ts';
@@ -36,11 +37,7 @@ function requireFittingFlags(wanted: Wanted): void {
 		throw usage('usage', `\`${flag}\` is part of the acceptance test.`, 'Add `--measure`.');
 	}
 	if (!hasFiles && ssh === undefined) {
-		throw usage(
-			'usage',
-			'There is nothing to compare the design with.',
-			'Name a file, a folder, or a node with `--api` or `--ssh`.',
-		);
+		throw usage('usage', 'There is nothing to compare the design with.', NAME_A_SOURCE);
 	}
 }
 

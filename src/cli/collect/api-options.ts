@@ -18,3 +18,5 @@ export const withApiOptions = (command: Program): Program =>
 			`with --api: a file with the token (default: $${TOKEN_VARIABLE})`,
 		)
 		.option('--fingerprint <sha256>', 'with --api: trust the certificate with this fingerprint');
+
+export const NAME_A_SOURCE = 'Name a file, a folder, or a node with `--api` or `--ssh`.';

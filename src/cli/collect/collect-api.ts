@@ -5,7 +5,9 @@ import {isIP} from 'node:net';
 import {connect, type TLSSocket} from 'node:tls';
 import {invalid, RingproofError, unavailable, usage} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
+import {ownValueOf} from '../../core/merge-patch.ts';
 import {readPathKind, readInput} from '../../core/files/read.ts';
+import {jsonIn} from '../../operations/import/formats/_options.ts';
 import type {InputFile} from '../../operations/import/import.ts';
 import {readCluster, type ApiAnswer} from '../../operations/import/proxmox-api.ts';
 import {TOKEN_VARIABLE, type ApiFlags} from './api-options.ts';
@@ -151,7 +153,7 @@ function verify(socket: TLSSocket, {host, fingerprint}: Server): void {
 	);
 }
 
-/** Returns the field `data` of the body, or `null` if that is not JSON. */
+/** Returns the field `data` of the body, or `undefined` if that is not JSON. */
 async function dataOf(response: IncomingMessage): Promise<unknown> {
 	const chunks: Buffer[] = [];
 	let byteCount = 0;
@@ -161,9 +163,5 @@ async function dataOf(response: IncomingMessage): Promise<unknown> {
 			throw new Error(`more than ${FILE_LIMITS.imported / 2 ** 20} MiB`);
 		chunks.push(chunk);
 	}
-	try {
-		return (JSON.parse(Buffer.concat(chunks).toString()) as {data?: unknown}).data;
-	} catch {
-		return null;
-	}
+	return ownValueOf(jsonIn(Buffer.concat(chunks).toString()), 'data');
 }

@@ -1,11 +1,12 @@
 /** What `import` does with its flags: reads the files, writes the design, and says what it could not know. */
 import {listed, oneOrMany} from '../../core/text.ts';
-import {EXIT, invalidInput, usage, RingproofError} from '../../core/errors.ts';
+import {EXIT, invalid, invalidInput, RingproofError, usage} from '../../core/errors.ts';
 import {readText} from '../../core/input.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {importFiles, type Imported, type InputFile} from '../../operations/import/import.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {filesAt, readPacked} from '../../core/files/read.ts';
+import {NAME_A_SOURCE} from '../collect/api-options.ts';
 import {writeAsItIs} from '../runs/write-output.ts';
 import type {PurposeName} from '../../model/design/presets/purposes.ts';
 import {asking} from '../text/ask.ts';
@@ -83,11 +84,7 @@ async function filesFrom(
 ): Promise<readonly InputFile[]> {
 	const {ssh: hosts = []} = flags;
 	if (names.length + hosts.length === 0 && flags.api === undefined) {
-		throw usage(
-			'usage',
-			'There is nothing to import.',
-			'Name a file, a folder, or a node with `--api` or `--ssh`.',
-		);
+		throw usage('usage', 'There is nothing to import.', NAME_A_SOURCE);
 	}
 	return [...(await readImported(names)), ...(await askNodes(flags, terminal))];
 }
@@ -117,7 +114,7 @@ export function nothingToImport(files: readonly InputFile[]): Error {
 		(!hasTable
 			? 'Give the output of `pvereport`, a corosync.conf or an /etc/network/interfaces; `ringproof import --help` shows how.'
 			: 'To draft a cluster for the guests in a spreadsheet, give it to `ringproof init --guest-list`.');
-	return invalidInput([{code: 'nothing-to-import', message, remedy}]);
+	return invalid('nothing-to-import', message, remedy);
 }
 
 /** Reads the named files. Folders are read recursively in the order of their file names, and archives are unpacked. */

@@ -1,6 +1,6 @@
 /** What `import` says beside the design: questions first, then what does not fit, then what was not read. */
-import {uniq} from 'es-toolkit/array';
-import {listed, counted, oneOrMany} from '../../core/text.ts';
+import {groupBy} from '../../core/group-by.ts';
+import {listed, counted} from '../../core/text.ts';
 import type {Imported} from '../../operations/import/import.ts';
 import {formatOrigin} from '../../model/draft/import-notes.ts';
 import {visibleText} from '../../report/markup.ts';
@@ -55,10 +55,8 @@ function unreadText(
 	unread: Imported['unread'],
 	unknownFiles: Imported['unknownFiles'],
 ): readonly string[] {
-	const words = uniq(unread.map(({word}) => word)).map(word => {
-		const same = unread.filter(other => other.word === word);
-		const [first] = same;
-		const place = first === undefined ? '' : formatOrigin(first.from);
+	const words = [...groupBy(unread, ({word}) => word)].map(([word, same]) => {
+		const place = formatOrigin(same[0].from);
 		return same.length === 1
 			? `\`${word}\` (${place})`
 			: `\`${word}\` (${same.length} times, first ${place})`;
@@ -66,7 +64,7 @@ function unreadText(
 	return [
 		...(words.length === 0
 			? []
-			: [`${unread.length} unknown ${oneOrMany(unread, 'line', 'lines')}: ${listed(words, 8)}`]),
+			: [`${counted(unread.length, 'unknown line')}: ${listed(words, 8)}`]),
 		...(unknownFiles.length === 0 ? [] : [`Files of an unknown kind: ${listed(unknownFiles, 8)}`]),
 	];
 }

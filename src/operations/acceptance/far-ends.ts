@@ -23,7 +23,7 @@ export function farEndFinder(network: Network, nodes: readonly Node[]) {
 		...nodes.flatMap(({server, machine}) => (machine ? [[machine.hostname, server] as const] : [])),
 	]);
 	const all = nodes.flatMap(({machine}) => machine?.facts.neighbours ?? []);
-	const byName = groupBy(all, ({value}) => shortHostName(value.device));
+	const byName = groupBy(all, fact => shortHostName(fact.device));
 
 	const farEndOf = ({device, chassis, port}: Neighbour, isStack: boolean): FarEnd => {
 		const name = shortHostName(device);
@@ -32,7 +32,7 @@ export function farEndFinder(network: Network, nodes: readonly Node[]) {
 			return {peer: known.id, isToSwitch: false, port: null, isAnyOfStack: false};
 		}
 		// New switches all have their maker's default name.
-		const isShared = byName.get(name)?.some(({value}) => value.chassis !== chassis) === true;
+		const isShared = byName.get(name)?.some(fact => fact.chassis !== chassis) === true;
 		const member = isStack ? STACK_MEMBER.exec(port ?? '')?.[1] : undefined;
 		const parts = [
 			known?.id ?? name,
@@ -49,10 +49,11 @@ export function farEndFinder(network: Network, nodes: readonly Node[]) {
 		const ends = (machine?.facts.neighbours ?? [])
 			// The firmware of some NICs speaks LLDP itself.
 			.filter(
-				({value}) =>
-					value.nic === nic && (value.chassis === null || !ownMacs.includes(value.chassis)),
+				neighbour =>
+					neighbour.nic === nic &&
+					(neighbour.chassis === null || !ownMacs.includes(neighbour.chassis)),
 			)
-			.map(({value}) => farEndOf(value, isStack));
+			.map(neighbour => farEndOf(neighbour, isStack));
 		// Some switches pass on the LLDP frames of their other ports.
 		const switches = ends.filter(({isToSwitch}) => isToSwitch);
 		const kept = switches.length > 0 ? switches : ends;

@@ -8,6 +8,7 @@ import {cableOf} from '../../model/network/queries/lookup.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
 import {flowsOf} from '../../model/workload/traffic/flows.ts';
 import {tunnelChannelsOn} from '../../model/workload/traffic/tunnel-channels.ts';
+import {jsonIn} from '../import/formats/_options.ts';
 import type {Matched, MatchedNode} from './match.ts';
 import type {PingPair} from './pairs.ts';
 import {processorsOf} from './read/machine.ts';
@@ -17,7 +18,6 @@ import {
 	findCommandResult,
 	atOnce,
 	type NodeCommand,
-	jsonIn,
 	type Script,
 	script,
 } from '../collect/script.ts';

@@ -9,6 +9,9 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {designedNames} from '../audit/cables.ts';
 import {nicsUnderPort} from '../audit/machines.ts';
+import type {CommandResults} from '../collect/script.ts';
+import {isCard} from '../import/formats/_interface.ts';
+import {namesOf} from '../import/named.ts';
 import {configurableServersOf, serversWithoutHbas} from '../procedures/servers.ts';
 import type {Cable, Device, Network, Port, Server} from '../../model/network/network.types.ts';
 import {deviceOf, lookupOf, portKey, memberIds} from '../../model/network/queries/lookup.ts';
@@ -169,8 +172,8 @@ export function foundBelow(machine: Machine, server: Server, port: Port): readon
 		);
 	const nics = isOpaque
 		? designedBelow(server, port).flatMap(({name}) => interfaceNamed(machine, name) ?? [])
-		: leaves.filter(({kind}) => (kind ?? 'card') === 'card');
-	return uniq(nics.map(({name}) => name));
+		: leaves.filter(isCard);
+	return uniq(namesOf(nics));
 }
 
 function designedNic(network: Network, {id}: Server, port: Port): readonly DesignedNic[] {
@@ -209,3 +212,9 @@ function paired(
 	}
 	return designed.map(nic => ({...nic, node, name: null, farEnds: [], ...pairs.get(nic)}));
 }
+
+export type ByNode = ReadonlyMap<MatchedNode, CommandResults>;
+
+/** A node that was not asked has no answers. */
+export const answersOf = (round: ByNode, node: MatchedNode): CommandResults =>
+	round.get(node) ?? new Map();

@@ -11,7 +11,7 @@ import {
 	loadScript,
 	planLoadTests,
 } from './load.ts';
-import {matchMachines, type Matched, type MatchedNode} from './match.ts';
+import {answersOf, type ByNode, type Matched, type MatchedNode, matchMachines} from './match.ts';
 import {type MemberProbe, planMemberProbes, memberScript} from './member-probes.ts';
 import {type PingPair, listPingPairs} from './pairs.ts';
 import {COUNTER_LINES, NEIGHBOURS} from './read/links.ts';
@@ -26,7 +26,6 @@ import {
 	smallPing,
 } from './read/pings.ts';
 import {
-	type CommandResults,
 	type RunOnHost,
 	atOnce,
 	type MeasurementGap,
@@ -53,8 +52,6 @@ export type MeasureOptions = {
 	/** This is called before each round, with the script of its first host. */
 	readonly onRound?: (round: MeasuringRound) => void;
 };
-
-export type ByNode = ReadonlyMap<MatchedNode, CommandResults>;
 
 export type Measured = Matched & {
 	/** Why a host could not be asked, in any round. */
@@ -109,9 +106,8 @@ export async function measureCluster(network: Network, options: MeasureOptions):
 	const pinged = await sendPings(matched, pairs, round);
 	const memberProbes = planMemberProbes(matched, pairs, pinged);
 	const probed = await round('Pings over each member of a bond', node => {
-		const nodeProbes = memberProbes.filter(({nic}) => nic.node === node);
-		const commands = nodeProbes.flatMap(({command}) =>
-			typeof command === 'string' ? [] : [command],
+		const commands = memberProbes.flatMap(({nic, command}) =>
+			nic.node === node && typeof command !== 'string' ? [command] : [],
 		);
 		return commands.length === 0 ? null : memberScript(commands);
 	});
@@ -174,15 +170,14 @@ async function sendPings(
 	const long = await round('Pings for round trips and loss', node => {
 		const answering = from(node, pairs).filter(
 			pair =>
-				pair.isSampled &&
-				(pingIn(short.get(node) ?? new Map(), smallPing(pair))?.received ?? 0) > 0,
+				pair.isSampled && (pingIn(answersOf(short, node), smallPing(pair))?.received ?? 0) > 0,
 		);
 		return script([atOnce(answering.map(pair => roundTripPing(pair, samples)))], {
 			limitSeconds: limitSecondsFor(samples),
 		});
 	});
 	return new Map(
-		[...short].map(([node, answers]) => [node, new Map([...answers, ...(long.get(node) ?? [])])]),
+		[...short].map(([node, answers]) => [node, new Map([...answers, ...answersOf(long, node)])]),
 	);
 }
 
@@ -203,7 +198,7 @@ async function sendLoad(
 	for (const load of planLoadTests(matched, pairs)) {
 		const watchdogs = await round('Reads the watchdogs', () => WATCHDOG_SCRIPT);
 		const refusals = matched.nodes.flatMap(node => {
-			const [watchdogAnswers, tool = new Map()] = [watchdogs.get(node), tools.get(node)];
+			const [watchdogAnswers, tool] = [watchdogs.get(node), answersOf(tools, node)];
 			const obstacle =
 				watchdogAnswers === undefined
 					? 'its watchdog cannot be read'

@@ -2,10 +2,18 @@
  * A bond sends a ping over one of its members, so a bad cable or switch port on another goes unnoticed until the failover. This
  * probe writes echo requests to one member's device. The replies come back the usual way.
  */
+import {namesBelow} from '../../model/network/queries/lookup.ts';
 import type {BondMember, BondState} from '../import/facts.types.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {Port} from '../../model/network/network.types.ts';
-import {type Matched, type MatchedNic, nicsBelow, type MatchedNode} from './match.ts';
+import {
+	answersOf,
+	type ByNode,
+	type Matched,
+	type MatchedNic,
+	type MatchedNode,
+	nicsBelow,
+} from './match.ts';
 import {answeringMac, type PingPair, findSourceAddress} from './pairs.ts';
 import type {Machine} from './read/machine.ts';
 import {fullSizePing, INTERVAL_SECONDS, limitSecondsFor, pingIn, SAMPLES} from './read/pings.ts';
@@ -79,20 +87,20 @@ export const designedBondsOf = ({server}: MatchedNode): readonly Port[] =>
 	server.ports.filter(({over}) => over?.kind === 'bond');
 
 export const bondStateOf = (machine: Machine, nics: readonly MatchedNic[]): BondState | undefined =>
-	machine.facts.bonds.find(({value}) =>
-		value.members.some(member => nics.some(({name}) => name === member.nic)),
-	)?.value;
+	machine.facts.bonds.find(bond =>
+		bond.members.some(member => nics.some(({name}) => name === member.nic)),
+	);
 
 /** Plans the probes through single members of bonds. Each goes to a peer that has answered an ordinary ping. */
 export function planMemberProbes(
 	matched: Matched,
 	pairs: readonly PingPair[],
-	pinged: ReadonlyMap<MatchedNode, CommandResults>,
+	pinged: ByNode,
 ): readonly MemberProbe[] {
 	const direct = pairs.filter(({isDirect}) => isDirect);
 	return [...groupBy(direct, ({port}) => port)].flatMap(([port, portPairs]) => {
 		const node = portPairs[0].from;
-		const answers = pinged.get(node) ?? new Map();
+		const answers = answersOf(pinged, node);
 		// Each node takes the next one, so that a fault is not blamed on all.
 		const later = matched.nodes.slice(matched.nodes.indexOf(node)).map(({server}) => server.id);
 		const inTurn = portPairs.toSorted(
@@ -168,9 +176,8 @@ function tagOf(ports: readonly Port[], top: Port, nic: Port): number {
 		const {over, vlans} = port;
 		const left = vlans?.untagged === tag ? 0 : tag;
 		if (port === nic || over === null) return port === nic ? [left] : [];
-		const names = over.kind === 'vlan' ? [over.port] : over.ports;
 		return ports
-			.filter(({name}) => names.includes(name))
+			.filter(({name}) => namesBelow(over).includes(name))
 			.flatMap(below => down(below, over.kind === 'vlan' ? over.tag : left));
 	};
 	return down(top, 0)[0] ?? 0;

@@ -4,7 +4,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {serversWithoutHbas} from '../procedures/servers.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import {type MatchedNic, nicsBelow, nodeNamed, speaksLldp} from './match.ts';
+import {answersOf, type MatchedNic, nicsBelow, nodeNamed, speaksLldp} from './match.ts';
 import type {Measured} from './measure.ts';
 import {linksIn} from './read/links.ts';
 import {SAMPLES} from './read/pings.ts';
@@ -70,7 +70,7 @@ export function listNotCovered(measured: Measured): readonly string[] {
 function isUnpinged(measured: Measured, nic: MatchedNic): boolean {
 	const {node, name} = nic;
 	if (node.machine === null || name === null) return false;
-	const [before, after] = [node.machine.links, linksIn(measured.counted.get(node) ?? new Map())];
+	const [before, after] = [node.machine.links, linksIn(answersOf(measured.counted, node))];
 	const sent = (after.get(name)?.sentPackets ?? NaN) - (before.get(name)?.sentPackets ?? NaN);
 	const ports = new Set(measured.pairs.flatMap(({from, port}) => (from === node ? [port] : [])));
 	const isProbed = measured.memberProbes.some(probe => probe.nic === nic);

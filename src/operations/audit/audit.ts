@@ -4,6 +4,8 @@
  */
 import {difference, uniq} from 'es-toolkit/array';
 import type {Network} from '../../model/network/network.types.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {hasNamed} from '../import/named.ts';
 import {compareCables} from './cables.ts';
 import {withoutKept} from './kept.ts';
 import {
@@ -11,6 +13,7 @@ import {
 	addPrimaryNics,
 	addStrictArp,
 	addSwitchRate,
+	portsOf,
 	sortedList,
 } from './machines.ts';
 import {PARTS} from './parts.ts';
@@ -42,41 +45,31 @@ export function compareWithRunning(
 	imported: Imported,
 ): Comparison {
 	const {reported, formats} = imported;
-	const parts = PARTS.filter(({isIn}) => isIn(proven));
+	const parts = PARTS.filter(part => isIn(proven, part));
 	const described = parts.filter(
 		part =>
 			part.isDescribed?.(formats) ??
 			part.formats?.every(name => formats.includes(name)) ??
-			part.isIn(found),
+			isIn(found, part),
 	);
 	const cables = compareCables(proven, found, imported);
-	const unreadMachines = (proven.cluster?.members ?? [])
-		.map(({device}) => device)
-		.filter(device => !reported.includes(device));
+	const unreadMachines = memberIds(proven).filter(id => !reported.includes(id));
 	const hasNames = formats.includes('hosts') && proven.names.length > 0;
 	const ofMachines: AuditedPart['addTraits'] = ({devices, names, untestedLines = []}, add) => {
 		// These are not listed by machine, so every node has to be read.
 		if (unreadMachines.length === 0 && untestedLines.length > 0)
-			add('minor', 'untested lines that may change a failover', sortedList(untestedLines));
+			add('untested lines that may change a failover', sortedList(untestedLines), 'minor');
 		for (const device of devices.filter(({id}) => reported.includes(id))) {
 			const {id, ports: all} = device;
-			const {ports, kept} = withoutKept(
-				all,
-				proven.devices.find(other => other.id === id)?.ports ?? all,
-			);
+			const {ports, kept} = withoutKept(all, portsOf(proven, id) ?? all);
 			addInterfaces({id, ports}, add);
 			addSwitchRate(device, found, add);
 			addPrimaryNics(device, add);
 			if (formats.includes('sysctl.conf')) addStrictArp(device, proven, add);
-			if (hasNames)
-				add(
-					'minor',
-					`hosts entry of ${id}`,
-					names.some(({name}) => name === id),
-				);
+			if (hasNames) add(`hosts entry of ${id}`, hasNamed(names, id), 'minor');
 			for (const {subnet, gateway} of device.kind === 'server' ? device.routes : [])
-				add('serious', `route of ${id} to ${subnet}`, gateway);
-			for (const {what, value} of kept) add('minor', `${what} of ${id}`, value);
+				add(`route of ${id} to ${subnet}`, gateway);
+			for (const {what, value} of kept) add(`${what} of ${id}`, value, 'minor');
 		}
 	};
 	const differences = [...described, {addTraits: ofMachines, isOptional: false}].flatMap(
@@ -102,6 +95,9 @@ export function compareWithRunning(
 			.map(({kind, text}) => ({text, isNew: kind === 'dropped' && !recorded.has(text)})),
 	};
 }
+
+const isIn = (network: Network, part: AuditedPart): boolean =>
+	part.isIn?.(network) ?? traitsOf(network, part.addTraits).size > 0;
 
 function differencesOf(wanted: Traits, there: Traits): readonly Difference[] {
 	const names = uniq([...wanted.keys(), ...there.keys()]);
@@ -131,7 +127,7 @@ const rank = ({weight}: Difference): number => (weight === 'serious' ? 0 : 1);
 
 function traitsOf(network: Network, addTraits: AuditedPart['addTraits']): Traits {
 	const traits: Traits = new Map();
-	addTraits(network, (weight, what, value) => {
+	addTraits(network, (what, value, weight = 'serious') => {
 		const text = typeof value === 'boolean' ? (value ? 'on' : 'off') : value;
 		traits.set(what, typeof text === 'object' ? {weight, ...text} : {weight, text: String(text)});
 	});

@@ -6,7 +6,7 @@ import {formatRateBps} from '../../core/quantity-text.ts';
 import {isOfSplitSwitch} from '../../model/network/failure-ids.ts';
 import type {Network, Port} from '../../model/network/network.types.ts';
 import type {Imported} from '../import/import.ts';
-import {nicsUnderPort, sortedList} from './machines.ts';
+import {nicsUnderPort, portsOf, sortedList} from './machines.ts';
 import type {Difference} from './traits.types.ts';
 
 type Nic = {
@@ -75,7 +75,7 @@ const keysOf = ({name, addresses, over}: Port): readonly string[] =>
 		: addresses.map(({address}) => address);
 
 function cabledNics(network: Network, node: string, address: string): readonly Nic[] {
-	const ports = network.devices.find(({id}) => id === node)?.ports ?? [];
+	const ports = portsOf(network, node) ?? [];
 	const holder = ports.find(port => keysOf(port).includes(address));
 	return (holder === undefined ? [] : nicsUnderPort(holder, ports)).flatMap(
 		port => nicAt(network, node, port) ?? [],

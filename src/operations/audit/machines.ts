@@ -1,7 +1,10 @@
 /** Lists the properties of each machine that an audit compares: interfaces, routes, tunnels, names and sizes. */
 import type {DeviceId} from '../../core/ids.ts';
+import {intersects} from '../../core/lists.ts';
 import {USUAL_MIIMON_MS} from '../../model/network/bond-timing.ts';
 import type {Device, Network, Port} from '../../model/network/network.types.ts';
+import {namesBelow} from '../../model/network/queries/lookup.ts';
+import {formatGiB} from '../../model/workload/capacity.ts';
 import type {Add, Amount} from './traits.types.ts';
 
 /** Adds the interfaces by their addresses, because the same NIC can have another name on another machine. */
@@ -13,17 +16,17 @@ export function addInterfaces(
 		const {addresses, mtuBytes, gateway} = port;
 		for (const {address, prefixLength} of addresses) {
 			const what = `${address} on ${id}`;
-			add('serious', `MTU of ${what}`, `${mtuBytes} bytes`);
-			add('serious', what, `/${prefixLength}${gateway === null ? '' : `, gateway ${gateway}`}`);
-			add('serious', `what carries ${what}`, describePortLayers(port, ports));
-			const sharing = ports.filter(
-				other =>
-					other !== port &&
-					nicsUnderPort(other, ports).some(nic => nicsUnderPort(port, ports).includes(nic)),
-			);
-			const others = sharing.flatMap(other => other.addresses.map(held => held.address)).toSorted();
+			add(`MTU of ${what}`, `${mtuBytes} bytes`);
+			add(what, `/${prefixLength}${gateway === null ? '' : `, gateway ${gateway}`}`);
+			add(`what carries ${what}`, describePortLayers(port, ports));
+			const others = ports
+				.filter(
+					other =>
+						other !== port && intersects(nicsUnderPort(other, ports), nicsUnderPort(port, ports)),
+				)
+				.flatMap(other => other.addresses);
 			if (others.length > 0)
-				add('serious', `addresses that share a NIC with ${what}`, others.join(', '));
+				add(`addresses that share a NIC with ${what}`, formatAddressList(others));
 		}
 	}
 }
@@ -33,8 +36,7 @@ export function addInterfaces(
  * imported as a NIC.
  */
 function portsBelow({over, cable}: Port, ports: readonly Port[]): readonly Port[] {
-	const names =
-		over === null || cable !== null ? [] : over.kind === 'vlan' ? [over.port] : over.ports;
+	const names = cable === null ? namesBelow(over) : [];
 	return ports.filter(({name}) => names.includes(name));
 }
 
@@ -92,10 +94,10 @@ function layerOf(over: NonNullable<Port['over']>): string {
 export function addSwitchRate({id, ports}: Device, found: Network, add: Add): void {
 	const fastBonds = (all: readonly Port[]) =>
 		all.flatMap(({over}) => (over?.kind === 'bond' && over.lacpRate === 'fast' ? over : []));
-	const running = fastBonds(found.devices.find(device => device.id === id)?.ports ?? []);
+	const running = fastBonds(portsOf(found, id) ?? []);
 	if (running.length > 0 && running.every(({switchLacpRate}) => switchLacpRate !== undefined)) {
 		const slow = fastBonds(ports).filter(({switchLacpRate}) => switchLacpRate === 'slow');
-		add('serious', `fast bonds of ${id} whose switch has the slow LACP rate`, slow.length);
+		add(`fast bonds of ${id} whose switch has the slow LACP rate`, slow.length);
 	}
 }
 
@@ -104,7 +106,7 @@ export function addStrictArp(device: Device, proven: Network, add: Add): void {
 	const isStrict = (candidate: Device): boolean =>
 		candidate.kind === 'server' && candidate.strictArp;
 	if (proven.devices.some(candidate => candidate.id === device.id && isStrict(candidate)))
-		add('minor', `arp_ignore of ${device.id}`, isStrict(device));
+		add(`arp_ignore of ${device.id}`, isStrict(device), 'minor');
 }
 
 /** Adds the NICs that bonds return to. It is minor, because the same NIC can have another name on another machine. */
@@ -112,18 +114,16 @@ export function addPrimaryNics({id, ports}: Device, add: Add): void {
 	const primaries = ports.flatMap(({over}) =>
 		over?.kind === 'bond' && over.failsBack === true ? over.ports.slice(0, 1) : [],
 	);
-	if (primaries.length > 0) add('minor', `primary NICs of ${id}`, sortedList(primaries));
+	if (primaries.length > 0) add(`primary NICs of ${id}`, sortedList(primaries), 'minor');
 }
 
 export function addRouting({routing}: Network, add: Add): void {
 	if (routing !== null)
 		add(
-			'serious',
 			'routing',
 			`${routing.protocol}, hello ${routing.helloMs} ms, neighbour timeout ${routing.deadMs} ms`,
 		);
-	for (const {device, ports} of routing?.servers ?? [])
-		add('serious', `mesh NICs of ${device}`, ports.length);
+	for (const {device, ports} of routing?.servers ?? []) add(`mesh NICs of ${device}`, ports.length);
 }
 
 /** Adds the tunnel ends by their inner addresses, because a design and the files often name a tunnel differently. */
@@ -132,15 +132,15 @@ export function addTunnels({overlays}: Network, add: Add): void {
 		for (const {device, port, address, underlayAddress, role} of members) {
 			const what = `tunnel end ${address ?? kind} of ${device}`;
 			const peers = tunnels.flatMap(({a, b}) => (a === device ? [b] : b === device ? [a] : []));
-			add('serious', what, `${kind} ${role} at ${underlayAddress}`);
-			add('minor', `interface of ${what}`, port);
-			add('serious', `peers of ${what}`, sortedList(peers));
+			add(what, `${kind} ${role} at ${underlayAddress}`);
+			add(`interface of ${what}`, port, 'minor');
+			add(`peers of ${what}`, sortedList(peers));
 		}
 		const what = `the ${kind} tunnels of ${formatDeviceList(members)}`;
-		add('serious', `time to notice a lost peer in ${what}`, `${recovery.peerLossNoticedMsMax} ms`);
-		add('serious', `encryption of ${what}`, encrypts);
+		add(`time to notice a lost peer in ${what}`, `${recovery.peerLossNoticedMsMax} ms`);
+		add(`encryption of ${what}`, encrypts);
 		for (const [key, value] of Object.entries(options)) {
-			if (typeof value !== 'object') add('minor', `${key} of ${what}`, String(value));
+			if (typeof value !== 'object') add(`${key} of ${what}`, String(value), 'minor');
 		}
 	}
 }
@@ -166,15 +166,10 @@ export function addVirtualIps({workload}: Network, add: Add): void {
 	} of workload.addresses) {
 		if (kind !== 'keepalived') continue;
 		const what = `virtual IP ${address}`;
-		add(
-			'serious',
-			what,
-			`/${prefixLength}, ${unicast ? 'unicast' : 'multicast'} every ${intervalMs} ms`,
-		);
-		add('minor', `router id of ${what}`, routerId);
+		add(what, `/${prefixLength}, ${unicast ? 'unicast' : 'multicast'} every ${intervalMs} ms`);
+		add(`router id of ${what}`, routerId, 'minor');
 		for (const {device, address: holderAddress, priority, tracked} of holders) {
 			add(
-				'serious',
 				`${what} on ${device}`,
 				`from ${holderAddress}, priority ${priority}, ${tracked.length} tracked`,
 			);
@@ -184,15 +179,13 @@ export function addVirtualIps({workload}: Network, add: Add): void {
 
 export function addNames({names}: Network, add: Add): void {
 	for (const {name, at, address} of names) {
-		if (name === at) add('serious', `address of the name ${name}`, address);
+		if (name === at) add(`address of the name ${name}`, address);
 	}
 }
 
-const GIB = 2 ** 30;
-
 export const sizeOf = (bytes: number, worse: Amount['worse']): Amount => ({
 	amount: bytes,
-	text: `${Number((bytes / GIB).toFixed(1))} GiB`,
+	text: formatGiB(bytes),
 	worse,
 });
 
@@ -200,7 +193,10 @@ export function addResources({devices}: Network, add: Add): void {
 	for (const device of devices) {
 		const {cpuCores = null, memoryBytes = null} =
 			(device.kind === 'server' ? device.resources : null) ?? {};
-		if (memoryBytes !== null) add('serious', `memory of ${device.id}`, sizeOf(memoryBytes, 'less'));
-		if (cpuCores !== null) add('minor', `cores of ${device.id}`, cpuCores);
+		if (memoryBytes !== null) add(`memory of ${device.id}`, sizeOf(memoryBytes, 'less'));
+		if (cpuCores !== null) add(`cores of ${device.id}`, cpuCores, 'minor');
 	}
 }
+
+export const portsOf = ({devices}: Network, id: string): readonly Port[] | undefined =>
+	devices.find(device => device.id === id)?.ports;

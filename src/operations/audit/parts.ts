@@ -41,7 +41,7 @@ const hasUnreadDisks = ({workload}: Network): boolean =>
 export const PARTS: readonly AuditedPart[] = [
 	{
 		title: 'corosync',
-		isIn: ({cluster}) => cluster !== null,
+
 		formats: ['corosync.conf'],
 		addTraits: addCluster,
 	},
@@ -49,7 +49,7 @@ export const PARTS: readonly AuditedPart[] = [
 		title: 'the version',
 		isIn: ({cluster}) => cluster?.preset.startsWith('proxmox-ve') === true,
 		formats: ['corosync.conf', 'pveversion'],
-		addTraits: ({cluster}, add) => add('minor', 'version', cluster?.preset ?? 'none'),
+		addTraits: ({cluster}, add) => add('version', cluster?.preset ?? 'none', 'minor'),
 	},
 	{
 		title: 'the nodes’ memory',
@@ -61,7 +61,6 @@ export const PARTS: readonly AuditedPart[] = [
 	{title: 'host names', isIn: ({names}) => names.length > 0, isOptional: true, addTraits: addNames},
 	{
 		title: 'fencing',
-		isIn: hasPacemaker,
 		formats: ['corosync.conf', 'Pacemaker CIB'],
 		addTraits: addFencing,
 	},
@@ -72,13 +71,13 @@ export const PARTS: readonly AuditedPart[] = [
 		formats: ['Pacemaker CIB'],
 		addTraits: addRules,
 	},
-	{title: 'tunnels', isIn: ({overlays}) => overlays.length > 0, addTraits: addTunnels},
+	{title: 'tunnels', addTraits: addTunnels},
 	{
 		title: 'virtual IPs',
 		isIn: ({workload}) => workload.addresses.length > 0,
 		addTraits: addVirtualIps,
 	},
-	{title: 'Gluster', isIn: ({workload}) => workload.gluster.length > 0, addTraits: addGluster},
+	{title: 'Gluster', addTraits: addGluster},
 	{
 		title: 'multipath',
 		isIn: network =>
@@ -88,16 +87,16 @@ export const PARTS: readonly AuditedPart[] = [
 		formats: ['storage.cfg', 'multipath.conf'],
 		addTraits: addMultipath,
 	},
-	{title: 'routing', isIn: ({routing}) => routing !== null, addTraits: addRouting},
+	{title: 'routing', addTraits: addRouting},
 	{
 		title: 'Ceph',
-		isIn: ({workload}) => workload.ceph !== null,
+
 		formats: ['ceph.conf'],
 		addTraits: addCephTraits,
 	},
 	{
 		title: 'Ceph’s OSDs',
-		isIn: ({workload}) => workload.ceph !== null,
+
 		formats: ['ceph osd tree'],
 		addTraits: addOsds,
 	},
@@ -115,14 +114,13 @@ export const PARTS: readonly AuditedPart[] = [
 	},
 	{
 		title: 'DRBD',
-		isIn: ({workload}) => workload.drbd.length > 0,
+
 		formats: ['drbd.conf'],
 		addTraits: addDrbdTraits,
 	},
-	{title: 'guests', isIn: hasGuests, addTraits: addGuests},
+	{title: 'guests', addTraits: addGuests},
 	{
 		title: 'guests’ sizes',
-		isIn: hasGuests,
 		isOptional: true,
 		formats: ['guest configuration'],
 		addTraits: addSizes,
@@ -136,7 +134,6 @@ export const PARTS: readonly AuditedPart[] = [
 	},
 	{
 		title: 'which guests HA manages',
-		isIn: hasGuests,
 		isDescribed: knowsHa,
 		isOptional: true,
 		addTraits: addHaState,
@@ -166,7 +163,6 @@ export const PARTS: readonly AuditedPart[] = [
 	},
 	{
 		title: 'HA rules',
-		isIn: hasHa,
 		isOptional: true,
 		formats: ['HA configuration'],
 		addTraits: addRules,
@@ -193,13 +189,12 @@ export const PARTS: readonly AuditedPart[] = [
 		title: 'the shutdown policy',
 		isIn: hasHa,
 		formats: ['datacenter.cfg'],
-		addTraits: ({cluster}, add) =>
-			add('serious', 'HA shutdown policy', cluster?.haShutdownPolicy ?? 'none'),
+		addTraits: ({cluster}, add) => add('HA shutdown policy', cluster?.haShutdownPolicy ?? 'none'),
 	},
 	{
 		title: 'the HA scheduler',
 		isIn: hasHa,
 		formats: ['datacenter.cfg'],
-		addTraits: ({cluster}, add) => add('serious', 'HA scheduler', cluster?.haScheduler ?? 'none'),
+		addTraits: ({cluster}, add) => add('HA scheduler', cluster?.haScheduler ?? 'none'),
 	},
 ];

@@ -5,6 +5,7 @@
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network, Port} from '../../model/network/network.types.ts';
 import {isOffSubnet, parseAddress} from '../../model/network/subnet.ts';
+import {portsOf} from './machines.ts';
 
 export function withRealGateways(
 	found: Network,
@@ -12,12 +13,8 @@ export function withRealGateways(
 	proven: Network,
 ): Network {
 	const statesOne = (id: string): boolean =>
-		proven.devices.some(
-			device =>
-				device.id === id &&
-				device.ports.some(
-					({gateway, addresses}) => gateway !== null && isOffSubnet(gateway, addresses),
-				),
+		(portsOf(proven, id) ?? []).some(
+			({gateway, addresses}) => gateway !== null && isOffSubnet(gateway, addresses),
 		);
 	const devices = found.devices.map(device => {
 		const interfaces = spec?.servers[device.id]?.interfaces ?? {};

@@ -2,6 +2,7 @@
 import {formatRateBps} from '../../core/quantity-text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
 import {backupEnd, migrationEnds, replicationEnds} from '../../model/workload/traffic/networks.ts';
 import {formatAddressList} from './machines.ts';
 import type {Add, Amount} from './traits.types.ts';
@@ -11,28 +12,26 @@ export function namesTransfers({traffic: {migration, replication}}: Network): bo
 }
 
 export function addTransfers(network: Network, add: Add): void {
-	add('serious', 'migration network', formatAddressList(migrationEnds(network)));
-	add('serious', 'replication network', formatAddressList(replicationEnds(network)));
-	add('serious', 'bandwidth limit of migrations', limitOf(network.traffic.migration.limitBps));
+	add('migration network', formatAddressList(migrationEnds(network)));
+	add('replication network', formatAddressList(replicationEnds(network)));
+	add('bandwidth limit of migrations', limitOf(network.traffic.migration.limitBps));
 	if (network.traffic.migration.limitBps !== null) {
 		const amount = network.traffic.migrationsAtOnce;
-		add('serious', 'migrations at once', {amount, text: String(amount), worse: 'more'});
+		add('migrations at once', {amount, text: String(amount), worse: 'more'});
 	}
 }
 
 export function addReplicationLimit({traffic}: Network, add: Add): void {
-	add('serious', 'bandwidth limit of replications', limitOf(traffic.replication.limitBps));
+	add('bandwidth limit of replications', limitOf(traffic.replication.limitBps));
 }
 
 export function addBackup(network: Network, add: Add): void {
 	const {backup} = network.traffic;
-	const [end] = (network.cluster?.members ?? []).flatMap(
-		({device}) => backupEnd(network, device) ?? [],
-	);
-	add('serious', 'backup server', end?.address ?? 'none');
+	const [end] = memberIds(network).flatMap(device => backupEnd(network, device) ?? []);
+	add('backup server', end?.address ?? 'none');
 	if (backup !== null) {
-		add('minor', 'time between backups', formatDurationMs(backup.everyMs));
-		add('serious', 'bandwidth limit of backups', limitOf(backup.limitBps));
+		add('time between backups', formatDurationMs(backup.everyMs), 'minor');
+		add('bandwidth limit of backups', limitOf(backup.limitBps));
 	}
 }
 

@@ -11,11 +11,17 @@ export type Amount = {
 	readonly worse: 'less' | 'more';
 };
 
-export type Add = (weight: Weight, what: string, value: string | number | boolean | Amount) => void;
+/** Adds a trait. A difference in it is serious unless `weight` says otherwise. */
+export type Add = (
+	what: string,
+	value: string | number | boolean | Amount,
+	weight?: Weight,
+) => void;
 
 export type AuditedPart = {
 	readonly title: string;
-	readonly isIn: (network: Network) => boolean;
+	/** Whether a network has this part. By default it does if it has any of its traits. */
+	readonly isIn?: (network: Network) => boolean;
 	/** The formats that must all be read to compare it. Without this or `isDescribed`, it is compared only if the cluster has it too. */
 	readonly formats?: readonly string[];
 	/** Whether the files describe this part. It replaces `formats` where one of several formats is enough. */

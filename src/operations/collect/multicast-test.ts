@@ -4,7 +4,7 @@
  * from a sender tell how many it has sent meanwhile.
  */
 import type {Network} from '../../model/network/network.types.ts';
-import {isInSubnet, subnetOf} from '../../model/network/subnet.ts';
+import {addressesWithPeers} from './pings.ts';
 import {defineProbe, perlProbe, recordedCommand, type Script, script} from './script.ts';
 
 /** A multicast group for private use within an organisation (RFC 2365, 6.2); nobody else is meant to listen there. */
@@ -48,22 +48,16 @@ export type MulticastPlan = {readonly node: string; readonly addresses: readonly
 
 /** The addresses of each machine in networks that it shares with another one. IPv4 only. */
 export function multicastPlans(
-	{devices}: Network,
+	network: Network,
 	nodes: readonly string[],
 ): readonly MulticastPlan[] {
-	const ends = devices
-		.filter(({id}) => nodes.includes(id))
-		.flatMap(({id, ports}) => ports.flatMap(port => port.addresses.map(held => ({node: id, held}))))
-		.filter(({held}) => held.family === 4);
+	const ends = addressesWithPeers(network, nodes).filter(
+		({held, peers}) => held.family === 4 && peers.length > 0,
+	);
 	return nodes
 		.map(node => ({
 			node,
-			addresses: ends
-				.filter(end => end.node === node)
-				.filter(({held}) =>
-					ends.some(end => end.node !== node && isInSubnet(end.held.address, subnetOf(held))),
-				)
-				.map(({held}) => held.address),
+			addresses: ends.flatMap(end => (end.node === node ? end.held.address : [])),
 		}))
 		.filter(({addresses}) => addresses.length > 0);
 }

@@ -148,12 +148,3 @@ export function gapOf(answers: CommandResults, command: NodeCommand): Measuremen
 		? {measured: `the output of \`${tool}\` was not understood`}
 		: {measured: `\`${tool}\` failed${last === '' ? '' : ` (${last})`}`};
 }
-
-/** Parses JSON, and returns `undefined` for any other text. */
-export function jsonIn(text: string | null | undefined): unknown {
-	try {
-		return JSON.parse(text ?? '');
-	} catch {
-		return undefined;
-	}
-}

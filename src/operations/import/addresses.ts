@@ -1,7 +1,7 @@
 /** Address arithmetic for both families, for the addresses that an import has to choose itself. */
 import {uniq} from 'es-toolkit/array';
 import {Address4, Address6} from 'ip-address';
-import {addressBits, isIpv6} from '../../core/address-family.ts';
+import {addressBits, isIpv6, usualPrefix} from '../../core/address-family.ts';
 import {
 	freeHostFrom,
 	isInSubnet,
@@ -79,4 +79,26 @@ export const isPrivate = (address: string): boolean =>
 	isPrivateAddress(withoutPrefixLength(address));
 
 export const subnetsOf = (addresses: readonly string[]): readonly string[] =>
-	addresses.flatMap(text => parseAddress(text) ?? []).map(subnetOf);
+	addresses.map(networkOf).filter(Boolean);
+
+export const isAddress = (text: string): boolean => canonical(text) !== null;
+
+/** Gives an address another prefix length, by default that of a single host. */
+export const withPrefixLength = (address: string, length = addressBits(address)): string =>
+	`${withoutPrefixLength(address)}/${length}`;
+
+export const isSingle = (address: string): boolean => prefixOf(address) === addressBits(address);
+
+/** Whether the subnet has room for two hosts at most. */
+export const isPointToPoint = (address: string): boolean =>
+	addressBits(address) - prefixOf(address) <= 2;
+
+export const isSameFamily = (a: string, b: string): boolean => isIpv6(a) === isIpv6(b);
+
+export const isInAny = (address: string, subnets: readonly string[]): boolean =>
+	subnets.some(subnet => isOnLink(address, subnet));
+
+export const isLoopback = (address: string): boolean => /^(127\.|::1(\/|$))/.test(address);
+
+export const withUsualPrefix = (address: string): string =>
+	withPrefixLength(address, usualPrefix(address));

@@ -9,8 +9,10 @@ import type {FabricNode, FrrConfig, HostRoute, SubnetRoute} from './routing.type
 
 export type {Origin};
 
-/** A value with the file and line from which it was read. */
-export type Sourced<Value> = {readonly value: Value; readonly from: Origin};
+/** A fact with the file and line from which it was read. */
+export type Sourced<Fact> = Fact & {readonly from: Origin};
+
+export type SourcedText = Sourced<{readonly value: string}>;
 
 /** A file, or the output of one command within a report. */
 export type Excerpt = {
@@ -27,14 +29,14 @@ export type Excerpt = {
 export type ConfigSection = {
 	readonly name: string;
 	readonly from: Origin;
-	readonly entries: ReadonlyMap<string, Sourced<string>>;
+	readonly entries: ReadonlyMap<string, SourcedText>;
 	readonly sections: readonly ConfigSection[];
 	/** Whether the file ends inside a section. Only the root has this field. */
 	readonly isCutOff?: boolean;
 };
 
 /** One setting of a file. */
-export type Option = Sourced<string> & {readonly key: string};
+export type Option = SourcedText & {readonly key: string};
 
 /** A line that no reader knows. Only its first word is kept: the rest may hold a password. */
 export type Unread = {readonly word: string; readonly from: Origin};
@@ -113,7 +115,7 @@ export type GuestConfig = {
 	readonly lock: string | null;
 	readonly cpuCores: number | null;
 	readonly memoryMib: number | null;
-	readonly diskGib: number | null;
+	readonly diskGib: number;
 	/** The storages that hold the guest's disks. */
 	readonly storages: readonly string[];
 	/** The volumes that the guest needs to start. */
@@ -275,8 +277,7 @@ export type ReportedPing = {
 	readonly packetBytes: number;
 	readonly sent: number;
 	readonly received: number;
-	/** Each reply's round trip; empty with `ping -q`. */
-	readonly samplesMs: readonly number[];
+
 	readonly run: PingRun;
 };
 
@@ -312,11 +313,7 @@ export type TunnelEndConfig = {
 export type Multicast = {
 	/** The receiving node's addresses. */
 	readonly at: readonly string[];
-	readonly heard: readonly {
-		readonly from: string;
-		readonly received: number;
-		readonly sent: number;
-	}[];
+	readonly heard: readonly {readonly sender: string; readonly lossRatio: number}[];
 };
 
 /** The settings that a tunnel's up script gives its interface. */
@@ -380,8 +377,8 @@ export type HaResource = {
 	readonly isManaged: boolean;
 	readonly failback: boolean;
 	/** The values of `max_restart` and `max_relocate`, where they are not 1. */
-	readonly maxRestart?: number;
-	readonly maxRelocate?: number;
+	readonly maxRestart: number | null;
+	readonly maxRelocate: number | null;
 };
 
 /** A rule on where guests run, or which ones run together. An HA group of older versions becomes a node rule. */
@@ -439,7 +436,7 @@ export type Membership = {
 };
 
 /** A single cluster-wide value, by the key of its own file. */
-export type ClusterSetting = Sourced<string> & {
+export type ClusterSetting = SourcedText & {
 	/** The section, in a file whose sections override each other. */
 	readonly section?: string;
 	readonly key:
@@ -462,7 +459,7 @@ export type ClusterSetting = Sourced<string> & {
 
 /** Everything that was read from one machine's report or files. */
 export type MachineFacts = {
-	readonly hostname: readonly Sourced<string>[];
+	readonly hostname: readonly string[];
 	/** The version of each package, from `pveversion --verbose`. */
 	readonly versions: readonly Sourced<{readonly name: string; readonly version: string}>[];
 	/** The interfaces as the configuration files have them. `running` has them as `ip address` shows them. */
@@ -472,7 +469,7 @@ export type MachineFacts = {
 	readonly hostRoutes: readonly Sourced<HostRoute>[];
 	readonly subnetRoutes: readonly Sourced<SubnetRoute>[];
 	/** Addresses on the loopback interface that others may know. */
-	readonly loopbacks: readonly Sourced<string>[];
+	readonly loopbacks: readonly SourcedText[];
 	readonly frr: readonly Sourced<FrrConfig>[];
 	readonly fabrics: readonly Sourced<FabricNode>[];
 	readonly speeds: readonly Sourced<{
@@ -484,7 +481,7 @@ export type MachineFacts = {
 	readonly lacp: readonly Sourced<ReportedLacpState>[];
 	readonly bonds: readonly Sourced<BondState>[];
 	/** Storages that this machine should have, and cannot use just now. */
-	readonly inactiveStorages: readonly Sourced<string>[];
+	readonly inactiveStorages: readonly string[];
 	readonly disabledStorages: readonly string[];
 	/** The storages that are active on this machine. */
 	readonly storageSpace: readonly {readonly name: string; readonly freeBytes: number}[];
@@ -499,7 +496,7 @@ export type MachineFacts = {
 	readonly tunnelScripts: readonly Sourced<TunnelScript>[];
 	readonly tincHosts: readonly Sourced<TincHost>[];
 	readonly vrrp: readonly Sourced<VrrpInstance>[];
-	readonly corosync: readonly Sourced<ConfigSection>[];
+	readonly corosync: readonly ConfigSection[];
 	readonly resources: readonly Sourced<NodeResources>[];
 	readonly guests: readonly GuestConfig[];
 	readonly haServices: readonly Sourced<ReportedHaService>[];
@@ -515,7 +512,7 @@ export type MachineFacts = {
 	/** The default `size` and `min_size` of pools. */
 	readonly poolDefaults: readonly Sourced<{readonly name: string; readonly copies: number}>[];
 	/** Where Ceph differs from its defaults in placing copies and in electing monitors. */
-	readonly cephRules: readonly Sourced<CephRules>[];
+	readonly cephRules: readonly CephRules[];
 	/** Values of `osd_memory_target`. One may hold for single OSDs, a host or a class of disks. */
 	readonly osdMemory: readonly Sourced<{readonly bytes: number; readonly isForAll: boolean}>[];
 	readonly replication: readonly Sourced<ReplicationJob>[];
@@ -526,20 +523,22 @@ export type MachineFacts = {
 	readonly portals: readonly Sourced<{readonly host: string; readonly target: string}>[];
 	/** The cluster's health at the time of the report. */
 	readonly state: readonly Sourced<ReportedState>[];
-	readonly stoppedGuests: readonly string[];
-	readonly runningGuests: readonly string[];
-	/** The guests that `qm list` and `pct list` show, unless they are stopped. */
-	readonly listedGuests: readonly Sourced<{readonly id: string; readonly name: string}>[];
+	/** The guests that `qm list` and `pct list` show. */
+	readonly listedGuests: readonly Sourced<{
+		readonly id: string;
+		readonly name: string;
+		readonly status: string;
+	}>[];
 	/** The NICs for which ethtool shows no link. */
 	readonly unplugged: readonly string[];
 	/** Text of /etc/network/interfaces that belongs to no modelled interface. */
 	readonly otherStanzas: readonly string[];
 	/** Messages about settings that were understood but that a design cannot express. */
-	readonly dropped: readonly (Sourced<string> & Scope)[];
+	readonly dropped: readonly (SourcedText & Scope)[];
 	/** Messages about lines that an export will lack, and that have no effect on a verdict. */
-	readonly notCopied: readonly Sourced<string>[];
+	readonly notCopied: readonly SourcedText[];
 	/** Messages about what the files show to be broken. */
-	readonly defects: readonly Sourced<string>[];
+	readonly defects: readonly SourcedText[];
 	/** The names of the formats that were read, including those whose file was empty. */
 	readonly formats: readonly string[];
 };
@@ -555,8 +554,6 @@ export type DrbdSection = {
 	readonly connections: readonly ReadonlyMap<string, string | null>[];
 	readonly diskless: readonly string[];
 };
-
-export type FormatReading = {readonly facts: Partial<MachineFacts>};
 
 /**
  * The settings of a format. Each list has patterns with blanks between them, in which `*` matches any text. A pattern is a key, or `key=value`
@@ -589,5 +586,5 @@ export type Format = {
 	readonly identity?: (lines: readonly string[]) => readonly string[];
 	/** It is `null` for a list or a command's output that has no settings. */
 	readonly keys: Keys | null;
-	readonly read: (excerpt: Excerpt) => FormatReading;
+	readonly read: (excerpt: Excerpt) => Partial<MachineFacts>;
 };

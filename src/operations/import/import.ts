@@ -6,12 +6,14 @@
  * Text in, text and findings out: nothing is read, run or asked here.
  */
 import {intersection, uniq} from 'es-toolkit/array';
+import {withoutEmpty} from '../../core/merge-patch.ts';
 import {listed, counted} from '../../core/text.ts';
 import type {PurposeName} from '../../model/design/presets/purposes.ts';
-import type {DesignSpec} from '../../model/design/design.types.ts';
+import type {DesignSpec, StackSpec} from '../../model/design/design.types.ts';
 import {withChecksum} from '../../core/checksum.ts';
 import {buildImportedCluster, type ImportedCluster} from './cluster/cluster.ts';
 import {plainName} from './cluster/names.ts';
+import {holdingsOf} from './cluster/stack.ts';
 import type {MachineFacts, Unread} from './facts.types.ts';
 import {collect, type InputFile} from './input/collect.ts';
 import {
@@ -25,6 +27,8 @@ import {
 	type Question,
 	HA_QUESTION,
 } from '../../model/draft/import-notes.ts';
+import {namesOf} from './named.ts';
+import {ask} from './notes.ts';
 import {importVirtualAddresses} from './parts/addresses.ts';
 import {importCeph} from './parts/ceph.ts';
 import {importDrbd} from './parts/drbd.ts';
@@ -43,6 +47,7 @@ import {importSharedDisks} from './parts/shared-disks.ts';
 import {askAboutSpeeds} from './parts/speeds.ts';
 import {importTraffic} from './parts/traffic.ts';
 import {inferWiring, type Wired} from './parts/wiring.ts';
+import {recordOf, stated} from './stated.ts';
 import {askAboutCopiedLines, askAboutUnreachable, unconfirmedOf} from './unconfirmed.ts';
 import {validDesign, type Valid} from './valid.ts';
 import {byWeight, writeDesign} from '../../model/draft/write.ts';
@@ -91,9 +96,7 @@ export function importFiles(
 	const cluster = buildImportedCluster(machines, notes, storages);
 	const {facts, members, nodes} = cluster;
 	reportWhatReadersFound(facts, notes);
-	const hasAddresses = members.some(({interfaces}) =>
-		interfaces.some(({addresses}) => addresses.length > 0),
-	);
+	const hasAddresses = holdingsOf(members).length > 0;
 	if (members.length > 0 && !hasAddresses)
 		noteDropped(notes, 'No interface in the files has an address.');
 	const wired = hasAddresses ? inferWiring(cluster, switches, notes) : null;
@@ -111,14 +114,20 @@ export function importFiles(
 		askAboutCopiedLines(valid.network, notes);
 	}
 	const questions = byWeight(notes.questions);
+	const open = questions.filter(({text}) => !confirmed.includes(text));
+	const unconfirmed = unconfirmedOf({...notes, questions}, unread, confirmed);
 	return {
 		text:
 			valid &&
-			designText(valid.spec, {...notes, questions: [...questions]}, {unread, usedFiles, confirmed}),
-		nodes: members.map(({name}) => name),
-		reported: nodes.filter(({isAssumed}) => !isAssumed).map(({name}) => name),
+			designText(
+				withRecord(valid.spec, unconfirmed),
+				{...notes, questions: open},
+				{usedFiles, confirmed},
+			),
+		nodes: namesOf(members),
+		reported: namesOf(nodes.filter(({isAssumed}) => !isAssumed)),
 		findings: notes.findings,
-		questions: questions.filter(({text}) => !confirmed.includes(text)),
+		questions: open,
 		unread,
 		unknownFiles,
 		formats: uniq(facts.formats),
@@ -132,22 +141,12 @@ function reportWhatReadersFound(facts: MachineFacts, notes: Notes): void {
 	for (const {value, from} of facts.notCopied) noteMinor(notes, value, from);
 }
 
-type ImportRecord = {
-	readonly unread: readonly Unread[];
-	readonly usedFiles: readonly string[];
-	readonly confirmed: readonly string[];
-};
-
 function designText(
 	spec: DesignSpec,
 	notes: Notes,
-	{unread, usedFiles, confirmed}: ImportRecord,
+	{usedFiles, confirmed}: Readonly<Record<'usedFiles' | 'confirmed', readonly string[]>>,
 ): string {
-	const entries = unconfirmedOf(notes, unread).map(entry =>
-		confirmed.includes(entry.text) ? {...entry, confirmed: true} : entry,
-	);
-	const questions = notes.questions.filter(({text}) => !confirmed.includes(text));
-	const text = writeDesign(withRecord(spec, entries), {...notes, questions}, headOf(usedFiles));
+	const text = writeDesign(spec, notes, headOf(usedFiles));
 	// Answers are the owner's work, like edits, so a design with answers gets no checksum.
 	return confirmed.length > 0 ? text : withChecksum(text, 'import');
 }
@@ -162,36 +161,31 @@ function cablingOf(
 }
 
 const nicsIn = ({nodes}: ImportedCluster, key: 'speeds' | 'neighbours'): readonly string[] =>
-	uniq(
-		nodes.flatMap(({name, facts}) => facts?.[key].map(({value}) => `${name}.${value.nic}`) ?? []),
-	);
+	uniq(nodes.flatMap(({name, facts}) => facts[key].map(({nic}) => `${name}.${nic}`)));
 
 function draftOf(cluster: ImportedCluster, wiring: Wired['wiring'], notes: Notes): DesignSpec {
 	const {facts, nodes, members, tunnels} = cluster;
-	const names = members.map(({name}) => name);
-	const stack = {
+	const names = namesOf(members);
+	const stack = stated<StackSpec>({
 		...importStack(cluster, notes),
-		...importRouting(nodes, notes),
-		...importCeph(cluster, notes),
-		...importGluster(cluster, notes),
-		...importDrbd(cluster, notes),
+		routing: importRouting(nodes, notes),
+		ceph: importCeph(cluster, notes),
+		gluster: importGluster(cluster, notes),
+		drbd: importDrbd(cluster, notes),
 		...importSharedDisks(cluster, notes),
-		...importFencing({cluster, wiring}, notes),
-	};
+		fencing: importFencing({cluster, wiring}, notes),
+	});
 	askAboutStack(stack, facts, notes);
 	return {
 		schemaVersion: 2,
 		name: stack.clusterName ?? plainName(names[0] ?? 'cluster'),
 		title: `${counted(names.length, 'node')}: ${listed(names, 6)}`,
-		servers: importServers(
-			{nodes, resources: facts.resources, tunnels: new Set(tunnels.map(({device}) => device))},
-			notes,
-		),
+		servers: importServers(cluster, notes),
 		...wiring,
 		overlays: importOverlays(tunnels, nodes, notes),
-		...importHosts(members, notes),
+		hosts: importHosts(members, notes),
 		stack,
-		...importVirtualAddresses(nodes, notes),
+		addresses: importVirtualAddresses(nodes, notes),
 		services: {
 			...importServices(cluster, stack, notes),
 			...importPacemakerResources(cluster, stack, notes),
@@ -211,25 +205,19 @@ function askAboutStack(
 		formats.includes('ha-manager status') ||
 		(formats.includes('HA configuration') && !hasOnlyRules);
 	if (preset === 'none') {
-		notes.questions.push({
-			weight: 120,
-			path: ['stack'],
-			text: 'Do these servers form a cluster? No corosync.conf is among the files, so the design has none. Add /etc/pve/corosync.conf.',
-		});
+		ask(
+			notes,
+			'Do these servers form a cluster? No corosync.conf is among the files, so the design has none. Add /etc/pve/corosync.conf.',
+			{weight: 120, path: ['stack']},
+		);
 	} else if (!preset.startsWith('proxmox')) {
-		notes.questions.push({
-			weight: 91,
-			path: ['stack'],
-			text: 'Does Pacemaker fence nodes, and what does it run? corosync.conf does not show it; nothing is assumed. Add the output of `cibadmin --query`.',
-			failures: ['*'],
-			checks: ['split-brain-never'],
-		});
+		ask(
+			notes,
+			'Does Pacemaker fence nodes, and what does it run? corosync.conf does not show it; nothing is assumed. Add the output of `cibadmin --query`.',
+			{weight: 91, path: ['stack'], failures: ['*'], checks: ['split-brain-never']},
+		);
 	} else if (!isHaKnown) {
-		notes.questions.push({
-			weight: 91,
-			path: ['stack'],
-			text: HA_QUESTION,
-		});
+		ask(notes, HA_QUESTION, {weight: 91, path: ['stack']});
 	}
 }
 
@@ -244,13 +232,14 @@ function designOf(draft: DesignSpec, notes: Notes): Valid | null {
 		`The cluster is left out, and the design has only the servers. ${complete.obstacle}`,
 		EVERYTHING,
 	);
-	const servers = Object.entries(draft.servers).map(
-		([name, {nodeid: _id, votes: _votes, ...server}]) => [name, server] as const,
+	const servers = recordOf(
+		Object.entries(draft.servers),
+		([name, {nodeid: _id, votes: _votes, ...server}]) => [name, server],
 	);
 	const machines = validDesign(
 		{
 			...draft,
-			servers: Object.fromEntries(servers),
+			servers,
 			stack: {preset: 'none'},
 			services: {},
 			traffic: {},
@@ -283,12 +272,10 @@ function withShortNames(
 /** Puts the open questions at the top of the design, and leaves out empty sections. */
 function withRecord(
 	{schemaVersion, name, title, ...rest}: DesignSpec,
-	unconfirmed: DesignSpec['unconfirmed'],
+	unconfirmed: NonNullable<DesignSpec['unconfirmed']>,
 ): DesignSpec {
-	const parts = Object.entries({unconfirmed, ...rest}).filter(
-		([, part]) => Object.keys(part ?? {}).length > 0,
-	);
-	return {schemaVersion, name, title, ...Object.fromEntries(parts)} as DesignSpec;
+	const parts: object = {unconfirmed, ...rest};
+	return {schemaVersion, name, title, ...withoutEmpty({...parts})} as DesignSpec;
 }
 
 const headOf = (files: readonly string[]): readonly string[] => [

@@ -5,12 +5,12 @@ import {
 	noteDropped,
 	type Notes,
 } from '../../model/draft/import-notes.ts';
-import type {Sourced} from './facts.types.ts';
+import type {SourcedText} from './facts.types.ts';
 
 /** Returns the first value, and reports another one as dropped. `what` names the setting at the start of a sentence. */
 export function oneValue(
 	what: string,
-	[first, ...others]: readonly Sourced<string>[],
+	[first, ...others]: readonly SourcedText[],
 	notes: Notes,
 ): string | undefined {
 	const other = others.find(({value}) => value !== first?.value);

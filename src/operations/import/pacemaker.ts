@@ -1,11 +1,13 @@
 /** Looks up Pacemaker's configuration, and what its resources need. */
+import {serverNameOfHost} from './cluster/names.ts';
 import type {MachineFacts, Sourced} from './facts.types.ts';
-import {MANDATORY} from './formats/cib.ts';
+import {isFalse, MANDATORY} from './formats/cib.ts';
+import {hasNamed} from './named.ts';
 import type {Cib, CibResource} from './pacemaker.types.ts';
 
 /** Returns the newest of the nodes' copies of the CIB, which is the one that Pacemaker uses. */
 export const newestCib = ({cibs}: MachineFacts): Sourced<Cib> | undefined =>
-	cibs.toSorted(({value: {version: a}}, {value: {version: b}}) => b[0] - a[0] || b[1] - a[1])[0];
+	cibs.toSorted(({version: a}, {version: b}) => b[0] - a[0] || b[1] - a[1])[0];
 
 export const byId = (id: string, {resources}: Cib): readonly CibResource[] =>
 	resources.filter(({ids}) => ids.includes(id));
@@ -31,11 +33,24 @@ export function hasUnknownDisk(resource: CibResource, cib: Cib, {drbd}: MachineF
 	return (
 		resource.kind !== 'clone' &&
 		needed.some(({agents}) => agents.some(agent => USES_DISK.test(agent))) &&
-		!needed.some(({drbdResources}) =>
-			drbd.some(({value}) => drbdResources.includes(value.name ?? '')),
-		)
+		!needed.some(({drbdResources}) => drbdResources.some(name => hasNamed(drbd, name)))
 	);
 }
 
 /** The name of the shared disk that stands for all such disks. */
 export const UNKNOWN_DISK = 'data';
+
+/** The scores that location constraints give a resource or a fence device on a node. */
+export const scoresOf = (
+	{ids}: {readonly ids: readonly string[]},
+	node: string,
+	{locations}: Cib,
+): readonly number[] =>
+	locations.flatMap(location =>
+		ids.includes(location.resource) && serverNameOfHost(location.node) === node
+			? location.score
+			: [],
+	);
+
+/** Whether resources run only on the nodes that a constraint names. */
+export const isOptIn = ({properties}: Cib): boolean => isFalse(properties.get('symmetric-cluster'));

@@ -2,6 +2,7 @@
  * Reads a cluster through Proxmox VE's API, with GET requests that the role PVEAuditor allows. Each node's report is the text
  * of `pvereport`; the cluster-wide lists that it lacks are turned back into their files, so that the same readers take all.
  */
+import {chunk} from 'es-toolkit/array';
 import * as z from 'zod';
 import {unavailable} from '../../core/errors.ts';
 import type {InputFile} from './input/collect.ts';
@@ -39,13 +40,8 @@ export async function readCluster(get: ApiGet): Promise<readonly InputFile[]> {
 		a.node < b.node ? -1 : 1,
 	);
 	const files: InputFile[] = [];
-	for (let start = 0; start < nodes.length; start += PARALLEL_REPORTS) {
-		files.push(
-			...(await Promise.all(
-				nodes.slice(start, start + PARALLEL_REPORTS).map(node => reportOf(get, node)),
-			)),
-		);
-	}
+	for (const some of chunk(nodes, PARALLEL_REPORTS))
+		files.push(...(await Promise.all(some.map(node => reportOf(get, node)))));
 	if (files.every(({problem}) => problem !== undefined)) {
 		throw unavailable('api-failed', `No node gave its report. ${files[0]?.problem ?? ''}`, {
 			remedy:

@@ -1,5 +1,5 @@
 /** The design's record of what the import guessed or dropped, which keeps a verdict that rests on it inconclusive. */
-import {uniq} from 'es-toolkit/array';
+import {uniq, uniqBy} from 'es-toolkit/array';
 import {listed} from '../../core/text.ts';
 import {TEXT_CHARACTERS_MAX} from '../../core/fields.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
@@ -7,57 +7,77 @@ import type {Network} from '../../model/network/network.types.ts';
 import {arbiterReach} from '../../model/network/queries/arbiter.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import type {Unread} from './facts.types.ts';
+import type {Origin, Unread} from './facts.types.ts';
 import {
 	ALL_BUT_SETTINGS,
 	ALL_BUT_VOTES,
 	formatOrigin,
 	type Notes,
+	type Question,
 	type Scope,
 } from '../../model/draft/import-notes.ts';
+import {ask} from './notes.ts';
+import {stated, unlessEmpty} from './stated.ts';
 
 type Entry = NonNullable<DesignSpec['unconfirmed']>[number];
 
 const ENTRIES_MAX = 500;
 
-export function unconfirmedOf({findings, questions}: Notes, unread: readonly Unread[]): Entry[] {
+type Note = Scope &
+	Pick<Question, 'text' | 'assumption' | 'worstCase'> & {
+		readonly kind: Entry['kind'];
+		readonly from?: Origin | null;
+	};
+
+/** `confirmed` has the texts of the entries that the owner has answered. */
+export function unconfirmedOf(
+	{findings, questions}: Notes,
+	unread: readonly Unread[],
+	confirmed: readonly string[],
+): Entry[] {
 	// What has no name is prose around a paste.
-	const settings = unread.filter(({word}) => word !== '?');
-	const firsts = new Map(settings.toReversed().map(({word, from}) => [word, from]));
-	const entries: Entry[] = [
+	const settings = uniqBy(
+		unread.filter(({word}) => word !== '?'),
+		({word}) => word,
+	);
+	const all = [
 		...findings
 			.filter(({severity}) => severity === 'serious')
-			.map(({kind, text, from, ...scope}): Entry => ({
-				kind: kind === 'dropped' ? kind : 'conflict',
-				text,
-				...(from !== null && {from: formatOrigin(from)}),
-				...scopeOf(scope),
+			.map((finding): Note => ({
+				...finding,
+				kind: finding.kind === 'dropped' ? 'dropped' : 'conflict',
 			})),
-		...questions.map(({text, assumption, worstCase, ...scope}): Entry => ({
-			kind: 'guessed',
-			text,
-			...(assumption === undefined
-				? worstCase === true && {worstCase}
-				: {assumption, worstCase: worstCase === true}),
-			...scopeOf(scope),
-		})),
-		...[...firsts].toReversed().map(([word, from]): Entry => ({
+		...questions.map((question): Note => ({...question, kind: 'guessed'})),
+		...settings.map(({word, from}): Note => ({
 			kind: 'dropped',
 			text: `Does \`${word}\` affect the cluster? The design does not model it.`,
-			from: formatOrigin(from),
+			from,
 		})),
 	];
-	return entries.slice(0, ENTRIES_MAX).map(entry => ({
-		...entry,
-		text: entry.text.slice(0, TEXT_CHARACTERS_MAX),
-		...(entry.from !== undefined && {from: entry.from.slice(-TEXT_CHARACTERS_MAX)}),
-	}));
+	return all
+		.slice(0, ENTRIES_MAX)
+		.map(entryOf)
+		.map(entry => (confirmed.includes(entry.text) ? {...entry, confirmed: true} : entry));
 }
 
-const scopeOf = ({failures = [], checks = []}: Scope): Pick<Entry, 'failures' | 'checks'> => ({
-	...(failures.length > 0 && {failures: uniq(failures)}),
-	...(checks.length > 0 && {checks: [...checks]}),
-});
+const entryOf = ({
+	kind,
+	text,
+	from,
+	assumption,
+	worstCase = false,
+	failures = [],
+	checks = [],
+}: Note): Entry =>
+	stated({
+		kind,
+		text: text.slice(0, TEXT_CHARACTERS_MAX),
+		from: from && formatOrigin(from).slice(-TEXT_CHARACTERS_MAX),
+		assumption,
+		worstCase: worstCase || assumption !== undefined ? worstCase : null,
+		failures: unlessEmpty(uniq(failures)),
+		checks: unlessEmpty([...checks]),
+	});
 
 /**
  * Asks about ends that cannot reach each other without any fault. The guessed wiring is the likely cause, unless the
@@ -90,24 +110,26 @@ export function askAboutUnreachable(network: Network, notes: Notes): void {
 	const hasLink = groups.some(group => group.isLink && !cut.includes(group));
 	if (missesDevice) lost.push('the QDevice');
 	if (lost.length > 0) {
-		notes.questions.push({
-			weight: 110,
-			text:
-				`How do the nodes reach ${listed(uniq(lost))}? ` +
+		ask(
+			notes,
+			`How do the nodes reach ${listed(uniq(lost))}? ` +
 				'With the assumed wiring some do not, even without a fault. Correct the cables, VLANs or routes.',
-			path: ['cables'],
-			...(hasLink && !missesDevice ? ALL_BUT_VOTES : ALL_BUT_SETTINGS),
-		});
+			{
+				weight: 110,
+				path: ['cables'],
+				...(hasLink && !missesDevice ? ALL_BUT_VOTES : ALL_BUT_SETTINGS),
+			},
+		);
 	}
 }
 
 /** Asks about the lines that the design keeps for an export, but that no run tests. */
 export function askAboutCopiedLines({untestedLines}: Network, notes: Notes): void {
 	if (untestedLines !== undefined) {
-		notes.questions.push({
-			weight: 45,
-			text: `Do these lines change a failover? They are copied but not modelled, and assumed harmless: ${listed(untestedLines, 8)}.`,
-			path: ['servers'],
-		});
+		ask(
+			notes,
+			`Do these lines change a failover? They are copied but not modelled, and assumed harmless: ${listed(untestedLines, 8)}.`,
+			{weight: 45, path: ['servers']},
+		);
 	}
 }

@@ -93,9 +93,10 @@ const child = (node: unknown, step: string | number): unknown =>
 function isNeeded(tree: Tree, path: DocumentPath): boolean {
 	const copy = structuredClone(tree);
 	deleteAt(copy, path);
-	const before = designSchema.safeParse(tree).error?.issues.length ?? 0;
-	return (designSchema.safeParse(copy).error?.issues.length ?? 0) > before;
+	return issueCount(copy) > issueCount(tree);
 }
+
+const issueCount = (tree: Tree): number => designSchema.safeParse(tree).error?.issues.length ?? 0;
 
 function deleteAt(tree: Tree, path: DocumentPath): void {
 	const holder = path.slice(0, -1).reduce<unknown>(child, tree);

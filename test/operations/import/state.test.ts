@@ -4,7 +4,7 @@ import {splitIntoPieces} from '../../../src/operations/import/input/split.ts';
 
 const stateIn = (text: string) =>
 	splitIntoPieces({name: 'node.txt', text, path: 'node.txt', isInPlace: false}).pieces.flatMap(
-		({format, excerpt}) => format.read(excerpt).facts.state?.map(({value}) => value) ?? [],
+		({format, excerpt}) => format.read(excerpt).state?.map(({from, ...state}) => state) ?? [],
 	);
 
 const link = (linkNumber: number, isConnected: boolean) => ({

@@ -26,18 +26,22 @@ export const unmeasuredItem = (gap: MeasurementGap | string): ItemMeasurement =>
 });
 
 type Head = Pick<AcceptanceCheck, 'id' | 'title'> &
-	Partial<Pick<AcceptanceCheck, 'network' | 'designed' | 'measured'>>;
+	Partial<Pick<AcceptanceCheck, 'network' | 'designed' | 'measured'>> & {
+		/** The key in the items' `values` by which the worst is found, whose texts the check then shows. */
+		readonly worstBy?: string;
+	};
 
 /** Builds a check, or none if there are no items. Its `designed` and `measured` texts sum up those of the items, unless `head` gives them. */
 export function buildAcceptanceCheck(
-	head: Head,
+	{worstBy, ...head}: Head,
 	items: readonly AcceptanceItem[],
 ): readonly AcceptanceCheck[] {
 	const measured = items.filter(({status}) => status !== 'unmeasured');
+	const worst = worstBy === undefined ? undefined : (worstItem(items, worstBy) ?? items[0]);
 	const check = {
 		network: null,
-		designed: tally(items.map(item => item.designed)),
-		measured: tally(measured.map(item => item.measured)),
+		designed: worst?.designed ?? tally(items.map(item => item.designed)),
+		measured: worst?.measured ?? tally(measured.map(item => item.measured)),
 		...head,
 		...(measured.length === 0 && {measured: NOT_MEASURED}),
 		status: worstItemStatus(items),
@@ -107,10 +111,7 @@ export const pairItem = (
 });
 
 /** The item with the largest value; a failing one before any that passes. */
-export function worstItem(
-	items: readonly AcceptanceItem[],
-	value: string,
-): AcceptanceItem | undefined {
+function worstItem(items: readonly AcceptanceItem[], value: string): AcceptanceItem | undefined {
 	const rank = ({values}: AcceptanceItem): number => values?.[value] ?? Number.MAX_VALUE;
 	const sorted = items.toSorted((a, b) => rank(b) - rank(a));
 	return (

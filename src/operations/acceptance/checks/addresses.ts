@@ -2,6 +2,8 @@
 import {isSubset, uniq} from 'es-toolkit/array';
 import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import type {InterfaceAddress, Port} from '../../../model/network/network.types.ts';
+import {isCard} from '../../import/formats/_interface.ts';
+import {namesOf} from '../../import/named.ts';
 import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
 import {designedBelow, foundBelow, type Matched, type MatchedNode} from '../match.ts';
 import {
@@ -101,8 +103,8 @@ function judgeNics(place: Place, machine: Machine, holder: string): ItemMeasurem
  * card can shift.
  */
 function renameRemedy({matched, node}: Place, machine: Machine): string {
-	const named = machine.facts.configured.flatMap(({name, kind, ports}) =>
-		(kind ?? 'card') === 'card' ? [name] : ports,
+	const named = machine.facts.configured.flatMap(iface =>
+		isCard(iface) ? [iface.name] : iface.ports,
 	);
 	const absent = uniq(named).filter(
 		name =>
@@ -111,9 +113,7 @@ function renameRemedy({matched, node}: Place, machine: Machine): string {
 			name !== 'lo',
 	);
 	const used = matched.nics.filter(nic => nic.node === node).map(({name}) => name);
-	const unused = machine.facts.running
-		.filter(({name, kind}) => (kind ?? 'card') === 'card' && !used.includes(name))
-		.map(({name}) => name);
+	const unused = namesOf(machine.facts.running.filter(isCard)).filter(name => !used.includes(name));
 	return absent.length === 0 || unused.length === 0
 		? CORRECT
 		: `/etc/network/interfaces names ${listed(absent)}, which the server does not have; unused: ${listed(unused)}. ` +

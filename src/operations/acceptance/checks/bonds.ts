@@ -3,7 +3,7 @@ import {counted, listed} from '../../../core/text.ts';
 import type {BondState} from '../../import/facts.types.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';
 import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
-import {type MatchedNic, nicsBelow} from '../match.ts';
+import {answersOf, type MatchedNic, nicsBelow} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {designedBondsOf, bondStateOf, type MemberProbe, memberResultIn} from '../member-probes.ts';
 import type {Machine} from '../read/machine.ts';
@@ -100,7 +100,7 @@ function memberItem(
 	{probed, memberProbes}: Measured,
 	{nic, pair, command}: MemberProbe,
 ): AcceptanceItem {
-	const answers = probed.get(nic.node) ?? new Map();
+	const answers = answersOf(probed, nic.node);
 	return nicItem(nic, `reaches ${pair.address} with ${pair.designed.mtuBytes} bytes`, () => {
 		if (typeof command === 'string') return unmeasuredItem(command);
 		const result = memberResultIn(answers, command);

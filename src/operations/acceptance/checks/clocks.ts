@@ -2,7 +2,7 @@
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {AcceptanceCheck} from '../acceptance.types.ts';
-import type {MatchedNode} from '../match.ts';
+import {answersOf, type MatchedNode} from '../match.ts';
 import {clockPairs, type Measured} from '../measure.ts';
 import {type Machine, READ} from '../read/machine.ts';
 import {clockOffsetMs, clockPing} from '../read/pings.ts';
@@ -15,7 +15,6 @@ import {
 	passedItem,
 	unmeasuredItem,
 } from './_check.ts';
-import {worstTexts} from './networks.ts';
 
 /** Ceph's mon_clock_drift_allowed. */
 const APART_MS_MAX = 50;
@@ -29,10 +28,7 @@ export function clockChecks(measured: Measured): readonly AcceptanceCheck[] {
 		),
 	);
 	return [
-		...buildAcceptanceCheck(
-			{id: 'clock-offset', title: 'Clocks', ...worstTexts(apart, 'apartMs')},
-			apart,
-		),
+		...buildAcceptanceCheck({id: 'clock-offset', title: 'Clocks', worstBy: 'apartMs'}, apart),
 		...buildAcceptanceCheck(
 			{id: 'time-service', title: 'Time service'},
 			nodes.map(node => nodeItem(node, {designed: 'synchronised'}, judgeService)),
@@ -47,9 +43,7 @@ function offsetsOf(measured: Measured): ReadonlyMap<MatchedNode, number> {
 	const offsetMsOf = (node: MatchedNode): number => {
 		const [stamped] = pairs
 			.filter(({to}) => to === node.server.id)
-			.flatMap(
-				pair => clockOffsetMs(measured.pinged.get(pair.from) ?? new Map(), clockPing(pair)) ?? [],
-			);
+			.flatMap(pair => clockOffsetMs(answersOf(measured.pinged, pair.from), clockPing(pair)) ?? []);
 		return node === read[0] ? 0 : (stamped ?? chronyOffsetMs(node) - chronyOffsetMs(read[0]));
 	};
 	return new Map(

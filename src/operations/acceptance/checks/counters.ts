@@ -1,6 +1,7 @@
 /** Each NIC's errors and link changes, before and after everything was sent. */
 import {counted} from '../../../core/text.ts';
 import type {AcceptanceCheck} from '../acceptance.types.ts';
+import {answersOf} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {type IpLink, LINKS, linksIn} from '../read/links.ts';
 import {gapOf} from '../../collect/script.ts';
@@ -17,7 +18,7 @@ import {
 export function counterChecks({nics, counted: answers}: Measured): readonly AcceptanceCheck[] {
 	const items = nics.map(nic =>
 		nicItem(nic, 'no errors', (machine, name) => {
-			const nodeAnswers = answers.get(nic.node) ?? new Map();
+			const nodeAnswers = answersOf(answers, nic.node);
 			const [before, after] = [machine.links.get(name), linksIn(nodeAnswers).get(name)];
 			return before && after ? judge(before, after) : unmeasuredItem(gapOf(nodeAnswers, LINKS));
 		}),

@@ -12,6 +12,7 @@ import {
 	passesPrioritySwitch,
 	throughputIn,
 } from '../load.ts';
+import {answersOf} from '../match.ts';
 import type {Loaded, Measured} from '../measure.ts';
 import type {PingPair} from '../pairs.ts';
 import {pingIn, statisticOf} from '../read/pings.ts';
@@ -23,7 +24,7 @@ import {
 	passedItem,
 	unmeasuredItem,
 } from './_check.ts';
-import {formatAcceptanceLimit, timeOf, worstTexts} from './networks.ts';
+import {formatAcceptanceLimit, timeOf} from './networks.ts';
 
 type Sent = Loaded['sent'][number];
 
@@ -48,18 +49,18 @@ export function loadChecks({network, pairs, loaded}: Measured): readonly Accepta
 				rateItem(network, {...load, threads: loaded.threads}, stream),
 			);
 			const times = corosyncPairs(pairs).map(pair => timeItem(network, load, pair));
-			const place = {network: load.network};
+
 			return [
 				...buildAcceptanceCheck(
-					{id: 'throughput', title: 'Throughput', ...place, ...worstTexts(rates, 'shortfallRatio')},
+					{id: 'throughput', title: 'Throughput', network: load.network, worstBy: 'shortfallRatio'},
 					rates,
 				),
 				...buildAcceptanceCheck(
 					{
 						id: 'corosync-under-load',
 						title: 'corosync while it is full',
-						...place,
-						...worstTexts(times, 'p99Ms'),
+						network: load.network,
+						worstBy: 'p99Ms',
 					},
 					times,
 				),
@@ -84,7 +85,7 @@ function rateItem(
 	const designedBps = designedRateBps(network, load, stream);
 	const hasLimit = Number.isFinite(designedBps);
 	return pairItem(stream, hasLimit ? formatRateBps(designedBps) : 'any rate', () => {
-		const result = throughputIn(load.answers.get(stream.from) ?? new Map(), stream);
+		const result = throughputIn(answersOf(load.answers, stream.from), stream);
 		if (typeof result === 'string') return unmeasuredItem(`iperf3 failed (${result})`);
 		const {rateBps, senderPercent, receiverPercent} = result;
 		const processorPercent = Math.max(
@@ -113,21 +114,20 @@ function timeItem(network: Network, load: Sent, pair: PingPair): AcceptanceItem 
 		limits.map(formatAcceptanceLimit).join(', ') || 'under 1 % lost',
 		(): ItemMeasurement => {
 			const wasLoadSent = load.streams.every(
-				stream =>
-					typeof throughputIn(load.answers.get(stream.from) ?? new Map(), stream) !== 'string',
+				stream => typeof throughputIn(answersOf(load.answers, stream.from), stream) !== 'string',
 			);
-			const ping = pingIn(load.answers.get(pair.from) ?? new Map(), loadedPing(pair));
+			const ping = pingIn(answersOf(load.answers, pair.from), loadedPing(pair));
 			if (!wasLoadSent || ping === undefined)
 				return unmeasuredItem(wasLoadSent ? 'ping did not end' : 'the load was not sent in full');
 			const lost = ping.sent - ping.received;
-			const p99Ms = statisticOf(ping.samplesMs, 'p99');
+			const p99Ms = statisticOf(ping.run.samplesMs, 'p99');
 			const text =
 				ping.received === 0
 					? 'no answer'
 					: `p99 ${formatDurationMs(p99Ms)}, ${lost} of ${ping.sent} lost`;
 			const isSlow =
 				lost / ping.sent >= LOSS_BREAKS_RATIO ||
-				limits.some(limit => !isMet(limit, timeOf(limit, ping.samplesMs)));
+				limits.some(limit => !isMet(limit, timeOf(limit, ping.run.samplesMs)));
 			if (isSlow && passesPrioritySwitch(network, pair)) {
 				return unmeasuredItem({
 					measured: `${text}, for pings outside corosync’s priority queue`,

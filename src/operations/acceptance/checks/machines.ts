@@ -1,17 +1,18 @@
 /** Checks whether every node was read, and has the processors and memory of the design. */
 import {counted} from '../../../core/text.ts';
+import {formatGiB} from '../../../model/workload/capacity.ts';
 import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
 import type {MatchedNode} from '../match.ts';
 import type {Measured} from '../measure.ts';
-import {NOT_READ} from '../pairs.ts';
 import {type Machine, processorsOf, READ} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
 import {
 	buildAcceptanceCheck,
+	countPassing,
 	failedItem,
 	type ItemMeasurement,
+	nodeItem,
 	passedItem,
-	countPassing,
 	unmeasuredItem,
 	worstItemStatus,
 } from './_check.ts';
@@ -56,25 +57,28 @@ function readItems({nodes, failures}: Measured): readonly AcceptanceItem[] {
 const UNREACHABLE_REMEDY =
 	'If its hardware has changed, compare `ip link` with /etc/network/interfaces at its console: a new card can rename the NICs.';
 
-function resourceItems({server: {id, resources}, machine}: MatchedNode): readonly AcceptanceItem[] {
-	const {cpuCores = null, memoryBytes = null} = resources ?? {};
+function resourceItems(node: MatchedNode): readonly AcceptanceItem[] {
+	const {cpuCores = null, memoryBytes = null} = node.server.resources ?? {};
 	const orderedBytes = memoryBytes === null ? null : asModules(memoryBytes);
 	const designed = [
 		...(cpuCores === null ? [] : [counted(cpuCores, 'core')]),
-		...(orderedBytes === null ? [] : [gibText(orderedBytes)]),
+		...(orderedBytes === null ? [] : [formatGiB(orderedBytes)]),
 	].join(', ');
 	if (designed === '') return [];
-	const head = {subject: id, nodes: [id], designed};
-	if (machine === null) return [{...head, ...unmeasuredItem(NOT_READ)}];
-	const outcomes = [
-		...(cpuCores === null ? [] : [judgeCores(machine, cpuCores)]),
-		...(orderedBytes === null ? [] : [judgeMemory(machine, orderedBytes)]),
+	return [
+		nodeItem(node, {designed}, machine => {
+			const outcomes = [
+				...(cpuCores === null ? [] : [judgeCores(machine, cpuCores)]),
+				...(orderedBytes === null ? [] : [judgeMemory(machine, orderedBytes)]),
+			];
+			const status = worstItemStatus(outcomes);
+			return {
+				...outcomes.find(outcome => outcome.status === status),
+				status,
+				measured: outcomes.map(({measured}) => measured).join(', '),
+			};
+		}),
 	];
-	const measured = outcomes.map(outcome => outcome.measured).join(', ');
-	return outcomes
-		.filter(({status}) => status === worstItemStatus(outcomes))
-		.slice(0, 1)
-		.map(worst => ({...head, ...worst, measured}));
 }
 
 function judgeCores(machine: Machine, designedCores: number): ItemMeasurement {
@@ -91,8 +95,6 @@ function judgeCores(machine: Machine, designedCores: number): ItemMeasurement {
 }
 
 const GIB = 2 ** 30;
-
-const gibText = (bytes: number): string => `${Number((bytes / GIB).toFixed(1))} GiB`;
 
 /**
  * Converts a memory size as sold, such as 256 GB, into the real 256 GiB. A size that no set of equal modules gives is
@@ -118,9 +120,9 @@ function judgeMemory({answers}: Machine, orderedBytes: number): ItemMeasurement 
 	const bytes = 1024 * Number(/\d+/.exec(outputOf(answers, READ.memory) ?? '')?.[0]);
 	if (Number.isNaN(bytes)) return unmeasuredItem(gapOf(answers, READ.memory));
 	return bytes >= orderedBytes * (1 - RESERVED_RATIO) - Math.min(RESERVED_BYTES, orderedBytes / 8)
-		? passedItem(gibText(bytes))
+		? passedItem(formatGiB(bytes))
 		: failedItem(
-				gibText(bytes),
+				formatGiB(bytes),
 				'A module may be missing or disabled, or set aside for graphics or mirroring: compare `dmidecode -t memory` with the order.',
 			);
 }

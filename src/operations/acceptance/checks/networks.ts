@@ -8,6 +8,7 @@ import {isDefaultLimit, listedLines} from '../../../model/network/default-limit.
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
+import {answersOf} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {NO_ANSWER, type PingPair} from '../pairs.ts';
 import {
@@ -27,7 +28,6 @@ import {
 	pairItem,
 	passedItem,
 	unmeasuredItem,
-	worstItem,
 } from './_check.ts';
 
 export const networkChecks = (measured: Measured): readonly AcceptanceCheck[] =>
@@ -37,13 +37,10 @@ export const networkChecks = (measured: Measured): readonly AcceptanceCheck[] =>
 		const losses = timed.map(pair => lossItem(measured, pair));
 		return [
 			...buildAcceptanceCheck(
-				{id: 'round-trip', title: 'Round trip', network, ...worstTexts(roundTrips, 'p99Ms')},
+				{id: 'round-trip', title: 'Round trip', network, worstBy: 'p99Ms'},
 				roundTrips,
 			),
-			...buildAcceptanceCheck(
-				{id: 'loss', title: 'Loss', network, ...worstTexts(losses, 'lossRatio')},
-				losses,
-			),
+			...buildAcceptanceCheck({id: 'loss', title: 'Loss', network, worstBy: 'lossRatio'}, losses),
 			...buildAcceptanceCheck(
 				{id: 'mtu', title: 'MTU', network},
 				pairs.map(pair => mtuItem(measured, pair)),
@@ -51,17 +48,11 @@ export const networkChecks = (measured: Measured): readonly AcceptanceCheck[] =>
 		];
 	});
 
-/** Returns the texts of the worst item, for the line of its check. `value` is the key in `values` by which items are ranked. */
-export function worstTexts(items: readonly AcceptanceItem[], value: string) {
-	const {designed = '', measured = ''} = worstItem(items, value) ?? items[0] ?? {};
-	return {designed, measured};
-}
-
 /** Returns a function that judges one of the pair's pings. A ping that did not run to its end counts as unmeasured. */
 const pingJudgeOf =
 	({pinged: answers}: Measured, pair: PingPair) =>
 	(command: NodeCommand, judge: (ping: ReportedPing) => ItemMeasurement): ItemMeasurement => {
-		const senderAnswers = answers.get(pair.from) ?? new Map();
+		const senderAnswers = answersOf(answers, pair.from);
 		const ping = pingIn(senderAnswers, command);
 		return ping === undefined ? unmeasuredItem(gapOf(senderAnswers, command)) : judge(ping);
 	};
@@ -115,7 +106,7 @@ function roundTripItem(measured: Measured, pair: PingPair): AcceptanceItem {
 		', ',
 	);
 	return pairItem(pair, designed, () =>
-		sampled(measured, pair, ({samplesMs}) => {
+		sampled(measured, pair, ({run: {samplesMs}}) => {
 			if (samplesMs.length < REPLIES_MIN)
 				return unmeasuredItem(samplesMs.length === 0 ? NO_ANSWER : 'too few replies');
 			const [medianMs, p99Ms] = [statisticOf(samplesMs, 'p50'), statisticOf(samplesMs, 'p99')];

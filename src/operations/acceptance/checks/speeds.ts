@@ -33,7 +33,7 @@ function judge(machine: Machine, name: string, designedBps: number): ItemMeasure
 	if (facts.unplugged.includes(name) || interfaceNamed(machine, name)?.isDown === true) {
 		return failedItem('no link', REMEDY);
 	}
-	const speed = facts.speeds.find(({value}) => value.nic === name)?.value;
+	const speed = facts.speeds.find(speed => speed.nic === name);
 	const output = outputOf(answers, ['ethtool', name]);
 	if (output === null) return unmeasuredItem(gapOf(answers, ['ethtool', name]));
 	if (speed === undefined || output.includes('Duplex: Unknown')) {

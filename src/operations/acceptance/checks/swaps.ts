@@ -5,7 +5,7 @@
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {serversWithStrictArp} from '../../../model/network/queries/shared-segments.ts';
 import type {AcceptanceCheck} from '../acceptance.types.ts';
-import {nodeNamed} from '../match.ts';
+import {answersOf, nodeNamed} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {answeringMac, NO_ANSWER, NOT_READ, type PingPair} from '../pairs.ts';
 import {LINKS, NEIGHBOURS} from '../read/links.ts';
@@ -41,7 +41,7 @@ const SHARED =
 	'Two cables are swapped, or the node lacks `net.ipv4.conf.all.arp_ignore = 1`, which this design needs.';
 
 function judge(measured: Measured, pair: PingPair): ItemMeasurement {
-	const answers = measured.pinged.get(pair.from) ?? new Map();
+	const answers = answersOf(measured.pinged, pair.from);
 	const peer = nodeNamed(measured, pair.to)?.machine ?? null;
 	if (peer === null) return unmeasuredItem(NOT_READ);
 	if (peer.links.size === 0) return unmeasuredItem(gapOf(peer.answers, LINKS));

@@ -2,7 +2,9 @@
 import * as z from 'zod';
 import {maxOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {type CommandResults, jsonIn, outputOf, recordedCommand} from '../../collect/script.ts';
+import {type CommandResults, outputOf, recordedCommand} from '../../collect/script.ts';
+import {allIn} from '../../import/formats/_lines.ts';
+import {jsonIn} from '../../import/formats/_options.ts';
 
 export type IpLink = {
 	readonly index: number;
@@ -60,11 +62,7 @@ export const linksIn = memoize((answers: CommandResults): ReadonlyMap<string, Ip
  */
 function damagedFrames(answers: CommandResults, nic: string): number {
 	const output = outputOf(answers, ['ethtool', '-S', nic]) ?? '';
-	const counts = output.matchAll(/^\s*[\w.]*(?:crc|fcs|align)\w*err\w*: (\d+)$/gim);
-	return maxOf(
-		[...counts].map(([, count]) => Number(count)),
-		0,
-	);
+	return maxOf(allIn(output, /^\s*[\w.]*(?:crc|fcs|align)\w*err\w*: (\d+)$/gim).map(Number), 0);
 }
 
 const neighboursSchema = z.array(

@@ -1,5 +1,7 @@
 /** What a machine says of itself before anything is sent. */
 import type {MachineFacts, Interface} from '../../import/facts.types.ts';
+import {addressesOn} from '../../import/formats/_interface.ts';
+import {allIn} from '../../import/formats/_lines.ts';
 import {bonding} from '../../import/formats/bonding.ts';
 import {ethtool} from '../../import/formats/ethtool.ts';
 import {interfaces} from '../../import/formats/interfaces.ts';
@@ -7,6 +9,7 @@ import {ipAddress} from '../../import/formats/ip-address.ts';
 import {lldp} from '../../import/formats/lldp.ts';
 import {joinFacts} from '../../import/input/collect.ts';
 import {parseAddress} from '../../../model/network/subnet.ts';
+import {findNamed} from '../../import/named.ts';
 import {COUNTER_LINES, forEachNic, type IpLink, linksIn} from './links.ts';
 import {
 	type CommandResults,
@@ -59,7 +62,7 @@ export function readMachine(host: string, text: string): Machine {
 		const format = command.includes('/etc/network/interfaces')
 			? interfaces
 			: [ipAddress, ethtool, bonding, lldp].find(candidate => candidate.command.test(command));
-		return format?.read(excerptOf(command, output)).facts ?? [];
+		return format?.read(excerptOf(command, output)) ?? [];
 	});
 	const pinned = [...answers].find(([command]) => command.includes('^Name='))?.[1].output ?? '';
 	return {
@@ -67,7 +70,7 @@ export function readMachine(host: string, text: string): Machine {
 		hostname: shortHostName(outputOf(answers, READ.hostname) ?? ''),
 		facts: joinFacts(readings),
 		links: linksIn(answers),
-		pinnedNames: [...pinned.matchAll(/^Name=(\S+)/gm)].map(([, name = '']) => name),
+		pinnedNames: allIn(pinned, /^Name=(\S+)/gm),
 		answers,
 	};
 }
@@ -96,10 +99,7 @@ export const holdersOf = ({facts}: Machine, address: string): readonly Interface
 
 /** Finds an address's prefix length on any interface, the loopback too. */
 export function prefixLengthOf({facts}: Machine, address: string): number | undefined {
-	const all = [
-		...facts.running.flatMap(iface => iface.addresses),
-		...facts.loopbacks.map(loopback => loopback.value),
-	];
+	const all = [...addressesOn(facts.running), ...facts.loopbacks.map(({value}) => value)];
 	return parseAddress(all.find(held => isSame(held, address)) ?? '')?.prefixLength;
 }
 
@@ -122,4 +122,4 @@ export function interfaceNamesBelow(machine: Machine, name: string): readonly st
 }
 
 export const configuredAs = ({facts}: Machine, name: string): Interface | undefined =>
-	facts.configured.find(iface => iface.name === name);
+	findNamed(facts.configured, name);

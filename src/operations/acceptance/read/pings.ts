@@ -61,7 +61,7 @@ export const clockPing = ({address}: PingPair): NodeCommand =>
 /** `undefined`: ping did not run to its end. */
 export function pingIn(answers: CommandResults, command: NodeCommand): ReportedPing | undefined {
 	const output = findCommandResult(answers, command)?.output ?? '';
-	const read = pingFormat.read(excerptOf('ping', output)).facts.pings?.[0]?.value;
+	const read = pingFormat.read(excerptOf('ping', output)).pings?.[0];
 	return read?.run.counts === null ? undefined : read;
 }
 

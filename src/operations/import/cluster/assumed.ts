@@ -1,4 +1,6 @@
 /** Nodes without files of their own are known by their addresses only. They get the interfaces of a node that is known. */
+import {range} from 'es-toolkit/math';
+import {difference, uniq} from 'es-toolkit/array';
 import {usualPrefix} from '../../../core/address-family.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
 import {
@@ -12,10 +14,21 @@ import {
 	shifted,
 } from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
-import {emptyInterface} from '../formats/_interface.ts';
-import {type Notes} from '../../../model/draft/import-notes.ts';
+import {hasGateway, isAddressed, newCard} from '../formats/_interface.ts';
+import type {Notes} from '../../../model/draft/import-notes.ts';
+import {hasNamed, namesOf} from '../named.ts';
+import {ask} from '../notes.ts';
 import type {RingLink, ImportedNode} from './cluster.types.ts';
-import {holderOf, interfaceOn, isNear, partsBelow, takenAddresses} from './stack.ts';
+import {addressesOnLinks} from './links.ts';
+import {
+	holderOf,
+	type Holding,
+	holdingsOf,
+	interfaceOn,
+	isNear,
+	partsBelow,
+	takenAddresses,
+} from './stack.ts';
 
 type Needs = {
 	readonly links: readonly RingLink[];
@@ -23,37 +36,31 @@ type Needs = {
 	readonly targets: readonly string[];
 };
 
-/** What an assumed node copies: an interface of a known node, and its address in the network in question. */
-type Template = {readonly node: ImportedNode; readonly holder: Interface; readonly address: string};
-
 export function withAssumedNodes(
 	nodes: readonly ImportedNode[],
 	{links, targets}: Needs,
 	notes: Notes,
 ): readonly ImportedNode[] {
-	const known = nodes.filter(({interfaces}) =>
-		interfaces.some(({addresses}) => addresses.length > 0),
-	);
-	const taken = new Set([
-		...takenAddresses(nodes),
-		...targets,
-		...links.flatMap(({addresses}) => [...addresses.values()]),
-	]);
-	const prefixes = links.map(link => guessedPrefix(link, links));
+	const known = nodes.filter(({interfaces}) => interfaces.some(isAddressed));
+	const templates = holdingsOf(known);
+	const taken = new Set([...takenAddresses(nodes), ...targets, ...addressesOnLinks(links)]);
+
 	const assume = (node: ImportedNode): ImportedNode => {
 		let made: ImportedNode = {...node, isAssumed: true, interfaces: []};
-		for (const [index, link] of links.entries()) {
+		for (const link of links) {
 			const linkAddress = link.addresses.get(node.name);
 			if (linkAddress === undefined || holderOf(made, linkAddress) !== undefined) continue;
-			const template = templateOnLink(link, known) ?? templateNear(linkAddress, [...known, made]);
-			made = withAddress(
-				made,
-				`${linkAddress}/${template === undefined ? (prefixes[index] ?? 24) : prefixOf(template.address)}`,
-				template,
-			);
+			const template =
+				templates.find(
+					({node: {name}, address}) => withoutPrefixLength(address) === link.addresses.get(name),
+				) ??
+				[...templates, ...holdingsOf([made])].find(({address}) => isNear(address, linkAddress));
+			const length =
+				template === undefined ? guessedPrefix(link, links) : prefixOf(template.address);
+			made = withAddress(made, `${linkAddress}/${length}`, template);
 		}
 		return targets.reduce(
-			(sofar, target) => withAddressTowards(sofar, target, {known, taken, link: links[0]}),
+			(sofar, target) => withAddressTowards(sofar, target, {templates, taken, link: links[0]}),
 			made,
 		);
 	};
@@ -63,7 +70,8 @@ export function withAssumedNodes(
 }
 
 type AddressingContext = {
-	readonly known: readonly ImportedNode[];
+	/** The addresses of the known nodes, whose interfaces an assumed node copies. */
+	readonly templates: readonly Holding[];
 	readonly taken: Set<string>;
 	readonly link: RingLink | undefined;
 };
@@ -72,16 +80,17 @@ type AddressingContext = {
 function withAddressTowards(
 	node: ImportedNode,
 	target: string,
-	{known, taken, link}: AddressingContext,
+	{templates, taken, link}: AddressingContext,
 ): ImportedNode {
 	const isSubnet = target.includes('/');
 	const template =
-		templateNear(target, known) ?? (isSubnet ? undefined : templateWithGateway(known));
-	if (template === undefined && !(isSubnet && known.length === 0)) return node;
-	const like = template === undefined ? target : template.address;
+		templates.find(({address}) => isNear(address, target)) ??
+		templates.find(({iface}) => !isSubnet && hasGateway(iface));
+	if (template === undefined && !(isSubnet && templates.length === 0)) return node;
+	const like = template?.address ?? target;
 	const subnet = isSubnet ? target : like;
 	if (interfaceOn(node, subnet) !== undefined) return node;
-	const likely = likelyAddress(node, {subnet, model: template, link});
+	const likely = likelyAddress(node, {subnet, template, link});
 	const address =
 		isOnLink(likely, subnet) && !taken.has(likely) ? likely : freeAddress(subnet, taken);
 	if (address === null) return node;
@@ -94,9 +103,9 @@ function likelyAddress(
 	node: ImportedNode,
 	{
 		subnet,
-		model: template,
+		template,
 		link,
-	}: {subnet: string; model: Template | undefined; link: RingLink | undefined},
+	}: {subnet: string; template: Holding | undefined; link: RingLink | undefined},
 ): string {
 	const numberOn = ({name}: ImportedNode): bigint =>
 		addressAsBigInt(link?.addresses.get(name) ?? '0.0.0.1');
@@ -108,7 +117,7 @@ function likelyAddress(
 function withAddress(
 	node: ImportedNode,
 	address: string,
-	template: Template | undefined,
+	template: Holding | undefined,
 ): ImportedNode {
 	const made = new Map(node.interfaces.map(iface => [iface.name, iface]));
 	const copy = (iface: Interface): Interface => ({
@@ -122,10 +131,10 @@ function withAddress(
 	});
 	for (const part of template === undefined
 		? []
-		: partsBelow(template.holder, template.node.interfaces)) {
+		: partsBelow(template.iface, template.node.interfaces)) {
 		if (!made.has(part.name)) made.set(part.name, copy(part));
 	}
-	const holder = template?.holder ?? newNic(node);
+	const holder = template?.iface ?? newNic(node);
 	made.set(holder.name, {
 		...copy(holder),
 		gateway: holder.gateway,
@@ -136,28 +145,9 @@ function withAddress(
 
 function newNic({interfaces, from}: ImportedNode): Interface {
 	let number = 0;
-	while (interfaces.some(({name}) => name === `eth${number}`)) number += 1;
-	return {
-		...emptyInterface(`eth${number}`, from ?? {what: 'corosync.conf', file: '', line: 1}),
-		kind: 'card',
-	};
+	while (hasNamed(interfaces, `eth${number}`)) number += 1;
+	return newCard(`eth${number}`, from ?? {what: 'corosync.conf', file: '', line: 1});
 }
-
-const templatesIn = (nodes: readonly ImportedNode[]): readonly Template[] =>
-	nodes.flatMap(node =>
-		node.interfaces.flatMap(holder => holder.addresses.map(address => ({node, holder, address}))),
-	);
-
-const templateOnLink = ({addresses}: RingLink, known: readonly ImportedNode[]) =>
-	templatesIn(known).find(
-		({node, address}) => withoutPrefixLength(address) === addresses.get(node.name),
-	);
-
-const templateNear = (target: string, known: readonly ImportedNode[]) =>
-	templatesIn(known).find(({address}) => isNear(address, target));
-
-const templateWithGateway = (known: readonly ImportedNode[]) =>
-	templatesIn(known).find(({holder}) => holder.gateway !== null);
 
 /**
  * Guesses a link's prefix length, which corosync.conf lacks. Private addresses are assumed to share one subnet, unless
@@ -167,10 +157,8 @@ function guessedPrefix(link: RingLink, links: readonly RingLink[]): number {
 	const linkAddresses = [...link.addresses.values()];
 	const [first = ''] = linkAddresses;
 	const usual = usualPrefix(first);
-	const others = links
-		.flatMap(({addresses}) => [...addresses.values()])
-		.filter(address => !linkAddresses.includes(address));
-	const wider = isPrivate(first) ? Array.from({length: 16}, (_, index) => usual - index - 1) : [];
+	const others = difference(addressesOnLinks(links), linkAddresses);
+	const wider = isPrivate(first) ? range(usual - 1, usual - 17, -1) : [];
 	const holdsOwnOnly = (length: number): boolean =>
 		linkAddresses.every(address => isOnLink(address, `${first}/${length}`)) &&
 		!others.some(address => isOnLink(address, `${first}/${length}`));
@@ -178,27 +166,28 @@ function guessedPrefix(link: RingLink, links: readonly RingLink[]): number {
 }
 
 function askAboutAssumedNodes(nodes: readonly ImportedNode[], notes: Notes): void {
-	const names = nodes.filter(({isAssumed}) => isAssumed).map(({name}) => name);
+	const names = namesOf(nodes.filter(({isAssumed}) => isAssumed));
 	const path = ['servers', names[0] ?? ''];
-	const subnets = new Set(templatesIn(nodes).map(({address}) => networkOf(address)));
+	const subnets = uniq(holdingsOf(nodes).map(({address}) => networkOf(address)));
 	if (names.length === 0) return;
-	notes.questions.push(
-		names.length < nodes.length
-			? {
-					weight: 95,
-					path,
-					text:
-						`${oneOrMany(names, 'Is', 'Are')} ${listed(names)} built like the nodes whose reports are here? ` +
-						`That is assumed. Run \`pvereport\` there and import all reports together to know.`,
-				}
-			: {
-					weight: 95,
-					path,
-					text:
-						`How ${oneOrMany(names, 'is', 'are')} ${listed(names)} connected? ` +
-						'No file has their interfaces or prefix lengths: one NIC for each network is assumed, ' +
-						`in ${listed([...subnets])}. Add each node’s \`pvereport\` or /etc/network/interfaces.`,
-					failures: ['switch:*', 'cable:*', 'uplink:*', 'provider:*', 'shared-risk:*'],
-				},
-	);
+	if (names.length < nodes.length) {
+		ask(
+			notes,
+			`${oneOrMany(names, 'Is', 'Are')} ${listed(names)} built like the nodes whose reports are here? ` +
+				`That is assumed. Run \`pvereport\` there and import all reports together to know.`,
+			{weight: 95, path},
+		);
+	} else {
+		ask(
+			notes,
+			`How ${oneOrMany(names, 'is', 'are')} ${listed(names)} connected? ` +
+				'No file has their interfaces or prefix lengths: one NIC for each network is assumed, ' +
+				`in ${listed(subnets)}. Add each node’s \`pvereport\` or /etc/network/interfaces.`,
+			{
+				weight: 95,
+				path,
+				failures: ['switch:*', 'cable:*', 'uplink:*', 'provider:*', 'shared-risk:*'],
+			},
+		);
+	}
 }

@@ -1,12 +1,13 @@
 /** The server that the cluster's backup job writes to. */
 import {partition, uniq} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
-import {canonical} from '../addresses.ts';
+import {isAddress} from '../addresses.ts';
 import type {BackupJob, MachineFacts, Sourced} from '../facts.types.ts';
 import {noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import {findNamed, namesOf} from '../named.ts';
 import type {ImportedNode} from './cluster.types.ts';
 import {resolved} from './names.ts';
-import {interfaceOn} from './stack.ts';
+import {interfaceOn, isMember} from './stack.ts';
 
 export type BackupTarget = {
 	readonly job: Sourced<BackupJob>;
@@ -20,29 +21,27 @@ export function backupTarget(
 	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): BackupTarget | null {
-	const [enabled, disabled] = partition(facts.backups, ({value}) => value.isEnabled);
+	const [enabled, disabled] = partition(facts.backups, job => job.isEnabled);
 	if (disabled.length > 0) {
-		const names = listed(uniq(disabled.map(({value}) => value.name)));
+		const names = listed(uniq(namesOf(disabled)));
 		noteMinor(notes, `Disabled backup jobs are left out of the load: ${names}.`, disabled[0]?.from);
 	}
 	const remote = enabled
 		.flatMap(job => {
-			const storage = facts.storages.find(({value}) => value.name === job.value.storage)?.value;
-			const [host] = storage?.servers ?? [];
-			return storage === undefined || host === undefined || !/^(pbs|nfs|cifs)$/.test(storage.type)
+			const {type = '', servers: [host] = []} = findNamed(facts.storages, job.storage) ?? {};
+			return host === undefined || !/^(pbs|nfs|cifs)$/.test(type)
 				? []
-				: {job, address: resolved(facts, host), isIncremental: storage.type === 'pbs'};
+				: {job, address: resolved(facts, host), isIncremental: type === 'pbs'};
 		})
 		.toSorted(
-			({job: {value: a}}, {job: {value: b}}) =>
+			({job: a}, {job: b}) =>
 				Number(b.isOfAll) - Number(a.isOfAll) ||
 				(a.everyMinutes ?? Number.MAX_VALUE) - (b.everyMinutes ?? Number.MAX_VALUE),
 		);
-	const members = nodes.filter(({role}) => role === 'member');
+	const members = nodes.filter(isMember);
 	const chosen = remote.find(
 		({address}) =>
-			canonical(address) !== null &&
-			members.every(node => interfaceOn(node, address) !== undefined),
+			isAddress(address) && members.every(node => interfaceOn(node, address) !== undefined),
 	);
 	for (const {job, address} of remote.filter(other => other.address !== chosen?.address)) {
 		const why = chosen

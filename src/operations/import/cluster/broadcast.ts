@@ -4,12 +4,13 @@
  */
 import {groupBy} from '../../../core/group-by.ts';
 import {noteDropped, ALL_BUT_VOTES, type Notes} from '../../../model/draft/import-notes.ts';
-import {isInSubnet, parseAddress} from '../../../model/network/subnet.ts';
 import {subnetsOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
+import {addressesOn, hasGateway} from '../formats/_interface.ts';
+import {ask} from '../notes.ts';
 import type {ImportedNode} from './cluster.types.ts';
 import {serverNameOfHost} from './names.ts';
-import {partsBelow} from './stack.ts';
+import {builtOn, hasAddressIn, mapInterfaces} from './stack.ts';
 
 export type BroadcastBond = {
 	readonly node: ImportedNode;
@@ -18,8 +19,7 @@ export type BroadcastBond = {
 	readonly above: readonly Interface[];
 };
 
-const subnetsAbove = ({above}: BroadcastBond): readonly string[] =>
-	above.flatMap(({addresses}) => subnetsOf(addresses));
+const subnetsAbove = ({above}: BroadcastBond): readonly string[] => subnetsOf(addressesOn(above));
 
 /** Returns the broadcast bonds of each subnet. */
 export function broadcastGroups(
@@ -31,9 +31,7 @@ export function broadcastGroups(
 			.map(bond => ({
 				node,
 				bond,
-				above: node.interfaces.filter(
-					iface => iface === bond || partsBelow(iface, node.interfaces).includes(bond),
-				),
+				above: builtOn(bond, node.interfaces),
 			})),
 	);
 	return [...groupBy(bonds, bond => subnetsAbove(bond).toSorted()[0] ?? '').values()];
@@ -59,28 +57,23 @@ export function withBroadcastMeshes(
 		);
 		return bonds;
 	});
-	return nodes.map(node => ({
-		...node,
-		interfaces: node.interfaces.map(iface =>
+	return nodes.map(node =>
+		mapInterfaces(node, iface =>
 			switched.includes(iface) ? {...iface, mode: 'active-backup'} : iface,
 		),
-	}));
+	);
 }
 
 /** A gateway, another machine in the subnet, or a switch that LLDP shows speaks against a mesh. */
 function isMesh(group: readonly BroadcastBond[], nodes: readonly ImportedNode[]): boolean {
 	const subnets = group.flatMap(subnetsAbove);
-	const inSubnet = nodes.filter(({interfaces}) =>
-		interfaces
-			.flatMap(({addresses}) => addresses.flatMap(text => parseAddress(text) ?? []))
-			.some(({address}) => subnets.some(subnet => isInSubnet(address, subnet))),
-	);
+	const inSubnet = nodes.filter(node => hasAddressIn(node, subnets));
 	return (
 		inSubnet.length === group.length &&
 		group.every(
 			member =>
 				member.bond.ports.length === group.length - 1 &&
-				member.above.every(({gateway}) => gateway === null) &&
+				!member.above.some(hasGateway) &&
 				neighboursOf(member).every(name => group.some(({node}) => node.name === name)),
 		)
 	);
@@ -88,17 +81,19 @@ function isMesh(group: readonly BroadcastBond[], nodes: readonly ImportedNode[])
 
 /** A NIC's firmware may send LLDP too, without a name. */
 const neighboursOf = ({node, bond}: BroadcastBond): readonly string[] =>
-	(node.facts?.neighbours ?? [])
-		.filter(({value}) => bond.ports.includes(value.nic) && value.device !== value.chassis)
-		.map(({value}) => serverNameOfHost(value.device));
+	node.facts.neighbours
+		.filter(
+			neighbour => bond.ports.includes(neighbour.nic) && neighbour.device !== neighbour.chassis,
+		)
+		.map(neighbour => serverNameOfHost(neighbour.device));
 
 function askAboutCables(group: readonly BroadcastBond[], notes: Notes): void {
 	const unheard = group.find(member => neighboursOf(member).length < member.bond.ports.length);
 	if (unheard !== undefined) {
-		notes.questions.push({
-			weight: 72,
-			text: `Is the broadcast bond ${unheard.bond.name} cabled directly to each other node? That is assumed.`,
-			path: ['cables'],
-		});
+		ask(
+			notes,
+			`Is the broadcast bond ${unheard.bond.name} cabled directly to each other node? That is assumed.`,
+			{weight: 72, path: ['cables']},
+		);
 	}
 }

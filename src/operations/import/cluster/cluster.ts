@@ -1,8 +1,9 @@
 /** Builds the cluster from the machines' facts, including the outside machines that it depends on. */
 import type {ConfigSection, MachineFacts} from '../facts.types.ts';
-import {subsectionsOf} from '../formats/_sections.ts';
+import {sectionAt} from '../formats/_sections.ts';
 import {joinFacts, type MachineFiles} from '../input/collect.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
+import {namesOf} from '../named.ts';
 import {backupTarget, type BackupTarget} from './backup.ts';
 import {withBroadcastMeshes} from './broadcast.ts';
 import type {RingLink, ImportedNode} from './cluster.types.ts';
@@ -16,10 +17,10 @@ import {buildImportedNodes} from './nodes.ts';
 import {withOutsiders, type Outsider} from './outsiders.ts';
 import {splitRented, type RentedVlan} from './rented.ts';
 import {withProviderRoutes} from './routed-private.ts';
-import {addressesOfNode, holderOf, interfaceOn, nextHopTo} from './stack.ts';
+import {addressesOfNode, holderOf, interfaceOn, isMember, nextHopTo, nodeWith} from './stack.ts';
 import {importStores, type Stores} from './stores.ts';
 import {joinTunnels, type ImportedTunnel} from './tunnels.ts';
-import {nicNamesBelow} from './networks.ts';
+import {hasNic} from './networks.ts';
 
 export type ImportedCluster = {
 	/** The facts of all machines together: /etc/pve is the same on every node. */
@@ -75,7 +76,7 @@ export function buildImportedCluster(
 		needsOf(split, links, [...addresses.values()]),
 		notes,
 	);
-	const members = nodes.filter(({role}) => role === 'member');
+	const members = nodes.filter(isMember);
 	compareMtus(members, notes);
 	const stores = {
 		places,
@@ -102,8 +103,7 @@ function quorumDevice(
 	configuration: ConfigSection | null,
 	facts: MachineFacts,
 ): readonly Outsider[] {
-	const [quorum] = subsectionsOf(configuration ?? undefined, 'quorum');
-	const host = subsectionsOf(subsectionsOf(quorum, 'device')[0], 'net')[0]?.entries.get('host');
+	const host = sectionAt(configuration, 'quorum.device.net')?.entries.get('host');
 	return host === undefined
 		? []
 		: [{name: 'qdevice', role: 'arbiter', hosts: [resolved(facts, host.value)], from: host.from}];
@@ -121,12 +121,12 @@ function needsOf(
 		),
 	);
 	const toServers = servers.flatMap(to => {
-		const server = nodes.find(node => holderOf(node, to) !== undefined);
+		const server = nodeWith(nodes, to);
 		const isNeighbour = (node: ImportedNode): boolean =>
 			interfaceOn(node, to) !== undefined ||
 			(server !== undefined && holderOf(server, nextHopTo(node, to)) !== undefined);
 		return nodes
-			.filter(node => node.role === 'member' && !isNeighbour(node))
+			.filter(node => isMember(node) && !isNeighbour(node))
 			.flatMap(node => [
 				{node: node.name, to},
 				{node: server?.name ?? '', to: addressesOfNode(node)[0] ?? to},
@@ -142,10 +142,11 @@ function withGuestBridges(
 ): readonly ImportedNode[] {
 	const used = new Set(guests.flatMap(({nics}) => nics.map(({bridge}) => bridge)));
 	const bridgesOf = ({interfaces, role}: ImportedNode): readonly string[] =>
-		interfaces
-			.filter(iface => role === 'member' && iface.kind === 'bridge' && used.has(iface.name))
-			.filter(iface => nicNamesBelow(iface, interfaces).length > 0)
-			.map(({name}) => name);
+		namesOf(
+			interfaces
+				.filter(iface => role === 'member' && iface.kind === 'bridge' && used.has(iface.name))
+				.filter(iface => hasNic(iface, interfaces)),
+		);
 	const all = nodes.flatMap(bridgesOf);
 	return nodes.map(node => ({
 		...node,

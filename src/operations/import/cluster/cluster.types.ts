@@ -24,8 +24,8 @@ export type ImportedNode = {
 	readonly role: 'member' | 'arbiter' | 'bystander';
 	readonly nodeid: number | null;
 	readonly votes: number | null;
-	/** `null`: nobody handed in a report of this node. */
-	readonly facts: MachineFacts | null;
+	/** It is `NO_FACTS` if nobody handed in a report of this node. */
+	readonly facts: MachineFacts;
 	/** No file has its interfaces. */
 	readonly isAssumed: boolean;
 	readonly interfaces: readonly Interface[];

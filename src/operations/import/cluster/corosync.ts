@@ -2,16 +2,17 @@
 import {listed} from '../../../core/text.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import type {MachineFiles} from '../input/collect.ts';
-import type {ConfigSection, MachineFacts, Origin, Sourced} from '../facts.types.ts';
-import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
+import type {ConfigSection, MachineFacts, Origin} from '../facts.types.ts';
+import {sectionAt, sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
 import {
 	EVERYTHING,
 	noteDropped,
 	noteSerious,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
-import {canonical} from '../addresses.ts';
-import {nodeSections} from './members.ts';
+import {canonical, isAddress} from '../addresses.ts';
+import {hasNamed} from '../named.ts';
+import {nodeSections, ringsOf} from './members.ts';
 import {nameInHosts, ownAddresses, resolved, serverNameOfHost} from './names.ts';
 
 export type ConfiguredNode = {
@@ -29,8 +30,8 @@ export function newestConfiguration(
 	copies: MachineFacts['corosync'],
 	notes: Notes,
 ): ConfigSection | null {
-	const versionOf = ({value}: Sourced<ConfigSection>): number =>
-		Number(sectionValueOf(subsectionsOf(value, 'totem')[0], 'config_version') ?? 0);
+	const versionOf = (copy: ConfigSection): number =>
+		Number(sectionValueOf(sectionAt(copy, 'totem'), 'config_version') ?? 0);
 	const [newest, ...older] = joinBlocks(copies).toSorted((a, b) => versionOf(b) - versionOf(a));
 	if (newest === undefined) return null;
 	const stale = older.filter(copy => versionOf(copy) < versionOf(newest));
@@ -44,7 +45,7 @@ export function newestConfiguration(
 		);
 	}
 	const other = older.find(
-		copy => !stale.includes(copy) && settingsOf(copy.value) !== settingsOf(newest.value),
+		copy => !stale.includes(copy) && settingsOf(copy) !== settingsOf(newest),
 	);
 	if (other !== undefined) {
 		noteSerious(
@@ -54,23 +55,26 @@ export function newestConfiguration(
 		);
 	}
 	reportMissingParts(newest, notes);
-	return newest.value;
+	return newest;
 }
 
 /** A page may show one corosync.conf section by section. Blocks of one file belong together until a section comes again. */
 function joinBlocks(blocks: MachineFacts['corosync']): MachineFacts['corosync'] {
-	const copies: Sourced<ConfigSection>[] = [];
+	const copies: ConfigSection[] = [];
 	for (const block of blocks) {
 		const last = copies.at(-1);
-		const isRepeated = block.value.sections.some(
-			({name}) => name !== 'node' && subsectionsOf(last?.value, name).length > 0,
+		const isRepeated = block.sections.some(
+			({name}) => name !== 'node' && subsectionsOf(last, name).length > 0,
 		);
 		if (last?.from.file !== block.from.file || isRepeated) {
 			copies.push(block);
 		} else {
-			const sections = [...last.value.sections, ...block.value.sections];
-			const isCutOff = last.value.isCutOff === true || block.value.isCutOff === true;
-			copies[copies.length - 1] = {from: last.from, value: {...last.value, sections, isCutOff}};
+			const isCutOff = last.isCutOff === true || block.isCutOff === true;
+			copies[copies.length - 1] = {
+				...last,
+				sections: [...last.sections, ...block.sections],
+				isCutOff,
+			};
 		}
 	}
 	return copies;
@@ -80,27 +84,25 @@ function joinBlocks(blocks: MachineFacts['corosync']): MachineFacts['corosync'] 
  * Reports an incomplete corosync.conf. The missing part may hold a QDevice, `two_node` or more nodes, so it affects
  * every verdict.
  */
-function reportMissingParts({value, from}: Sourced<ConfigSection>, notes: Notes): void {
-	if (lacksQuorumProvider(value)) {
+function reportMissingParts(configuration: ConfigSection, notes: Notes): void {
+	const scope = {from: configuration.from, ...EVERYTHING};
+	if (lacksQuorumProvider(configuration)) {
 		noteDropped(
 			notes,
 			'corosync.conf names no `quorum.provider`. Is there a QDevice or `two_node`? ' +
 				'Add the `quorum` section if it was cut off. ' +
 				'Without a provider, corosync counts no votes; the design assumes votequorum.',
-			{from, ...EVERYTHING},
+			scope,
 		);
-	} else if (value.isCutOff === true) {
-		noteDropped(notes, 'corosync.conf ends inside a section. Give the whole file.', {
-			from,
-			...EVERYTHING,
-		});
+	} else if (configuration.isCutOff === true) {
+		noteDropped(notes, 'corosync.conf ends inside a section. Give the whole file.', scope);
 	}
 }
 
 /** Whether a complete-looking file lacks a quorum provider. An excerpt of one section does not count. */
 const lacksQuorumProvider = (configuration: ConfigSection): boolean =>
-	['totem', 'nodelist'].every(name => subsectionsOf(configuration, name).length > 0) &&
-	sectionValueOf(subsectionsOf(configuration, 'quorum')[0], 'provider') === null;
+	['totem', 'nodelist'].every(name => hasNamed(configuration.sections, name)) &&
+	sectionValueOf(sectionAt(configuration, 'quorum'), 'provider') === null;
 
 /** Returns the settings that all nodes must agree on, as a text that does not depend on their order. */
 const settingsOf = ({name, entries, sections}: ConfigSection): string =>
@@ -160,7 +162,7 @@ export function configuredNodes(
 			nodeid: atLeast(1, sectionValueOf(node, 'nodeid')),
 			votes: atLeast(0, sectionValueOf(node, 'quorum_votes')),
 			addresses,
-			isResolved: [...addresses.values()].every(text => canonical(text) !== null),
+			isResolved: [...addresses.values()].every(isAddress),
 			from: node.from,
 		};
 	});
@@ -171,8 +173,7 @@ export function configuredNodes(
  * more than that.
  */
 function boundOnly(configuration: ConfigSection | null): readonly (readonly [number, string])[] {
-	const [totem] = subsectionsOf(configuration ?? undefined, 'totem');
-	return subsectionsOf(totem, 'interface').flatMap(ring => {
+	return ringsOf(configuration).flatMap(ring => {
 		const [number, subnet] = [
 			atLeast(1, sectionValueOf(ring, 'ringnumber')),
 			sectionValueOf(ring, 'bindnetaddr'),
@@ -189,8 +190,8 @@ function nameAt(host: string, {facts, machines}: Known): string | undefined {
 	if (address === null) return /^[A-Za-z](?!.*\.(\d+|x+)$)/i.test(host) ? host : undefined;
 	const machine = machines.find(candidate => ownAddresses(candidate.facts).includes(address));
 	return (
-		machine?.facts.hostname[0]?.value ??
-		facts.hosts.find(({value}) => value.address === address)?.value.names[0] ??
+		machine?.facts.hostname[0] ??
+		facts.hosts.find(line => line.address === address)?.names[0] ??
 		// Corosync often has a network of its own, which the hosts files do not list.
 		(machine && nameInHosts(machine.facts)) ??
 		undefined

@@ -1,10 +1,10 @@
 /** A NAS with a cable to each node: the nodes reach the address of its share by a route to the far end of their own /30. */
-import {addressBits} from '../../../core/address-family.ts';
-import {isOnLink, prefixOf, shifted} from '../addresses.ts';
+import {isOnLink, isPointToPoint, prefixOf, shifted, withPrefixLength} from '../addresses.ts';
 import type {Interface, Origin} from '../facts.types.ts';
-import {emptyInterface} from '../formats/_interface.ts';
+import {newCard} from '../formats/_interface.ts';
+import {hasNamed} from '../named.ts';
 import type {ImportedNode} from './cluster.types.ts';
-import {addressesOfNode, heldAddresses, interfaceOn, nextHopTo} from './stack.ts';
+import {addressesOfNode, heldAddresses, interfaceOn, isMember, nextHopTo} from './stack.ts';
 
 type DirectCable = {readonly iface: Interface; readonly own: string; readonly via: string};
 
@@ -15,13 +15,9 @@ export function directNicsOf(
 	from: Origin,
 ): readonly Interface[] {
 	return directCablesTo(address, nodes).map(({iface: {mtu}, own, via}, index) => ({
-		...emptyInterface(`eth${index}`, from),
-		kind: 'card',
+		...newCard(`eth${index}`, from),
 		mtu,
-		addresses: [
-			`${via}/${prefixOf(own)}`,
-			...(index === 0 ? [`${address}/${addressBits(address)}`] : []),
-		],
+		addresses: [`${via}/${prefixOf(own)}`, ...(index === 0 ? [withPrefixLength(address)] : [])],
 	}));
 }
 
@@ -34,9 +30,7 @@ function directCablesTo(address: string, nodes: readonly ImportedNode[]): readon
 		const own = iface?.addresses.find(text => isOnLink(via, text));
 		// A default gateway is a router.
 		const isLeaf = iface?.gateway === null && !held.has(via) && via !== address;
-		return isLeaf && own !== undefined && addressBits(own) - prefixOf(own) <= 2
-			? {iface, own, via}
-			: [];
+		return isLeaf && own !== undefined && isPointToPoint(own) ? {iface, own, via} : [];
 	});
 	return cables.length === routed.length ? cables : [];
 }
@@ -52,18 +46,16 @@ export function withDirectCables(
 	const taken = [address, ...given.flatMap(addressesOfNode)];
 	let offset = 0n;
 	return given.map(node => {
-		const hasNic = node.interfaces.some(({name}) => name === iface.name);
-		if (!node.isAssumed || node.role !== 'member' || hasNic) return node;
+		if (!node.isAssumed || !isMember(node) || hasNamed(node.interfaces, iface.name)) return node;
 		const next = (): string => `${shifted(own, offset)}/${prefixOf(own)}`;
 		do offset += 4n;
 		while (taken.some(other => isOnLink(other, next())));
 		const nic: Interface = {
-			...emptyInterface(iface.name, iface.from),
-			kind: 'card',
+			...newCard(iface.name, iface.from),
 			mtu: iface.mtu,
 			addresses: [next()],
 		};
-		const route = {subnet: `${address}/${addressBits(address)}`, via: shifted(via, offset)};
+		const route = {subnet: withPrefixLength(address), via: shifted(via, offset)};
 		return {...node, interfaces: [...node.interfaces, nic], assumedRoutes: [route]};
 	});
 }

@@ -1,11 +1,22 @@
 /** The cluster runs, so its machines reach each other. This adds the gateways and routers which that takes and no file describes. */
 import {difference, uniq} from 'es-toolkit/array';
-import {addressBits, usualPrefix} from '../../../core/address-family.ts';
+import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
-import {withoutPrefixLength, freeAddress, isOnLink, networkOf, prefixOf} from '../addresses.ts';
+import {
+	freeAddress,
+	isOnLink,
+	isSameFamily,
+	isSingle,
+	networkOf,
+	prefixOf,
+	withPrefixLength,
+	withUsualPrefix,
+} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
-import {emptyInterface} from '../formats/_interface.ts';
+import {addressesOn, emptyInterface, hasGateway} from '../formats/_interface.ts';
 import {noteBroken, type Notes} from '../../../model/draft/import-notes.ts';
+import {namesOf} from '../named.ts';
+import {ask} from '../notes.ts';
 import type {ImportedNode} from './cluster.types.ts';
 import {outsideNode} from './outsiders.ts';
 import {
@@ -13,6 +24,7 @@ import {
 	heldAddresses,
 	holderOf,
 	interfaceOn,
+	mapInterfaces,
 	nextHopTo,
 	takenAddresses,
 	wireTag,
@@ -28,31 +40,31 @@ export function withGatewaysInside(
 	notes: Notes,
 ): readonly ImportedNode[] {
 	const owned = new Set(nodes.flatMap(addressesOfNode));
-	const inTwoHostSubnet = (held: string): string =>
-		`${withoutPrefixLength(held)}/${addressBits(held) - 1}`;
-	const singles = nodes.flatMap(({interfaces}) =>
-		interfaces.flatMap(iface => (iface.gateway === null ? [] : iface.addresses.filter(isSingle))),
-	);
+	const inTwoHostSubnet = (held: string): string => withPrefixLength(held, addressBits(held) - 1);
+	const singles = addressesOn(
+		nodes.flatMap(({interfaces}) => interfaces.filter(hasGateway)),
+	).filter(isSingle);
 	// If a /31 has no room for the stand-in because another node has its second address, all get a subnet of the usual size.
 	const areAdjacent = singles.some(held => freeAddress(inTwoHostSubnet(held), owned) === null);
 	const inside = (node: ImportedNode, iface: Interface): Interface => {
 		const {gateway, addresses} = iface;
 		if (gateway === null || addresses.some(held => isOnLink(gateway, held))) return iface;
-		const localAddress = addresses.find(text => addressBits(text) === addressBits(gateway));
+		const localAddress = addresses.find(text => isSameFamily(text, gateway));
 		if (localAddress === undefined) return {...iface, gateway: null, otherGateway: gateway};
-		const widened = areAdjacent
-			? `${withoutPrefixLength(localAddress)}/${usualPrefix(localAddress)}`
-			: inTwoHostSubnet(localAddress);
+		const widened = areAdjacent ? withUsualPrefix(localAddress) : inTwoHostSubnet(localAddress);
 		const address = isSingle(localAddress) ? widened : localAddress;
 		const standIn = isOnLink(gateway, address) ? gateway : freeAddress(address, owned);
 		if (standIn !== gateway && !node.isAssumed)
-			notes.questions.push({
-				weight: 10,
-				text: `${node.name}: the gateway ${gateway} is outside ${localAddress}. In the design, ${standIn ?? 'none'} stands for it.`,
-				path: ['servers', node.name, 'interfaces', iface.name],
-				assumption: 'gateway',
-				worstCase: true,
-			});
+			ask(
+				notes,
+				`${node.name}: the gateway ${gateway} is outside ${localAddress}. In the design, ${standIn ?? 'none'} stands for it.`,
+				{
+					weight: 10,
+					path: ['servers', node.name, 'interfaces', iface.name],
+					assumption: 'gateway',
+					worstCase: true,
+				},
+			);
 		return {
 			...iface,
 			addresses: addresses.map(text => (text === localAddress ? address : text)),
@@ -62,13 +74,8 @@ export function withGatewaysInside(
 				: [`address ${localAddress}`, `gateway ${gateway}`, ...iface.extraLines],
 		};
 	};
-	return nodes.map(node => ({
-		...node,
-		interfaces: node.interfaces.map(iface => inside(node, iface)),
-	}));
+	return nodes.map(node => mapInterfaces(node, iface => inside(node, iface)));
 }
-
-const isSingle = (held: string): boolean => prefixOf(held) === addressBits(held);
 
 /** A machine, by name, that has to reach an address. `source`: its own address on the same corosync link. */
 export type NeededRoute = {readonly node: string; readonly to: string; readonly source?: string};
@@ -86,16 +93,12 @@ export function withRouters(
 	needs: readonly NeededRoute[],
 	notes: Notes,
 ): readonly ImportedNode[] {
-	const routed = new Map(
-		given.map(node => [
-			node.name,
-			needs.filter(need => need.node === node.name && isBeyond(node, need, given)),
-		]),
-	);
+	const routed = (node: ImportedNode): readonly NeededRoute[] =>
+		needs.filter(need => need.node === node.name && isBeyond(node, need, given));
 	const nodes = withMissingGateways(given, routed, notes);
 	const owned = heldAddresses(nodes);
 	const hops = nodes
-		.flatMap(node => (routed.get(node.name) ?? []).flatMap(({to}) => hopTo(node, to) ?? []))
+		.flatMap(node => routed(node).flatMap(({to}) => hopTo(node, to) ?? []))
 		.filter(({via}) => !owned.has(via));
 	// The wiring adds a provider's router, which joins separate layer-2 networks, untagged and by the default route only.
 	const vias = uniq(hops.map(({via}) => via));
@@ -116,12 +119,15 @@ export function withRouters(
 		{name: 'gateway', role: 'bystander', interfaces: [...ports.values()]},
 		nodes,
 	);
-	notes.questions.push({
-		weight: 80,
-		text: `What routes between ${listed([...ports.keys()])}? One router without delay is assumed.`,
-		path: ['servers', router.name],
-		failures: [`server:${router.name}`, `cable:${router.name}-*`],
-	});
+	ask(
+		notes,
+		`What routes between ${listed([...ports.keys()])}? One router without delay is assumed.`,
+		{
+			weight: 80,
+			path: ['servers', router.name],
+			failures: [`server:${router.name}`, `cable:${router.name}-*`],
+		},
+	);
 	return [...nodes, router];
 }
 
@@ -143,7 +149,7 @@ function hopTo(node: ImportedNode, to: string): Hop | undefined {
 		route ??
 		node.interfaces
 			.flatMap(({gateway}) => gateway ?? [])
-			.find(gateway => addressBits(gateway) === addressBits(to));
+			.find(gateway => isSameFamily(gateway, to));
 	if (via === undefined) return undefined;
 	const iface = interfaceOn(node, via);
 	return iface === undefined ? undefined : {node, iface, via, isStatic: route !== undefined};
@@ -152,15 +158,14 @@ function hopTo(node: ImportedNode, to: string): Hop | undefined {
 /** A node whose own files give it no way to another member is at fault. For any other, a gateway is assumed. */
 function withMissingGateways(
 	nodes: readonly ImportedNode[],
-	routed: ReadonlyMap<string, readonly NeededRoute[]>,
+	routed: (node: ImportedNode) => readonly NeededRoute[],
 	notes: Notes,
 ): readonly ImportedNode[] {
 	const taken = takenAddresses(nodes);
 	const made = nodes.map(node => {
-		const need = routed.get(node.name)?.find(({to}) => hopTo(node, to) === undefined);
+		const need = routed(node).find(({to}) => hopTo(node, to) === undefined);
 		if (need === undefined) return node;
-		const isOfFamily = (held: string): boolean =>
-			addressBits(held) === addressBits(need.to) && !isSingle(held);
+		const isOfFamily = (held: string): boolean => isSameFamily(held, need.to) && !isSingle(held);
 		const way =
 			holderOf(node, need.source) ??
 			node.interfaces.find(({addresses}) => addresses.some(isOfFamily));
@@ -174,23 +179,23 @@ function withMissingGateways(
 			);
 			return node;
 		}
-		return {
-			...node,
-			interfaces: node.interfaces.map(iface =>
-				iface === way ? {...iface, gateway: freeAddress(localAddress, taken)} : iface,
-			),
-		};
+		return mapInterfaces(node, iface =>
+			iface === way ? {...iface, gateway: freeAddress(localAddress, taken)} : iface,
+		);
 	});
-	const names = difference(made, nodes).map(({name}) => name);
+	const names = namesOf(difference(made, nodes));
 	if (names.length > 0) {
-		notes.questions.push({
-			weight: 82,
-			assumption: 'gateway',
-			text: `How do packets from ${listed(names)} reach the other subnets? No file has a gateway; one is assumed.`,
-			path: ['servers', names[0] ?? ''],
-			failures: ['provider:*', 'uplink:*'],
-			checks: ['ring-on-public-network'],
-		});
+		ask(
+			notes,
+			`How do packets from ${listed(names)} reach the other subnets? No file has a gateway; one is assumed.`,
+			{
+				weight: 82,
+				assumption: 'gateway',
+				path: ['servers', names[0] ?? ''],
+				failures: ['provider:*', 'uplink:*'],
+				checks: ['ring-on-public-network'],
+			},
+		);
 	}
 	return made;
 }

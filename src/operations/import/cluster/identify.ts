@@ -1,16 +1,23 @@
 /** Matches each machine to a node by its host name, by an address in corosync.conf, or by the name of its folder or file. */
+import {uniq} from 'es-toolkit/array';
+import {range} from 'es-toolkit/math';
+import {intersects} from '../../../core/lists.ts';
 import {listed} from '../../../core/text.ts';
 import {withoutPrefixLength} from '../addresses.ts';
 import type {MachineFacts} from '../facts.types.ts';
 import {baseName} from '../formats/_options.ts';
-import {joinFacts, type MachineFiles} from '../input/collect.ts';
+import {joinFacts, type MachineFiles, NO_FACTS} from '../input/collect.ts';
 import {
 	ANY_FAILURE,
 	noteDropped,
 	noteMinor,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
+import {hasNamed, namesOf} from '../named.ts';
+import {ask} from '../notes.ts';
+import {recordOf} from '../stated.ts';
 import type {ConfiguredNode} from './corosync.ts';
+import {addressesOnLinks} from './links.ts';
 import {nameInHosts, ownAddresses, serverNameOfHost} from './names.ts';
 
 /**
@@ -26,10 +33,9 @@ export function identify(
 ): ReadonlyMap<string, MachineFacts> {
 	const named = new Map<string, MachineFacts>();
 	const add = (name: string, {facts}: MachineFiles): void => {
-		const known = named.get(name);
-		const twice = (['configured', 'running'] as const).filter(
-			key =>
-				known?.[key].some(iface => facts[key].some(other => other.name === iface.name)) === true,
+		const known = named.get(name) ?? NO_FACTS;
+		const twice = (['configured', 'running'] as const).filter(key =>
+			known[key].some(iface => hasNamed(facts[key], iface.name)),
 		);
 		if (twice.length > 0)
 			noteMinor(
@@ -37,10 +43,7 @@ export function identify(
 				`The interfaces of ${name} appear twice; the first are used.`,
 				facts.configured[0]?.from ?? facts.running[0]?.from,
 			);
-		named.set(
-			name,
-			joinFacts([known ?? {}, {...facts, ...Object.fromEntries(twice.map(key => [key, []]))}]),
-		);
+		named.set(name, joinFacts([known, {...facts, ...recordOf(twice, key => [key, []])}]));
 	};
 	const nameless = machines.filter(machine => {
 		const name = nameOf(machine, configured);
@@ -60,9 +63,7 @@ export function identify(
 		else reportOrphan(machine, configured, notes);
 	}
 	return new Map(
-		[...named].filter(
-			([name, facts]) => hasInterfaces(facts) || configured.some(node => node.name === name),
-		),
+		[...named].filter(([name, facts]) => hasInterfaces(facts) || hasNamed(configured, name)),
 	);
 }
 
@@ -77,19 +78,16 @@ function nameOf(
 	{facts, source}: MachineFiles,
 	configured: readonly ConfiguredNode[],
 ): string | null {
-	const machineAddresses = ownAddresses(facts);
 	// Only a masked address whose last part is left, such as `x.x.0.11`, can tell nodes apart.
 	const masked = facts.configured
 		.map(({unknownAddress}) => withoutPrefixLength(unknownAddress ?? ''))
 		.filter(text => /\d$/.test(text));
 	const called = (text: string) =>
 		configured.find(({name}) => name.toLowerCase() === serverNameOfHost(text).toLowerCase());
-	const byAddress = configured.find(({addresses}) =>
-		[...addresses.values()].some(
-			address => machineAddresses.includes(address) || masked.includes(address),
-		),
+	const byAddress = configured.find(node =>
+		intersects(addressesOnLinks([node]), [...ownAddresses(facts), ...masked]),
 	);
-	const hostname = facts.hostname[0]?.value;
+	const [hostname] = facts.hostname;
 	if (hostname !== undefined)
 		return (called(hostname) ?? byAddress)?.name ?? serverNameOfHost(hostname);
 	const words = `-${baseName(source)
@@ -127,34 +125,28 @@ function guessName(
 			(isMasked || !isResolved) && (named.get(name)?.configured.length ?? 0) === 0,
 	);
 	if (free !== undefined) {
-		notes.questions.push({
-			weight: 92,
-			text:
-				`Is ${facts.configured[0]?.from.file ?? source} of ${free.name}? ` +
+		ask(
+			notes,
+			`Is ${facts.configured[0]?.from.file ?? source} of ${free.name}? ` +
 				`That is assumed, as no address shows it. ${namingText(configured)}`,
-			path: ['servers', free.name],
-		});
+			{weight: 92, path: ['servers', free.name]},
+		);
 		return free.name;
 	}
 	const label = baseName(source);
-	const numbered = Array.from(
-		{length: named.size + configured.length + 1},
-		(_, index) => `node${index + 1}`,
-	);
+	const numbered = range(named.size + configured.length + 1).map(index => `node${index + 1}`);
 	const names = [
 		...(!isAlone && isNamedLikeHost({source}) ? [serverNameOfHost(label)] : []),
 		...numbered,
 	];
-	return (
-		names.find(name => !named.has(name) && configured.every(node => node.name !== name)) ?? 'node'
-	);
+	return names.find(name => !named.has(name) && !hasNamed(configured, name)) ?? 'node';
 }
 
 /** A folder's name shows a node only if corosync.conf has a node of that name. */
 const namingText = (configured: readonly ConfiguredNode[]): string =>
 	configured.length === 0
 		? 'Add that node’s interfaces, in the same folder.'
-		: `Name each node’s folder as the cluster names the node: ${listed(configured.map(({name}) => name))}.`;
+		: `Name each node’s folder as the cluster names the node: ${listed(namesOf(configured))}.`;
 
 /** Reports files that belong to one node when that node is unknown. Cluster-wide files need no node. */
 function reportOrphan(
@@ -162,13 +154,13 @@ function reportOrphan(
 	configured: readonly ConfiguredNode[],
 	notes: Notes,
 ): void {
-	const files = new Set(
+	const files = uniq(
 		[frr, tunnels, vrrp, neighbours, speeds, pings].flat().map(({from}) => from.file),
 	);
-	if (files.size > 0) {
+	if (files.length > 0) {
 		noteDropped(
 			notes,
-			`Nothing shows which node ${listed([...files])} came from. ${namingText(configured)}`,
+			`Nothing shows which node ${listed(files)} came from. ${namingText(configured)}`,
 			ANY_FAILURE,
 		);
 	}

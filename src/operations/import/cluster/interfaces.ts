@@ -1,13 +1,25 @@
 /** Combines a machine's running and configured interfaces. Where the two differ, the machine will change at its next boot. */
 import {difference, uniq} from 'es-toolkit/array';
-import {addressBits} from '../../../core/address-family.ts';
+import {groupBy} from '../../../core/group-by.ts';
 import {listed} from '../../../core/text.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
-import {canonical} from '../addresses.ts';
+import {canonical, isAddress, isSameFamily} from '../addresses.ts';
 import type {MachineFacts, Interface} from '../facts.types.ts';
-import {emptyInterface, isGuestPort} from '../formats/_interface.ts';
-import {partsBelow} from './stack.ts';
-import {bridgedTunnels, tunnelInterfaces} from './tunnel-ends.ts';
+import {
+	addressesOn,
+	emptyInterface,
+	gatewaysOf,
+	hasGateway,
+	isAddressed,
+	isCard,
+	isGuestPort,
+	renamed,
+} from '../formats/_interface.ts';
+import {findNamed, hasNamed, namesOf} from '../named.ts';
+import {ask} from '../notes.ts';
+import {stated, unlessEmpty} from '../stated.ts';
+import {bondWith, builtOn, stackOf} from './stack.ts';
+import {tunnelInterfaces, tunnelsInBridge} from './tunnel-ends.ts';
 import {
 	ANY_FAILURE,
 	noteBroken,
@@ -28,8 +40,8 @@ export function combineInterfaces(
 	const all = names
 		.filter(name => !isGuestPort(name))
 		.flatMap((name): readonly Interface[] => {
-			const runs = running.find(candidate => candidate.name === name);
-			const written = configured.find(candidate => candidate.name === name);
+			const runs = findNamed(running, name);
+			const written = findNamed(configured, name);
 			if (written !== undefined && running.length > 0 && isMissing(written, runs)) {
 				tellMissing(
 					node,
@@ -44,23 +56,17 @@ export function combineInterfaces(
 			if (written !== undefined && (runs?.mode ?? null) === null)
 				askAboutMonitoring(written, notes);
 			const combined = merged(written, runs);
-			const routes = defaultRoutes
-				.filter(({value}) => value.device === name)
-				.map(({value}) => value.via);
+			const routes = defaultRoutes.flatMap(({device, via}) => (device === name ? via : []));
 			return combined === undefined ? [] : [wellFormed(node, withRoutes(combined, routes), notes)];
 		});
 	const complete = withOneGateway(node, withoutInnerPorts(all), notes).map(iface => ({
 		...iface,
 		// The kernel gives a bond's members its MTU.
-		mtu:
-			iface.mtu ??
-			all.find(({kind, ports}) => kind === 'bond' && ports.includes(iface.name))?.mtu ??
-			null,
-		isDown:
-			(iface.kind ?? 'card') === 'card' && (iface.isDown || facts.unplugged.includes(iface.name)),
+		mtu: iface.mtu ?? bondWith(iface.name, all)?.mtu ?? null,
+		isDown: isCard(iface) && (iface.isDown || facts.unplugged.includes(iface.name)),
 	}));
 	reportDown(node, complete, notes);
-	return complete.map(withPlainNames);
+	return complete.map(iface => renamed(iface, plainInterfaceName));
 }
 
 /**
@@ -73,18 +79,18 @@ function namesWithinLimit(
 	notes: Notes,
 ): readonly string[] {
 	const {interfaces: most} = DESIGN_LIMITS;
-	const names = uniq(all.map(({name}) => name));
+	const names = uniq(namesOf(all));
 	if (names.length <= most) return names;
 	const needed = all
-		.filter(({addresses}) => addresses.length > 0)
+		.filter(isAddressed)
 		.slice(0, most)
-		.flatMap(iface => [...partsBelow(iface, all), iface]);
+		.flatMap(iface => stackOf(iface, all));
 	noteDropped(
 		notes,
 		`${node} has ${names.length} interfaces; a design takes ${most}, those with an address first.`,
 		ANY_FAILURE,
 	);
-	return uniq([...needed.map(({name}) => name), ...names]).slice(0, most);
+	return uniq([...namesOf(needed), ...names]).slice(0, most);
 }
 
 /** Adds the NICs and VLANs that a bond, a bridge or FRR names but that have no stanza of their own. */
@@ -98,10 +104,8 @@ function withImplied(configured: readonly Interface[], {frr}: MachineFacts): rea
 				...(of !== undefined && {kind: 'vlan', of, tag: Number(tag)}),
 			});
 	};
-	for (const {value, from} of frr) {
-		for (const iface of value.interfaces.filter(
-			({name, protocol}) => name !== 'lo' && protocol !== null,
-		))
+	for (const {interfaces, from} of frr) {
+		for (const iface of interfaces.filter(({name, protocol}) => name !== 'lo' && protocol !== null))
 			imply(iface.name, from);
 	}
 	for (const {ports, of, from} of all.values()) {
@@ -111,15 +115,10 @@ function withImplied(configured: readonly Interface[], {frr}: MachineFacts): rea
 }
 
 function withRoutes(iface: Interface, routes: readonly string[]): Interface {
-	const [gateway = null, ...others] = [iface.gateway, iface.otherGateway]
-		.flatMap(text => text ?? [])
-		.concat(
-			routes.filter(via => iface.addresses.some(held => addressBits(held) === addressBits(via))),
-		);
+	const usable = routes.filter(via => iface.addresses.some(held => isSameFamily(held, via)));
 	return {
 		...iface,
-		gateway,
-		otherGateway: others.find(other => addressBits(other) !== addressBits(gateway ?? '')) ?? null,
+		...gatewaysOf([iface.gateway, iface.otherGateway, ...usable].filter(text => text !== null)),
 	};
 }
 
@@ -136,10 +135,7 @@ const withOneGateway = (
 		const {gateway} = iface;
 		const first = all
 			.slice(0, index)
-			.find(
-				other =>
-					other.gateway !== null && addressBits(other.gateway) === addressBits(gateway ?? ''),
-			);
+			.find(other => other.gateway !== null && isSameFamily(other.gateway, gateway ?? ''));
 		if (gateway === null || first === undefined) return iface;
 		noteMinor(
 			notes,
@@ -151,8 +147,8 @@ const withOneGateway = (
 
 function reportDown(node: string, all: readonly Interface[], notes: Notes): void {
 	for (const nic of all.filter(({isDown}) => isDown)) {
-		const above = all.filter(iface => iface === nic || partsBelow(iface, all).includes(nic));
-		const addresses = above.flatMap(iface => iface.addresses);
+		const above = builtOn(nic, all);
+		const addresses = addressesOn(above);
 		if (addresses.length > 0) {
 			noteBroken(
 				notes,
@@ -170,30 +166,21 @@ function withRunningNames(
 	configured: readonly Interface[],
 	running: readonly Interface[],
 ): readonly Interface[] {
-	const names = new Map(
-		running.flatMap(({name, otherNames}) => otherNames.map(other => [other, name] as const)),
-	);
-	const nameOf = (name: string): string => names.get(name) ?? name;
-	return names.size === 0
-		? configured
-		: configured.map(iface => ({
-				...iface,
-				name: nameOf(iface.name),
-				ports: iface.ports.map(nameOf),
-				of: iface.of === null ? null : nameOf(iface.of),
-			}));
+	const nameOf = (name: string): string =>
+		running.findLast(({otherNames}) => otherNames.includes(name))?.name ?? name;
+	return configured.map(iface => renamed(iface, nameOf));
 }
 
 /** Normalizes an interface's addresses. If none is readable, it gets one later, when the other files are known. */
 function wellFormed(node: string, iface: Interface, notes: Notes): Interface {
 	const addresses = iface.addresses.flatMap(text => canonical(text) ?? []);
 	const unknownAddress =
-		iface.unknownAddress ?? iface.addresses.find(text => canonical(text) === null) ?? null;
+		iface.unknownAddress ?? iface.addresses.find(text => !isAddress(text)) ?? null;
 	const gateways = [iface.gateway, iface.otherGateway].map(
 		text => text?.replace(/\/.*/, '') ?? null,
 	);
 	for (const text of addresses.length === 0 ? [] : [unknownAddress, ...gateways]) {
-		if (text !== null && text !== 'dhcp' && canonical(text) === null) {
+		if (text !== null && text !== 'dhcp' && !isAddress(text)) {
 			noteDropped(
 				notes,
 				`${node}: \`${text.slice(0, 50)}\` of ${iface.name} is masked or no address, and is left out.`,
@@ -208,60 +195,42 @@ function wellFormed(node: string, iface: Interface, notes: Notes): Interface {
 }
 
 /** Replaces the characters in interface names that the kernel allows but a design does not. */
-function withPlainNames(iface: Interface): Interface {
-	const plain = (name: string): string =>
-		name
-			.replaceAll(/[^A-Za-z0-9_.-]/g, '-')
-			.replace(/^(?![A-Za-z])/, 'x')
-			.slice(0, 15);
-	return {
-		...iface,
-		name: plain(iface.name),
-		ports: iface.ports.map(plain),
-		of: iface.of === null ? null : plain(iface.of),
-	};
-}
+const plainInterfaceName = (name: string): string =>
+	name
+		.replaceAll(/[^A-Za-z0-9_.-]/g, '-')
+		.replace(/^(?![A-Za-z])/, 'x')
+		.slice(0, 15);
 
 /** Merges what several files say about each interface. The first value of each setting wins. */
 function mergeByName(interfaces: readonly Interface[]): readonly Interface[] {
-	const all = new Map<string, Interface>();
-	for (const iface of interfaces) {
-		const known = all.get(iface.name);
-		all.set(
-			iface.name,
-			known === undefined
-				? iface
-				: {
-						...iface,
-						...(Object.fromEntries(
-							Object.entries(known).filter(([, value]) => value !== null),
-						) as Partial<Interface>),
-						addresses: uniq([...known.addresses, ...iface.addresses]),
-						ports: uniq([...known.ports, ...iface.ports]),
-						extraLines: [...known.extraLines, ...iface.extraLines],
-					},
-		);
-	}
-	return [...all.values()];
+	return [...groupBy(interfaces, ({name}) => name).values()].map(same =>
+		same.reduce((known, iface) => ({
+			...iface,
+			...stated<Partial<Interface>>(known),
+			addresses: uniq(addressesOn([known, iface])),
+			ports: uniq([...known.ports, ...iface.ports]),
+			extraLines: [...known.extraLines, ...iface.extraLines],
+		})),
+	);
 }
 
 /** Adds the interfaces that tunnel daemons create. A stanza of the same name may give them their addresses. */
 function withTunnels(facts: MachineFacts): readonly Interface[] {
 	const tunnels = tunnelInterfaces(facts);
-	const bridged = bridgedTunnels(facts);
+
 	const stanzas = mergeByName(facts.configured).map((iface): Interface => {
-		const tunnel = tunnels.find(({name}) => name === iface.name);
-		const ports = uniq([...iface.ports, ...(bridged.get(iface.name) ?? [])]);
+		const tunnel = findNamed(tunnels, iface.name);
+		const ports = uniq([...iface.ports, ...tunnelsInBridge(iface.name, facts)]);
 		return tunnel === undefined
 			? {...iface, ports}
 			: {
 					...tunnel,
 					from: iface.from,
-					addresses: uniq([...iface.addresses, ...tunnel.addresses]),
+					addresses: uniq(addressesOn([iface, tunnel])),
 					mtu: iface.mtu ?? tunnel.mtu,
 				};
 	});
-	return [...stanzas, ...tunnels.filter(({name}) => stanzas.every(iface => iface.name !== name))];
+	return [...stanzas, ...tunnels.filter(({name}) => !hasNamed(stanzas, name))];
 }
 
 /**
@@ -274,10 +243,10 @@ function withoutInnerPorts(all: readonly Interface[]): readonly Interface[] {
 		const innerPorts = inner.filter(({of}) => of === iface.name);
 		return {
 			...iface,
-			ports: iface.ports.filter(name => all.find(other => other.name === name)?.of !== iface.name),
-			addresses: [...iface.addresses, ...innerPorts.flatMap(({addresses}) => addresses)],
+			ports: iface.ports.filter(name => findNamed(all, name)?.of !== iface.name),
+			addresses: addressesOn([iface, ...innerPorts]),
 			unknownAddress: [iface, ...innerPorts].flatMap(part => part.unknownAddress ?? [])[0] ?? null,
-			gateway: iface.gateway ?? innerPorts.find(({gateway}) => gateway !== null)?.gateway ?? null,
+			gateway: [iface, ...innerPorts].find(hasGateway)?.gateway ?? null,
 		};
 	});
 }
@@ -286,30 +255,25 @@ function withoutInnerPorts(all: readonly Interface[]): readonly Interface[] {
 const isMissing = ({kind}: Interface, runs: Interface | undefined): boolean =>
 	runs === undefined && kind !== 'bond';
 
-/** The settings that are taken from the configuration, and from the running state only if the configuration lacks them. */
-const CONFIGURED_SETTINGS = [
-	...(['of', 'tag', 'mode', 'lacpRate', 'spanningTree'] as const),
-	...(['priority', 'igmpSnooping', 'igmpQuerier', 'vlans', 'isWireless'] as const),
-];
-
 function merged(written?: Interface, runs?: Interface): Interface | undefined {
 	if (written === undefined || runs === undefined) {
 		return written ?? runs;
 	}
-	const settings = CONFIGURED_SETTINGS.map(key => [key, written[key] ?? runs[key]]);
+	const {addresses, unknownAddress} = isAddressed(runs) ? runs : written;
+	// A setting comes from the running state only if the configuration lacks it, except for those below.
 	return {
 		...runs,
-		...(Object.fromEntries(settings) as Pick<Interface, (typeof CONFIGURED_SETTINGS)[number]>),
-		from: written.from,
+		...stated<Partial<Interface>>(written),
 		kind: runs.kind === 'tunnel' ? 'tunnel' : (written.kind ?? runs.kind),
-		addresses: runs.addresses.length > 0 ? runs.addresses : written.addresses,
-		gateway: written.gateway,
-		otherGateway: written.otherGateway,
-		unknownAddress: runs.addresses.length > 0 ? null : written.unknownAddress,
+		addresses,
+		unknownAddress,
+		mtu: runs.mtu,
+		tunnel: runs.tunnel,
+		isDown: runs.isDown,
+		otherNames: runs.otherNames,
+		isVlanAware: runs.isVlanAware,
 		extraLines: withRunningLines(written.extraLines, runs.extraLines),
-		stanza: written.stanza,
-		ports: written.ports.length > 0 ? written.ports : runs.ports,
-		implementation: written.implementation,
+		ports: unlessEmpty(written.ports) ?? runs.ports,
 	};
 }
 
@@ -328,7 +292,7 @@ function askAboutMonitoring({name, mode, stanza}: Interface, notes: Notes): void
 	const text = `Does ${name} monitor its links? That is assumed, but without \`bond-miimon\` it may never fail over. Add \`ip -details address\`, or that line.`;
 	const isUnstated = mode === 'active-backup' && stanza !== null && !/miimon|ovs[-_]/.test(stanza);
 	if (isUnstated && notes.questions.every(question => question.text !== text))
-		notes.questions.push({weight: 79, text, path: ['servers']});
+		ask(notes, text, {weight: 79, path: ['servers']});
 }
 
 function tellMissing(
@@ -336,14 +300,11 @@ function tellMissing(
 	{name, from, addresses, kind, isUsed}: Interface & {isUsed: boolean},
 	notes: Notes,
 ): void {
-	const problem = `${node}: \`${name}\` is configured but does not exist`;
-	const renamed =
+	const hint =
 		kind === 'tunnel' ? 'Does the tunnel’s daemon run?' : 'Was a NIC renamed or removed?';
-	if (addresses.length > 0) {
-		noteSerious(notes, `${problem}, so ${listed(addresses)} is missing. ${renamed}`, from);
-	} else {
-		(isUsed ? noteSerious : noteMinor)(notes, `${problem}. ${renamed}`, from);
-	}
+	const lost = addresses.length === 0 ? '' : `, so ${listed(addresses)} is missing`;
+	const report = isUsed || lost !== '' ? noteSerious : noteMinor;
+	report(notes, `${node}: \`${name}\` is configured but does not exist${lost}. ${hint}`, from);
 }
 
 function compare(

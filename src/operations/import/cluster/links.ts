@@ -4,14 +4,22 @@
  * import asks.
  */
 import {uniq} from 'es-toolkit/array';
-import {usualPrefix} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
-import {withoutPrefixLength, canonical, freeAddress} from '../addresses.ts';
+import {
+	canonical,
+	freeAddress,
+	isAddress,
+	withoutPrefixLength,
+	withUsualPrefix,
+} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
 import {formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import {hasGateway, isAddressed} from '../formats/_interface.ts';
+import {findNamed, namesOf} from '../named.ts';
+import {ask} from '../notes.ts';
 import type {RingLink, ImportedNode} from './cluster.types.ts';
 import type {ConfiguredNode} from './corosync.ts';
-import {holderOf, takenAddresses} from './stack.ts';
+import {holderOf, mapInterfaces, takenAddresses} from './stack.ts';
 
 /** The checks that a placeholder address alone can make fail. */
 const checks = ['resolved-names', 'ring-on-public-network'] as const;
@@ -21,17 +29,14 @@ export function withUnknownAddresses(
 	configured: readonly ConfiguredNode[],
 	notes: Notes,
 ): readonly ImportedNode[] {
-	const names = uniq(
-		nodes.flatMap(({interfaces}) => interfaces.filter(lacksAddress).map(({name}) => name)),
-	);
+	const names = uniq(nodes.flatMap(({interfaces}) => namesOf(interfaces.filter(lacksAddress))));
 	return nodes.map((node, index) => {
-		const listedThere = configured.find(({name}) => name === node.name)?.addresses.values() ?? [];
 		const unheld = new Set(
-			[...listedThere].filter(
-				text => canonical(text) !== null && holderOf(node, text) === undefined,
+			addressesOnLinks(configured.filter(({name}) => name === node.name)).filter(
+				text => isAddress(text) && holderOf(node, text) === undefined,
 			),
 		);
-		const interfaces = node.interfaces.map(iface => {
+		return mapInterfaces(node, iface => {
 			const written = iface.unknownAddress;
 			if (written === null || !lacksAddress(iface)) return iface;
 			const known = [...unheld].find(address => fits(written, address));
@@ -41,20 +46,16 @@ export function withUnknownAddresses(
 			const address =
 				known === undefined
 					? placeholder
-					: (canonical(`${known}/${written.split('/')[1] ?? ''}`) ??
-						`${known}/${usualPrefix(known)}`);
-			notes.questions.push({
-				weight: 93,
-				text:
-					`Which address does ${iface.name} of ${node.name} have? ` +
+					: (canonical(`${known}/${written.split('/')[1] ?? ''}`) ?? withUsualPrefix(known));
+			ask(
+				notes,
+				`Which address does ${iface.name} of ${node.name} have? ` +
 					`${written === 'dhcp' ? 'It comes from DHCP' : `\`${written}\` is masked or no address`} ` +
 					`(${formatOrigin(iface.from)}); ${address} stands for it.`,
-				path: ['servers', node.name, 'interfaces', iface.name],
-				checks,
-			});
+				{weight: 93, path: ['servers', node.name, 'interfaces', iface.name], checks},
+			);
 			return {...iface, addresses: [address], gateway: known === undefined ? null : iface.gateway};
 		});
-		return {...node, interfaces};
 	});
 }
 
@@ -75,20 +76,16 @@ export function inferRingLinks(
 	const numbers = uniq(configured.flatMap(({addresses}) => [...addresses.keys()])).toSorted(
 		(a, b) => a - b,
 	);
-	const onLinks = new Set(configured.flatMap(({addresses}) => [...addresses.values()]));
+	const onLinks = new Set(addressesOnLinks(configured));
 	return numbers.map(number => {
 		const written = configured.flatMap(({name, addresses}) => {
 			const text = addresses.get(number);
 			return text === undefined ? [] : [{name, text}];
 		});
 		const found = written.map(({name, text}) =>
-			canonical(text) === null
-				? likelyAddress(
-						nodes.find(node => node.name === name),
-						text,
-						onLinks,
-					)
-				: `${text}/${usualPrefix(text)}`,
+			!isAddress(text)
+				? likelyAddress(findNamed(nodes, name), text, onLinks)
+				: withUsualPrefix(text),
 		);
 		const subnet =
 			found.find(Boolean) ??
@@ -103,20 +100,16 @@ export function inferRingLinks(
 			onLinks.add(address);
 			return [name, address] as const;
 		});
-		const unknown = new Set(
-			written
-				.filter(({text}) => canonical(text) === null)
-				.map(({text}) => `\`${text.slice(0, 60)}\``),
+		const unknown = uniq(
+			written.filter(({text}) => !isAddress(text)).map(({text}) => `\`${text.slice(0, 60)}\``),
 		);
-		if (unknown.size > 0) {
-			notes.questions.push({
-				weight: 94,
-				text:
-					`Which addresses does corosync link ${number} use? corosync.conf has ${listed([...unknown])}: ` +
+		if (unknown.length > 0) {
+			ask(
+				notes,
+				`Which addresses does corosync link ${number} use? corosync.conf has ${listed(unknown)}: ` +
 					'masked, or names that no hosts file resolves. One subnet is assumed.',
-				path: ['stack', 'corosync', 'links'],
-				checks,
-			});
+				{weight: 94, path: ['stack', 'corosync', 'links'], checks},
+			);
 		}
 		return {number, addresses: new Map(addresses)};
 	});
@@ -129,14 +122,18 @@ function likelyAddress(
 	onLinks: ReadonlySet<string>,
 ): string | undefined {
 	const free = (node?.interfaces ?? []).filter(
-		({addresses}) =>
-			addresses.length > 0 && !addresses.some(held => onLinks.has(withoutPrefixLength(held))),
+		iface =>
+			isAddressed(iface) && !iface.addresses.some(held => onLinks.has(withoutPrefixLength(held))),
 	);
 	const fitting = free.filter(({addresses}) => fits(text, withoutPrefixLength(addresses[0] ?? '')));
 	const iface =
 		free.find(({unknownAddress}) => withoutPrefixLength(unknownAddress ?? '') === text) ??
-		fitting.find(({gateway}) => gateway !== null) ??
+		fitting.find(hasGateway) ??
 		fitting[0] ??
 		free[0];
 	return iface?.addresses[0];
 }
+
+/** The addresses that corosync uses, given by link or by node. */
+export const addressesOnLinks = (all: readonly (RingLink | ConfiguredNode)[]): readonly string[] =>
+	all.flatMap(({addresses}) => [...addresses.values()]);

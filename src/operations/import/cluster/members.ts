@@ -1,8 +1,9 @@
 /** Finds the nodes without a `nodelist`, from `pvecm status`, `memberaddr`, or the machines in the subnet of `bindnetaddr`. */
-import {sum} from 'es-toolkit/math';
+import {sumBy} from 'es-toolkit/math';
 import {withoutPrefixLength, isOnLink} from '../addresses.ts';
 import type {ConfigSection, Membership, Origin, Sourced} from '../facts.types.ts';
-import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
+import {addressesOn} from '../formats/_interface.ts';
+import {sectionAt, sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
 import type {MachineFiles} from '../input/collect.ts';
 import {
 	ALL_BUT_VOTES,
@@ -11,6 +12,7 @@ import {
 	type Notes,
 	type Scope,
 } from '../../../model/draft/import-notes.ts';
+import {ask} from '../notes.ts';
 
 export function withNodelist(
 	configuration: ConfigSection | null,
@@ -20,13 +22,11 @@ export function withNodelist(
 	if (configuration !== null && nodeSections(configuration).length > 0) return configuration;
 	// `pvecm status` has addresses, `pvecm nodes` only names.
 	const lists = machines.flatMap(({facts}) => facts.membership);
-	const [status] = lists.toSorted(
-		(a, b) => (b.value.expectedVotes || 0) - (a.value.expectedVotes || 0),
-	);
+	const [status] = lists.toSorted((a, b) => (b.expectedVotes || 0) - (a.expectedVotes || 0));
 	const base = configuration ?? (status === undefined ? null : settingsOf(status, notes));
 	if (base === null) return null;
 	const nodes =
-		status === undefined ? boundNodes(base, machines, notes) : presentNodes(status.value, lists);
+		status === undefined ? boundNodes(base, machines, notes) : presentNodes(status, lists);
 	return {...base, sections: [...base.sections, ...nodes]};
 }
 
@@ -36,12 +36,12 @@ export function withoutIdleDevice(
 	statuses: readonly Sourced<Membership>[],
 	notes: Notes,
 ): ConfigSection | null {
-	const [quorum] = subsectionsOf(configuration ?? undefined, 'quorum');
-	const [device] = subsectionsOf(quorum, 'device');
+	const quorum = sectionAt(configuration, 'quorum');
+	const device = sectionAt(quorum, 'device');
 	const idle =
 		sectionValueOf(device, 'votes') === '0'
 			? device
-			: statuses.find(({value}) => value.deviceVotes === 0);
+			: statuses.find(status => status.deviceVotes === 0);
 	if (configuration === null || device === undefined || idle === undefined) return configuration;
 	noteSerious(
 		notes,
@@ -82,7 +82,7 @@ function presentNodes(
 	{members}: Membership,
 	lists: readonly Sourced<Membership>[],
 ): readonly ConfigSection[] {
-	const named = lists.flatMap(({value}) => value.members).filter(({name}) => name !== null);
+	const named = lists.flatMap(list => list.members).filter(({name}) => name !== null);
 	return members.map(({nodeid, votes, host, from}) =>
 		section('node', from, {
 			name: named.find(member => member.nodeid === nodeid)?.name ?? null,
@@ -99,22 +99,20 @@ function presentNodes(
  */
 function scopeOfStatus({members, expectedVotes, deviceVotes}: Membership): Scope {
 	const isComplete =
-		sum(members.map(({votes}) => votes)) >= expectedVotes &&
+		sumBy(members, ({votes}) => votes) >= expectedVotes &&
 		expectedVotes > 0 &&
 		(deviceVotes ?? 0) === 0;
 	return isComplete ? ALL_BUT_VOTES : EVERYTHING;
 }
 
-function settingsOf({value: status, from}: Sourced<Membership>, notes: Notes): ConfigSection {
-	const {name, transport, flags, deviceVotes} = status;
-	notes.questions.push({
-		weight: 96,
-		text:
-			'Does the cluster have more links, other timers, or nodes that are down? ' +
+function settingsOf(status: Sourced<Membership>, notes: Notes): ConfigSection {
+	const {from, name, transport, flags, deviceVotes} = status;
+	ask(
+		notes,
+		'Does the cluster have more links, other timers, or nodes that are down? ' +
 			'`pvecm status` shows one address of each running node. Add /etc/pve/corosync.conf.',
-		path: ['stack'],
-		...scopeOfStatus(status),
-	});
+		{weight: 96, path: ['stack'], ...scopeOfStatus(status)},
+	);
 	const flag = (word: string): number | null => (flags.includes(word) ? 1 : null);
 	// Only the algorithm `lms` gives more than one vote (corosync-qdevice(8)).
 	const isLms = (deviceVotes ?? 0) > 1;
@@ -148,15 +146,15 @@ function boundNodes(
 	machines: readonly MachineFiles[],
 	notes: Notes,
 ): readonly ConfigSection[] {
-	const rings = subsectionsOf(subsectionsOf(configuration, 'totem')[0], 'interface').map(ring => {
+	const rings = ringsOf(configuration).map(ring => {
 		const members = subsectionsOf(ring, 'member').flatMap(
 			member => sectionValueOf(member, 'memberaddr') ?? [],
 		);
 		const bound = machines.flatMap(
 			({facts}) =>
-				[...facts.running, ...facts.configured]
-					.flatMap(({addresses}) => addresses)
-					.find(held => isOnLink(sectionValueOf(ring, 'bindnetaddr') ?? '', held)) ?? [],
+				addressesOn([...facts.running, ...facts.configured]).find(held =>
+					isOnLink(sectionValueOf(ring, 'bindnetaddr') ?? '', held),
+				) ?? [],
 		);
 		return {
 			isListed: members.length > 0,
@@ -164,12 +162,11 @@ function boundNodes(
 		};
 	});
 	if (rings[0]?.isListed !== true) {
-		notes.questions.push({
-			weight: 96,
-			text: 'Are these all the nodes? corosync.conf has no `nodelist`, so the servers whose files are here are assumed.',
-			path: ['servers'],
-			...EVERYTHING,
-		});
+		ask(
+			notes,
+			'Are these all the nodes? corosync.conf has no `nodelist`, so the servers whose files are here are assumed.',
+			{weight: 96, path: ['servers'], ...EVERYTHING},
+		);
 	}
 	return (rings[0]?.addresses ?? []).map((_, index) =>
 		section(
@@ -181,3 +178,7 @@ function boundNodes(
 		),
 	);
 }
+
+/** The `interface` sections of `totem`. */
+export const ringsOf = (configuration: ConfigSection | null): readonly ConfigSection[] =>
+	subsectionsOf(sectionAt(configuration, 'totem'), 'interface');

@@ -1,12 +1,12 @@
 /** Finds which NICs of a routed mesh or of broadcast bonds are cabled together: as routes, subnets and LLDP tell, else in their order. */
-import {uniq} from 'es-toolkit/array';
-import {isInSubnet} from '../../../model/network/subnet.ts';
+import {difference, uniq} from 'es-toolkit/array';
+import {isCard} from '../formats/_interface.ts';
 import {broadcastGroups} from './broadcast.ts';
 import type {ImportedNode} from './cluster.types.ts';
-import {withoutPrefixLength, subnetsOf} from '../addresses.ts';
-import {serverNameOfHost} from './names.ts';
+import {subnetsOf} from '../addresses.ts';
 import type {ImportedNic} from './networks.ts';
 import {findMeshRouters, type MeshRouter} from './routing.ts';
+import {hasAddressIn, neighbourOf} from './stack.ts';
 
 export type Mesh = {
 	readonly cables: readonly (readonly [ImportedNic, ImportedNic])[];
@@ -34,13 +34,13 @@ export function inferMesh(nodes: readonly ImportedNode[]): Mesh {
 }
 
 function cabled(ends: readonly End[], names: readonly string[]): Mesh {
-	const free = [...ends];
+	let free = ends;
 	const cables: (readonly [ImportedNic, ImportedNic])[] = [];
 	const take = (from: string, to: string, fits: (end: End, at: string) => boolean): void => {
 		const a = free.find(end => end.node === from && fits(end, to));
 		const b = free.find(end => end.node === to && fits(end, from));
 		if (a !== undefined && b !== undefined) {
-			free.splice(0, free.length, ...free.filter(end => end !== a && end !== b));
+			free = difference(free, [a, b]);
 			cables.push([a, b]);
 		}
 	};
@@ -70,7 +70,7 @@ const inOrder = (names: readonly string[]): readonly (readonly [string, string])
  */
 function endsOf({node, ports}: MeshRouter, routers: readonly MeshRouter[]): readonly End[] {
 	return node.interfaces
-		.filter(iface => ports.includes(iface.name) && (iface.kind ?? 'card') === 'card')
+		.filter(iface => ports.includes(iface.name) && isCard(iface))
 		.flatMap((iface): readonly End[] => {
 			const subnets = subnetsOf(iface.addresses);
 			const near = routers
@@ -81,25 +81,14 @@ function endsOf({node, ports}: MeshRouter, routers: readonly MeshRouter[]): read
 		});
 }
 
-const hasAddressIn = ({interfaces}: ImportedNode, subnets: readonly string[]): boolean =>
-	interfaces.some(({addresses}) =>
-		addresses.some(held => subnets.some(subnet => isInSubnet(withoutPrefixLength(held), subnet))),
-	);
-
-function neighbourOf({facts}: ImportedNode, nic: string): string | null {
-	const device = facts?.neighbours.find(({value}) => value.nic === nic)?.value.device;
-	return device === undefined ? null : serverNameOfHost(device);
-}
-
 /** Finds the node behind a NIC from a host route without a next hop. */
 function routedTo(
 	{facts}: ImportedNode,
 	nic: string,
 	routers: readonly MeshRouter[],
 ): string | null {
-	const route = facts?.hostRoutes.find(
-		({value: {device, via, to}}) =>
-			device === nic && via === null && routers.some(({address}) => address === to),
+	const [router] = facts.hostRoutes.flatMap(({device, via, to}) =>
+		device === nic && via === null ? routers.filter(({address}) => address === to) : [],
 	);
-	return routers.find(({address}) => address === route?.value.to)?.node.name ?? null;
+	return router?.node.name ?? null;
 }

@@ -1,6 +1,7 @@
 /** Names of machines and things, and the addresses that they stand for. */
-import {withoutPrefixLength, canonical} from '../addresses.ts';
+import {canonical, isLoopback, withoutPrefixLength} from '../addresses.ts';
 import type {MachineFacts} from '../facts.types.ts';
+import {addressesOn} from '../formats/_interface.ts';
 
 /** Returns a host name without its domain, in the characters that a design allows for a server. */
 export function serverNameOfHost(name: string): string {
@@ -22,28 +23,26 @@ export const plainName = (name: string): string =>
 		.slice(0, 50);
 
 export const ownAddresses = ({running, configured, loopbacks}: MachineFacts): readonly string[] =>
-	[
-		...[...running, ...configured].flatMap(({addresses}) => addresses),
-		...loopbacks.map(({value}) => value),
-	].map(withoutPrefixLength);
+	[...addressesOn([...running, ...configured]), ...loopbacks.map(({value}) => value)].map(
+		withoutPrefixLength,
+	);
 
 /** The address that a host name has in the machines' hosts files; otherwise the text as it is. */
 export function resolved({hosts}: MachineFacts, host: string): string {
 	const line = hosts.find(
-		({value: {names, address}}) =>
-			!/^(127\.|::1$)/.test(address) &&
-			names.some(name => name.toLowerCase() === host.toLowerCase()),
+		({names, address}) =>
+			!isLoopback(address) && names.some(name => name.toLowerCase() === host.toLowerCase()),
 	);
-	return canonical(withoutPrefixLength(host)) ?? line?.value.address ?? host;
+	return canonical(withoutPrefixLength(host)) ?? line?.address ?? host;
 }
 
 /** The name that a machine's own hosts file gives to one of its addresses. */
 export function nameInHosts(facts: MachineFacts): string | null {
 	const machineAddresses = ownAddresses(facts);
 	const line = facts.hosts.find(
-		({value}) => value.address === '127.0.1.1' || machineAddresses.includes(value.address),
+		({address}) => address === '127.0.1.1' || machineAddresses.includes(address),
 	);
 	return line === undefined
 		? null
-		: serverNameOfHost(line.value.names.find(name => !name.startsWith('localhost')) ?? '');
+		: serverNameOfHost(line.names.find(name => !name.startsWith('localhost')) ?? '');
 }

@@ -5,11 +5,14 @@
  *   pve1  vmbr0 10.0.0.1/24 ─ bond0 ─ eno1, eno2 ┐
  *   pve2  vmbr0 10.0.0.2/24 ─ eno1 ───────────── ┴ one network
  */
-import {isInSubnet} from '../../../model/network/subnet.ts';
-import {subnetsOf} from '../addresses.ts';
+import {difference, uniq, uniqBy} from 'es-toolkit/array';
+import {intersects} from '../../../core/lists.ts';
+import {isInAny, subnetsOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
+import {isCard} from '../formats/_interface.ts';
+import {namesOf} from '../named.ts';
 import type {ImportedNode} from './cluster.types.ts';
-import {partsBelow} from './stack.ts';
+import {stackOf} from './stack.ts';
 
 export type ImportedNic = {readonly node: string; readonly name: string};
 
@@ -23,41 +26,41 @@ export type Layer2Network = {
 export const isInLayer2Network =
 	({subnets}: Layer2Network) =>
 	(address: string): boolean =>
-		subnets.some(subnet => isInSubnet(address, subnet));
+		isInAny(address, subnets);
 
 /** `subnet`: also the name of a guests' bridge, which is one network on all nodes. */
 type Use = {readonly subnet: string; readonly node: string; readonly nics: readonly ImportedNic[]};
 
 export function findLayer2Networks(nodes: readonly ImportedNode[]): readonly Layer2Network[] {
-	let groups: (readonly Use[])[] = [];
-	for (const use of nodes.flatMap(usesOf)) {
-		const related = groups.filter(group => group.some(other => touches(use, other)));
-		const joined = [...related.flat(), use];
-		const [first] = related;
-		groups =
-			first === undefined
-				? [...groups, joined]
-				: groups.flatMap(group =>
-						group === first ? [joined] : related.includes(group) ? [] : [group],
-					);
-	}
-	return groups.map(uses => ({
-		nics: unique(uses.flatMap(({nics}) => nics)),
-		subnets: [...new Set(uses.map(({subnet}) => subnet).filter(text => text.includes('/')))],
-		nodes: [...new Set(uses.map(({node}) => node))],
+	return connectedGroups(nodes.flatMap(usesOf), touches).map(uses => ({
+		nics: uniqBy(
+			uses.flatMap(({nics}) => nics),
+			endOf,
+		),
+		subnets: uniq(uses.map(({subnet}) => subnet).filter(text => text.includes('/'))),
+		nodes: uniq(uses.map(({node}) => node)),
 	}));
 }
 
+/** Groups the items that touch each other, directly or through others. A group has the place of its first item. */
+export function connectedGroups<Item>(
+	items: readonly Item[],
+	touch: (item: Item, other: Item) => boolean,
+): readonly (readonly Item[])[] {
+	let groups: (readonly Item[])[] = [];
+	for (const item of items) {
+		const related = groups.filter(group => group.some(other => touch(item, other)));
+		const place = related[0] === undefined ? groups.length : groups.indexOf(related[0]);
+		groups = difference(groups, related).toSpliced(place, 0, [...related.flat(), item]);
+	}
+	return groups;
+}
+
+/** Names a NIC as the end of a cable: `pve1.eno1`. */
+export const endOf = ({node, name}: ImportedNic): string => `${node}.${name}`;
+
 const touches = (use: Use, other: Use): boolean =>
-	use.subnet === other.subnet || use.nics.some(nic => other.nics.some(same(nic)));
-
-const same =
-	(nic: ImportedNic) =>
-	(other: ImportedNic): boolean =>
-		nic.node === other.node && nic.name === other.name;
-
-const unique = (nics: readonly ImportedNic[]): readonly ImportedNic[] =>
-	nics.filter((nic, index) => nics.findIndex(same(nic)) === index);
+	use.subnet === other.subnet || intersects(use.nics.map(endOf), other.nics.map(endOf));
 
 function usesOf({name: node, interfaces, guestBridges = []}: ImportedNode): readonly Use[] {
 	return interfaces.flatMap(iface => {
@@ -77,7 +80,9 @@ function usesOf({name: node, interfaces, guestBridges = []}: ImportedNode): read
 export const nicNamesBelow = (
 	iface: Interface,
 	interfaces: readonly Interface[],
-): readonly string[] =>
-	[...partsBelow(iface, interfaces), iface]
-		.filter(({kind, ports}) => (kind ?? 'card') === 'card' && ports.length === 0)
-		.map(({name}) => name);
+): readonly string[] => namesOf(stackOf(iface, interfaces).filter(isNic));
+
+export const isNic = (iface: Interface): boolean => isCard(iface) && iface.ports.length === 0;
+
+export const hasNic = (iface: Interface, interfaces: readonly Interface[]): boolean =>
+	nicNamesBelow(iface, interfaces).length > 0;

@@ -1,11 +1,10 @@
 /** Lists the cluster's machines: the nodes in corosync.conf, and the machines whose files were given. */
 import {difference, uniq} from 'es-toolkit/array';
-import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
-import {withoutPrefixLength, canonical, networkOf} from '../addresses.ts';
+import {isAddress, isSameFamily, networkOf, withoutPrefixLength} from '../addresses.ts';
 import type {MachineFacts, Interface} from '../facts.types.ts';
-import type {MachineFiles} from '../input/collect.ts';
+import {type MachineFiles, NO_FACTS} from '../input/collect.ts';
 import {
 	EVERYTHING,
 	noteDropped,
@@ -13,17 +12,18 @@ import {
 	noteSerious,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
+import {hasNamed} from '../named.ts';
 import {withAssumedNodes} from './assumed.ts';
 import type {RingLink, ImportedNode} from './cluster.types.ts';
 import type {ConfiguredNode} from './corosync.ts';
 import {identify} from './identify.ts';
 import {combineInterfaces} from './interfaces.ts';
-import {inferRingLinks, withUnknownAddresses} from './links.ts';
+import {addressesOnLinks, inferRingLinks, withUnknownAddresses} from './links.ts';
 import {serverNameOfHost} from './names.ts';
 import {withLoopbacks} from './routing.ts';
-import {holderOf} from './stack.ts';
+import {holderOf, mapInterfaces} from './stack.ts';
 import {cephSubnets} from './ways.ts';
-import {nicNamesBelow} from './networks.ts';
+import {hasNic} from './networks.ts';
 
 type Known = {
 	readonly machines: readonly MachineFiles[];
@@ -42,20 +42,19 @@ export function buildImportedNodes(
 	const {facts, configured, deviceHost, storageHosts} = known;
 	const reported = withUnknownAddresses(reportedNodes(known, notes), configured, notes);
 	const links = inferRingLinks(configured, reported, notes);
-	const onLinks = links.flatMap(({addresses}) => [...addresses.values()]);
+
 	const clusterAddresses = [
-		...onLinks,
-		...facts.monitors.flatMap(({value}) => value.address ?? []),
+		...addressesOnLinks(links),
+		...facts.monitors.flatMap(monitor => monitor.address ?? []),
 	];
 	const targets = [
-		...cephSubnets(facts, 'public_network'),
-		...cephSubnets(facts, 'cluster_network'),
+		...cephSubnets(facts, 'public_network', 'cluster_network'),
 		...facts.settings.flatMap(({key, value}) =>
 			key === 'migration_network' || key === 'replication_network' ? value : [],
 		),
 		...storageHosts,
 		deviceHost ?? '',
-	].filter(text => canonical(text) !== null);
+	].filter(isAddress);
 	const all = withAssumedNodes(
 		withLoopbacks(reported, clusterAddresses, notes).map(node =>
 			withoutOverlaps(node, clusterAddresses, notes),
@@ -63,10 +62,7 @@ export function buildImportedNodes(
 		{links: [...links, ...monitorLink(facts)], targets},
 		notes,
 	);
-	const nodes = all.map(node => ({
-		...node,
-		interfaces: node.interfaces.map(iface => withFirst(iface, clusterAddresses)),
-	}));
+	const nodes = all.map(node => mapInterfaces(node, iface => withFirst(iface, clusterAddresses)));
 	return {nodes, links};
 }
 
@@ -75,9 +71,9 @@ function reportedNodes(
 	notes: Notes,
 ): readonly ImportedNode[] {
 	const named = identify(machines, configured, notes);
-	const others = [...named.keys()].filter(name => configured.every(node => node.name !== name));
+	const others = [...named.keys()].filter(name => !hasNamed(configured, name));
 	const all = [
-		...configured.map(({name, nodeid, votes, from}) => ({name, nodeid, votes, from})),
+		...configured,
 		...others.map(name => ({name, nodeid: null, votes: null, from: null})),
 	];
 	if (all.length > DESIGN_LIMITS.servers)
@@ -87,8 +83,8 @@ function reportedNodes(
 			EVERYTHING,
 		);
 	return all.slice(0, DESIGN_LIMITS.servers).map((node): ImportedNode => {
-		const facts = named.get(node.name) ?? null;
-		const interfaces = facts === null ? [] : combineInterfaces(node.name, facts, notes);
+		const facts = named.get(node.name) ?? NO_FACTS;
+		const interfaces = combineInterfaces(node.name, facts, notes);
 		const made = {...node, role: 'member' as const, facts, interfaces, isAssumed: false};
 		if (configured.length === 0 || !others.includes(node.name)) return made;
 		if (
@@ -97,7 +93,7 @@ function reportedNodes(
 		)
 			return {...made, role: 'arbiter'};
 		// A firewall or a storage server is expected beside the cluster; a machine that runs corosync is not.
-		const report = facts?.corosync.length === 0 ? noteMinor : noteSerious;
+		const report = facts.corosync.length === 0 ? noteMinor : noteSerious;
 		report(
 			notes,
 			`corosync.conf does not list ${node.name}: the design has it beside the cluster.`,
@@ -108,7 +104,7 @@ function reportedNodes(
 
 /** Treats the addresses of Ceph's monitors like a link. They show the storage addresses of nodes that have no report. */
 function monitorLink({monitors}: MachineFacts): readonly RingLink[] {
-	const addresses = monitors.flatMap(({value: {name, address}}) =>
+	const addresses = monitors.flatMap(({name, address}) =>
 		name === null || address === null ? [] : [[serverNameOfHost(name), address] as const],
 	);
 	// The number only has to differ from corosync's, which are 0 to 7.
@@ -132,12 +128,12 @@ function withoutOverlaps(
 				: 1;
 	const owners = new Map(
 		node.interfaces
-			.filter(iface => nicNamesBelow(iface, node.interfaces).length > 0)
+			.filter(iface => hasNic(iface, node.interfaces))
 			.toSorted((a, b) => rank(a) - rank(b))
 			.toReversed()
 			.flatMap(iface => iface.addresses.map(held => [networkOf(held), iface] as const)),
 	);
-	const interfaces = node.interfaces.map(iface => {
+	return mapInterfaces(node, iface => {
 		const lost = iface.addresses.filter(
 			held => rank(iface) > 0 && (owners.get(networkOf(held)) ?? iface) !== iface,
 		);
@@ -149,7 +145,6 @@ function withoutOverlaps(
 		);
 		return {...iface, addresses: difference(iface.addresses, lost)};
 	});
-	return {...node, interfaces};
 }
 
 /**
@@ -162,8 +157,7 @@ function withFirst(iface: Interface, clusterAddresses: readonly string[]): Inter
 			.map(address => iface.addresses.find(held => withoutPrefixLength(held) === address))
 			.find(Boolean) ?? iface.addresses[0];
 	if (first === undefined) return iface;
-	const isSwapped =
-		iface.otherGateway !== null && addressBits(iface.otherGateway) === addressBits(first);
+	const isSwapped = iface.otherGateway !== null && isSameFamily(iface.otherGateway, first);
 	return {
 		...iface,
 		addresses: uniq([first, ...iface.addresses]),

@@ -1,14 +1,30 @@
 /** Machines that the cluster needs and that are no nodes of it: the QDevice, and servers of shared storage. */
-import {usualPrefix} from '../../../core/address-family.ts';
-import {withoutPrefixLength, canonical, freeAddress, isOnLink, prefixOf} from '../addresses.ts';
+import {
+	canonical,
+	freeAddress,
+	isOnLink,
+	prefixOf,
+	withPrefixLength,
+	withUsualPrefix,
+} from '../addresses.ts';
 import type {Interface, Origin} from '../facts.types.ts';
-import {emptyInterface} from '../formats/_interface.ts';
+import {addressesOn, emptyInterface, hasGateway} from '../formats/_interface.ts';
 import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import {NO_FACTS} from '../input/collect.ts';
+import {hasNamed} from '../named.ts';
+import {ask} from '../notes.ts';
 import type {ImportedNode} from './cluster.types.ts';
 import {directNicsOf, withDirectCables} from './direct-share.ts';
 import {askAboutMtu} from './mtus.ts';
 import {serverNameOfHost} from './names.ts';
-import {addressesOfNode, holderOf, takenAddresses} from './stack.ts';
+import {
+	addressesOfNode,
+	hasAddressIn,
+	holdingsOf,
+	isMember,
+	nodeWith,
+	takenAddresses,
+} from './stack.ts';
 import type {ImportedStore} from './stores.ts';
 
 export type Outsider = {
@@ -44,9 +60,7 @@ export function withOutsiders(
 			addresses.set(host, address);
 			return address;
 		});
-		const missing = hostAddresses.filter(address =>
-			nodes.every(node => holderOf(node, address) === undefined),
-		);
+		const missing = hostAddresses.filter(address => nodeWith(nodes, address) === undefined);
 		const [first] = shares.includes(outsider) ? missing : [];
 		const direct = first === undefined ? [] : directNicsOf(first, nodes, outsider.from);
 		const controllers =
@@ -57,14 +71,12 @@ export function withOutsiders(
 			nodes.push(node);
 			if (outsider.isStandIn !== true) askAboutMtu(node, given, notes);
 			if (direct.length > 0) {
-				notes.questions.push({
-					weight: 72,
-					text:
-						`Does each node have a cable of its own to ${node.name}? That is assumed, ` +
+				ask(
+					notes,
+					`Does each node have a cable of its own to ${node.name}? That is assumed, ` +
 						`as its route to ${first ?? ''} leads over a subnet with two addresses. If a router is at the far end, add it.`,
-					path: ['servers', node.name],
-					failures: ['cable:*'],
-				});
+					{weight: 72, path: ['servers', node.name], failures: ['cable:*']},
+				);
 			}
 		}
 	}
@@ -94,14 +106,14 @@ export function outsideNode(
 	nodes: readonly ImportedNode[],
 ): ImportedNode {
 	const names = [name, ...nodes.map((_, index) => `${name}${index + 2}`)];
-	const free = names.find(candidate => nodes.every(node => node.name !== candidate)) ?? name;
+	const free = names.find(candidate => !hasNamed(nodes, candidate)) ?? name;
 	return {
 		name: free,
 		role,
 		interfaces,
 		nodeid: null,
 		votes: null,
-		facts: null,
+		facts: NO_FACTS,
 		from: null,
 		isAssumed: true,
 	};
@@ -123,23 +135,18 @@ function placeholder(
 		.flatMap(addressesOfNode);
 	if (known !== undefined) return known;
 	const interfaces = nodes.flatMap(node => node.interfaces);
-	const subnets = [...interfaces.filter(({gateway}) => gateway !== null), ...interfaces].flatMap(
-		iface => iface.addresses,
-	);
+	const subnets = addressesOn([...interfaces.filter(hasGateway), ...interfaces]);
 	const shared = subnets.find(subnet =>
-		nodes.every(
-			node =>
-				node.role !== 'member' || addressesOfNode(node).some(other => isOnLink(other, subnet)),
-		),
+		nodes.every(node => !isMember(node) || hasAddressIn(node, [subnet])),
 	);
 	const address = freeAddress(shared ?? '198.18.250.1/24', taken) ?? '198.18.250.1';
 	taken.add(address);
 	if (outsider.isStandIn !== true) {
-		notes.questions.push({
-			weight: 86,
-			text: `Which address does \`${host.slice(0, 80)}\` have? It is masked, or a name that no hosts file resolves; ${address} stands for it.`,
-			path: ['servers', outsider.name],
-		});
+		ask(
+			notes,
+			`Which address does \`${host.slice(0, 80)}\` have? It is masked, or a name that no hosts file resolves; ${address} stands for it.`,
+			{weight: 86, path: ['servers', outsider.name]},
+		);
 	}
 	return address;
 }
@@ -150,24 +157,17 @@ function placeOf(
 	nodes: readonly ImportedNode[],
 	taken: ReadonlySet<string>,
 ): Partial<Interface> {
-	const near = nodes
-		.flatMap(({interfaces}) =>
-			interfaces.flatMap(iface => iface.addresses.map(held => ({iface, held}))),
-		)
-		// Tailscale gives single addresses out of 100.64.0.0/10.
-		.find(({iface, held}) =>
-			isOnLink(
-				address,
-				iface.name.startsWith('tailscale') ? `${withoutPrefixLength(held)}/10` : held,
-			),
-		);
+	// Tailscale gives single addresses out of 100.64.0.0/10.
+	const near = holdingsOf(nodes).find(({iface, address: held}) =>
+		isOnLink(address, iface.name.startsWith('tailscale') ? withPrefixLength(held, 10) : held),
+	);
 	if (near === undefined) {
-		const withPrefix = `${address}/${usualPrefix(address)}`;
+		const withPrefix = withUsualPrefix(address);
 		return {kind: 'card', addresses: [withPrefix], gateway: freeAddress(withPrefix, taken)};
 	}
 	const {name, kind, tunnel, mtu} = near.iface;
 	return {
-		addresses: [`${address}/${prefixOf(near.held)}`],
+		addresses: [`${address}/${prefixOf(near.address)}`],
 		mtu,
 		...(kind === 'tunnel' ? {name, kind, tunnel} : {kind: 'card'}),
 	};

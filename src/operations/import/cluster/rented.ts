@@ -3,12 +3,13 @@
  * private one that the hoster brings as a VLAN (a vSwitch, a vRack). In a design a NIC leads to one network, so that the
  * VLAN becomes a NIC of its own, and both fail together.
  */
-import {parseAddress, subnetOf} from '../../../model/network/subnet.ts';
-import {isPrivate, prefixOf} from '../addresses.ts';
+import {isPrivate, networkOf, prefixOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
+import {asCard, hasGateway, isAddressed} from '../formats/_interface.ts';
+import {namesOf} from '../named.ts';
 import type {ImportedNode} from './cluster.types.ts';
 import type {ImportedNic} from './networks.ts';
-import {partsBelow} from './stack.ts';
+import {mapInterfaces, stackOf} from './stack.ts';
 
 export type RentedVlan = {
 	readonly node: string;
@@ -24,31 +25,25 @@ export function splitRented(nodes: readonly ImportedNode[]): {
 	readonly vlans: readonly RentedVlan[];
 } {
 	const defaults = nodes.map(defaultNetworkOf);
-	const isRented = (index: number): boolean =>
-		defaults[index] !== undefined &&
-		defaults.filter(network => network?.subnet === defaults[index]?.subnet).length === 1;
+
 	// With the files of one node only, no other subnet shows that each server has its own.
 	const isAlone =
 		nodes.filter(({role}, index) => role === 'member' && defaults[index] !== undefined).length < 2;
-	const vlans = nodes.flatMap((node, index) =>
-		nodes.length > 1 && isRented(index)
-			? node.interfaces
-					.flatMap(iface => vlanOn(node, iface, defaults[index]?.nics ?? []))
-					.filter(
-						vlan => !isAlone || isVswitch(vlan) || isHostersSubnet(defaults[index]?.subnet ?? ''),
-					)
-			: [],
-	);
+	const vlans = nodes.flatMap((node, index) => {
+		const {subnet = '', nics = []} = defaults[index] ?? {};
+		const isRented =
+			nodes.length > 1 && defaults.filter(network => network?.subnet === subnet).length === 1;
+		return node.interfaces
+			.flatMap(iface => vlanOn(node, iface, nics))
+			.filter(vlan => isRented && (!isAlone || isVswitch(vlan) || isHostersSubnet(subnet)));
+	});
 	return {
 		vlans,
-		nodes: nodes.map(node => ({
-			...node,
-			interfaces: node.interfaces.map(iface =>
-				isVlanOf(vlans)({node: node.name, name: iface.name})
-					? {...iface, kind: 'card' as const, of: null, tag: null}
-					: iface,
+		nodes: nodes.map(node =>
+			mapInterfaces(node, iface =>
+				isVlanOf(vlans)({node: node.name, name: iface.name}) ? asCard(iface) : iface,
 			),
-		})),
+		),
 	};
 }
 
@@ -62,14 +57,10 @@ const isHostersSubnet = (subnet: string): boolean => !isPrivate(subnet) && prefi
 function defaultNetworkOf({
 	interfaces,
 }: ImportedNode): {subnet: string; nics: readonly string[]} | undefined {
-	const way = interfaces.find(({gateway, addresses}) => gateway !== null && addresses.length > 0);
-	const address = parseAddress(way?.addresses[0] ?? '');
-	return way === undefined || address === null
-		? undefined
-		: {
-				subnet: subnetOf(address),
-				nics: [...partsBelow(way, interfaces), way].map(({name}) => name),
-			};
+	const way = interfaces.find(iface => hasGateway(iface) && isAddressed(iface));
+	return (
+		way && {subnet: networkOf(way.addresses[0] ?? ''), nics: namesOf(stackOf(way, interfaces))}
+	);
 }
 
 function vlanOn(

@@ -8,18 +8,25 @@
  * Machines route for other reasons too, such as BGP to a company's routers. Nothing is concluded from that.
  */
 import {uniq} from 'es-toolkit/array';
-import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
-import {isInSubnet, parseAddress, subnetOf} from '../../../model/network/subnet.ts';
 import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import type {Interface} from '../facts.types.ts';
-import type {FrrInterface, HostRoute} from '../routing.types.ts';
-import {emptyInterface} from '../formats/_interface.ts';
+import {findNamed, hasNamed, namesOf} from '../named.ts';
+import type {HostRoute} from '../routing.types.ts';
+import {addressesOn, emptyInterface, isAddressed, isCard} from '../formats/_interface.ts';
 import {ANY_FAILURE, noteDropped, type Notes} from '../../../model/draft/import-notes.ts';
+import {unlessEmpty} from '../stated.ts';
 import type {ImportedNode, LoopbackRouting} from './cluster.types.ts';
-import {withoutPrefixLength, canonical} from '../addresses.ts';
+import {
+	canonical,
+	isInAny,
+	isSameFamily,
+	isSingle,
+	withoutPrefixLength,
+	withPrefixLength,
+} from '../addresses.ts';
 import {serverNameOfHost} from './names.ts';
-import {interfaceOn} from './stack.ts';
+import {addressesOfNode, hasNoFiles, interfaceOn, neighbourOf} from './stack.ts';
 
 export type MeshRouter = {
 	readonly node: ImportedNode;
@@ -48,16 +55,17 @@ export function withLoopbacks(
 	const mesh = isMesh(candidates, {nodes, asked: clusterAddresses}) ? candidates : [];
 	reportMixedNicNames(mesh, notes);
 	const withUnusedFrr = nodes.filter(
-		node => (node.facts?.frr ?? []).length > 0 && mesh.every(router => router.node !== node),
+		node => node.facts.frr.length > 0 && mesh.every(router => router.node !== node),
 	);
 	if (withUnusedFrr.length > 0) {
-		const protocols = new Set(withUnusedFrr.flatMap(routerProtocols));
+		const configs = withUnusedFrr.flatMap(({facts}) => facts.frr);
+		const protocols = uniq(configs.flatMap(config => config.protocols));
 		noteDropped(
 			notes,
-			`FRR on ${listed(withUnusedFrr.map(({name}) => name))} is left out${protocols.size === 0 ? '' : ` (${listed([...protocols])})`}: ` +
+			`FRR on ${listed(namesOf(withUnusedFrr))} is left out${protocols.length === 0 ? '' : ` (${listed(protocols)})`}: ` +
 				'a design has routes between servers that are cabled to each other, ' +
 				`by OpenFabric or OSPF, each with an address on \`lo\`.`,
-			{from: withUnusedFrr[0]?.facts?.frr[0]?.from, ...ANY_FAILURE},
+			{from: configs[0]?.from, ...ANY_FAILURE},
 		);
 	}
 	return nodes.map(node => {
@@ -113,15 +121,13 @@ function isMesh(
 	);
 }
 
-const hasNoFiles = ({facts}: ImportedNode): boolean => facts === null;
-
 /** Reports a NIC name that is part of the mesh on one node but not on another. A design names these NICs once for all servers. */
 function reportMixedNicNames(routers: readonly RoutingNode[], notes: Notes): void {
 	const all = new Set(routers.flatMap(({ports}) => ports));
 	for (const {node, ports} of routers) {
 		const wrong = node.interfaces.filter(({name}) => all.has(name) && !ports.includes(name));
 		if (wrong.length > 0) {
-			const names = listed(wrong.map(({name}) => name));
+			const names = listed(namesOf(wrong));
 			noteDropped(
 				notes,
 				`${node.name}: ${names} does not lead to the other servers, but a NIC of this name does on another one. ` +
@@ -132,21 +138,16 @@ function reportMixedNicNames(routers: readonly RoutingNode[], notes: Notes): voi
 	}
 }
 
-const routerProtocols = ({facts}: ImportedNode): readonly string[] =>
-	(facts?.frr ?? []).flatMap(({value}) => value.protocols);
-
 /**
  * Returns a mesh node's interfaces with its address on the loopback. NICs may have borrowed that address, for OSPF or
  * for static routes, or because of `arp_ignore`. They keep it as a line for the export.
  */
 function interfacesOf({node, address, ports}: RoutingNode): readonly Interface[] {
 	const isMeshAddress = (held: string): boolean => withoutPrefixLength(held) === address;
-	const from = node.facts?.loopbacks.find(({value}) => isMeshAddress(value))?.from;
+	const from = node.facts.loopbacks.find(({value}) => isMeshAddress(value))?.from;
 	const [first] = node.interfaces;
 	// The design uses the first address. The others are reached in the same way.
-	const addresses = uniq([address, ...loopbackAddresses(node)]).map(
-		held => `${held}/${addressBits(held)}`,
-	);
+	const addresses = uniq([address, ...loopbackAddresses(node)]).map(held => withPrefixLength(held));
 	const loopback: Interface = {
 		...emptyInterface(LOOPBACK, from ?? first?.from ?? {what: LOOPBACK, file: '', line: 1}),
 		kind: 'loopback',
@@ -174,8 +175,8 @@ type ClusterContext = {readonly nodes: readonly ImportedNode[]; readonly asked: 
 
 const loopbackAddresses = ({facts, interfaces}: ImportedNode): readonly string[] =>
 	[
-		...(facts?.loopbacks ?? []).map(({value}) => value),
-		...interfaces.filter(({name}) => isDummy(name)).flatMap(({addresses}) => addresses),
+		...facts.loopbacks.map(({value}) => value),
+		...addressesOn(interfaces.filter(({name}) => isDummy(name))),
 	].flatMap(text => canonical(withoutPrefixLength(text)) ?? []);
 
 /**
@@ -189,23 +190,21 @@ function guessRouter(
 ): RoutingNode | null {
 	const {interfaces} = node;
 	const address = loopbackAddresses(node).find(held =>
-		template === undefined
-			? clusterAddresses.includes(held)
-			: addressBits(held) === addressBits(template.address),
+		template === undefined ? clusterAddresses.includes(held) : isSameFamily(held, template.address),
 	);
 	const spare = interfaces.filter(
 		iface =>
-			(iface.kind ?? 'card') === 'card' &&
-			iface.addresses.length === 0 &&
+			isCard(iface) &&
+			!isAddressed(iface) &&
 			interfaces.every(({ports, of}) => of !== iface.name && !ports.includes(iface.name)),
 	);
 	// Prefer the template's NIC names, or else the NICs that start at boot: a stanza that begins with `iface` has no `auto` line.
 	const likely = spare.filter(
 		({stanza, name}) => template?.ports.includes(name) ?? stanza?.startsWith('iface') !== true,
 	);
-	const ports = (likely.length > 0 ? likely : spare).map(({name}) => name);
-	// Nothing is guessed for a node without files, or for one whose frr.conf was read.
-	return node.facts?.frr.length !== 0 || address === undefined || ports.length === 0
+	const ports = namesOf(unlessEmpty(likely) ?? spare);
+	// Nothing is guessed for a node whose frr.conf was read.
+	return node.facts.frr.length > 0 || address === undefined || ports.length === 0
 		? null
 		: {
 				node,
@@ -231,11 +230,10 @@ function routerFromFiles(
 	return address === null || ports.length === 0 ? null : {node, spoken, address, ports};
 }
 
-const addressesOf = ({facts, interfaces}: ImportedNode): readonly string[] =>
-	[
-		...(facts?.loopbacks ?? []).map(({value}) => value),
-		...interfaces.flatMap(({addresses}) => addresses),
-	].map(withoutPrefixLength);
+const addressesOf = (node: ImportedNode): readonly string[] => [
+	...loopbackAddresses(node),
+	...addressesOfNode(node),
+];
 
 /** Finds a node's routing protocol and its ports, from frr.conf, fabrics.cfg or else from the kernel's routes. */
 function protocolAndPorts(
@@ -243,50 +241,47 @@ function protocolAndPorts(
 	{known, nodes}: {readonly known: ReadonlySet<string>; readonly nodes: readonly ImportedNode[]},
 ): Pick<RoutingNode, 'spoken' | 'ports'> {
 	const {facts, interfaces} = node;
-	const configuration = facts?.frr[0]?.value;
-	const networks = configuration?.ospfNetworks ?? [];
-	const isOspf = ({name}: Pick<FrrInterface, 'name'>): boolean =>
-		interfaces.some(
-			iface =>
-				iface.name === name &&
-				iface.addresses.some(held =>
-					networks.some(subnet => isInSubnet(withoutPrefixLength(held), subnet)),
-				),
-		);
+	const networks = facts.frr[0]?.ospfNetworks ?? [];
 	const {described, from} = routingFileOf(node, nodes);
-	const routingPorts = interfaces.flatMap(({name}) => {
-		const frrInterface = described.find(iface => iface.name === name);
-		const protocol = frrInterface?.protocol ?? (isOspf({name}) ? ('ospf' as const) : null);
-		return protocol === null || frrInterface?.isPassive === true || isDummy(name)
+	const routingPorts = interfaces.flatMap(({name, addresses}) => {
+		const stanza = findNamed(described, name);
+		const protocol =
+			stanza?.protocol ??
+			(addresses.some(held => isInAny(held, networks)) ? ('ospf' as const) : null);
+		return protocol === null || stanza?.isPassive === true || isDummy(name)
 			? []
-			: [{name, protocol, frrInterface: frrInterface ?? null}];
+			: {name, protocol, stanza};
 	});
 	const [first] = routingPorts;
 	if (first !== undefined) {
 		const {protocol} = first;
 		const ports = routingPorts.filter(iface => iface.protocol === protocol);
-		const timers = ports.flatMap(({frrInterface}) => frrInterface ?? []);
-		return {spoken: {protocol, timers, from}, ports: ports.map(({name}) => name)};
+		return {
+			spoken: {protocol, timers: ports.flatMap(({stanza}) => stanza ?? []), from},
+			ports: namesOf(ports),
+		};
 	}
 	// A static route counts only if it leads directly to one of the nodes' addresses, which are in `known`.
-	const routes = (facts?.hostRoutes ?? [])
-		.map(({value}) => value)
-		.filter(({to, protocol, via}) => protocol !== 'static' || (via === null && known.has(to)))
-		.concat(routesToLoopbacks(node, nodes));
+	const routes = [
+		...facts.hostRoutes.filter(
+			({to, protocol, via}) => protocol !== 'static' || (via === null && known.has(to)),
+		),
+		...routesToLoopbacks(node, nodes),
+	];
 	const protocol = routes.find(route => route.protocol !== 'static')?.protocol ?? 'static';
 	const devices = routes.filter(route => route.protocol === protocol).map(({device}) => device);
-	const ports = interfaces.map(({name}) => name).filter(name => devices.includes(name));
+	const ports = namesOf(interfaces).filter(name => devices.includes(name));
 	return {spoken: {protocol, timers: []}, ports};
 }
 
 /** All nodes share fabrics.cfg. It may have changes that are not applied yet, so a node's frr.conf comes first. */
 function routingFileOf({name, facts}: ImportedNode, nodes: readonly ImportedNode[]) {
 	const fabrics = nodes
-		.flatMap(other => other.facts?.fabrics ?? [])
-		.filter(({value}) => serverNameOfHost(value.node) === name);
-	const frr = facts?.frr[0];
+		.flatMap(other => other.facts.fabrics)
+		.filter(fabric => serverNameOfHost(fabric.node) === name);
+	const frr = facts.frr[0];
 	const files = frr === undefined ? fabrics : [frr];
-	return {described: files.flatMap(({value}) => value.interfaces), from: files[0]?.from};
+	return {described: files.flatMap(file => file.interfaces), from: files[0]?.from};
 }
 
 /**
@@ -297,15 +292,15 @@ function routesToLoopbacks(
 	node: ImportedNode,
 	nodes: readonly ImportedNode[],
 ): readonly HostRoute[] {
-	const {hostRoutes = [], subnetRoutes = []} = node.facts ?? {};
+	const {hostRoutes, subnetRoutes} = node.facts;
 	return [
-		...hostRoutes.map(({value: {to, via}}) => ({to, via})),
-		...subnetRoutes.map(({value: {subnet, via}}) => ({to: withoutPrefixLength(subnet), via})),
+		...hostRoutes,
+		...subnetRoutes.map(({subnet, via}) => ({to: withoutPrefixLength(subnet), via})),
 	].flatMap(({to, via}) => {
 		const owner = nodes.find(other => loopbackAddresses(other).includes(to));
 		const port = via === null ? undefined : interfaceOn(node, via);
 		const isDirect = owner !== undefined && addressesOf(owner).includes(via ?? '');
-		return isDirect && port !== undefined && (port.kind ?? 'card') === 'card'
+		return isDirect && port !== undefined && isCard(port)
 			? {to, via: null, device: port.name, protocol: 'static' as const}
 			: [];
 	});
@@ -316,18 +311,14 @@ function routesToLoopbacks(
  * LLDP neighbour, or a subnet without another node.
  */
 function leadsToNode(node: ImportedNode, port: string, nodes: readonly ImportedNode[]): boolean {
-	const neighbour = node.facts?.neighbours.find(({value}) => value.nic === port)?.value.device;
-	const iface = node.interfaces.find(({name}) => name === port);
-	const subnets = (iface?.addresses ?? [])
-		.flatMap(text => parseAddress(text) ?? [])
-		.filter(({family, prefixLength}) => prefixLength < (family === 4 ? 32 : 128))
-		.map(subnetOf);
+	const neighbour = neighbourOf(node, port);
+	const iface = findNamed(node.interfaces, port);
+	const subnets = (iface?.addresses ?? []).filter(held => !isSingle(held));
 	const mayBeInSubnet = (other: ImportedNode): boolean =>
-		hasNoFiles(other) ||
-		addressesOf(other).some(address => subnets.some(subnet => isInSubnet(address, subnet)));
+		hasNoFiles(other) || addressesOf(other).some(address => isInAny(address, subnets));
 	return (
 		iface?.gateway === null &&
-		(neighbour === undefined || nodes.some(({name}) => name === serverNameOfHost(neighbour))) &&
+		(neighbour === null || hasNamed(nodes, neighbour)) &&
 		(subnets.length === 0 || nodes.some(other => other !== node && mayBeInSubnet(other)))
 	);
 }

@@ -3,6 +3,8 @@ import {uniq} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import type {MachineFacts, Origin, Sourced, StorageEntry} from '../facts.types.ts';
 import {noteMinor, type Notes, type Scope} from '../../../model/draft/import-notes.ts';
+import {findNamed, hasNamed} from '../named.ts';
+import {ask} from '../notes.ts';
 import {hasUnknownDisk, newestCib, UNKNOWN_DISK} from '../pacemaker.ts';
 import {plainName, resolved} from './names.ts';
 
@@ -30,9 +32,9 @@ export function importStores(facts: MachineFacts, notes: Notes, kept: readonly s
 	const places = new Map<string, string>();
 	const used = new Set(facts.guests.flatMap(({storages}) => storages));
 	for (const storage of facts.storages) {
-		const {name, holdsGuests} = storage.value;
+		const {name, holdsGuests} = storage;
 		if (places.has(name) || !(holdsGuests || used.has(name))) continue;
-		const place = placeInCluster(storage.value, facts);
+		const place = placeInCluster(storage, facts);
 		if (
 			place === null &&
 			!used.has(name) &&
@@ -67,20 +69,17 @@ const OF_STORAGE_TRAFFIC = ['ring-and-storage', 'storage-latency', 'storage-rate
 /** Pacemaker's configuration does not say where the disks of its resources are, so one shared disk stands for them. */
 function diskOfPacemaker(facts: MachineFacts, notes: Notes): readonly ImportedStore[] {
 	const cib = newestCib(facts);
-	const users =
-		cib?.value.resources.filter(resource => hasUnknownDisk(resource, cib.value, facts)) ?? [];
+	const users = cib?.resources.filter(resource => hasUnknownDisk(resource, cib, facts)) ?? [];
 	if (cib === undefined || users.length === 0) return [];
-	const hosts = uniq(facts.portals.map(({value}) => resolved(facts, value.host))).slice(0, 8);
+	const hosts = uniq(facts.portals.map(({host}) => resolved(facts, host))).slice(0, 8);
 	const isStandIn = hosts.length === 0;
-	notes.questions.push({
-		weight: 89,
-		path: ['stack', 'iscsi', UNKNOWN_DISK],
-		text:
-			`Where is the data of ${listed(users.map(({ids: [id]}) => plainName(id)))}? ` +
+	ask(
+		notes,
+		`Where is the data of ${listed(users.map(({ids: [id]}) => plainName(id)))}? ` +
 			`A shared disk on ${isStandIn ? 'one server that all nodes reach stands for it' : 'the iSCSI portals in these files is assumed'}. ` +
 			`Add DRBD’s files, or describe the storage.`,
-		...scopeOfServer(isStandIn),
-	});
+		{weight: 89, path: ['stack', 'iscsi', UNKNOWN_DISK], ...scopeOfServer(isStandIn)},
+	);
 	return [
 		{
 			kind: 'iscsi',
@@ -97,10 +96,7 @@ function diskOfPacemaker(facts: MachineFacts, notes: Notes): readonly ImportedSt
 /** Whether guests' configurations were read, that of every HA guest among them. `slice(3)` takes the VMID from `vm:100`. */
 function knowsAllDisks({guests, haServices, haResources}: MachineFacts): boolean {
 	const known = new Set(guests.map(({id}) => id));
-	return (
-		known.size > 0 &&
-		[...haServices, ...haResources].every(({value}) => known.has(value.id.slice(3)))
-	);
+	return known.size > 0 && [...haServices, ...haResources].every(({id}) => known.has(id.slice(3)));
 }
 
 /** Returns a storage's name in the design if it is local or served by the cluster itself, and `null` if another server has it. */
@@ -109,12 +105,11 @@ function placeInCluster(
 	{monitors, gluster, drbd}: MachineFacts,
 ): string | null {
 	if (!isShared) return 'local';
-	if (gluster.some(({value}) => value.name === volume)) return `gluster:${volume ?? ''}`;
-	if (/^(drbd|lvm)$/.test(type) && drbd.some(({value}) => value.name === name))
-		return `drbd:${plainName(name)}`;
+	if (hasNamed(gluster, volume)) return `gluster:${volume ?? ''}`;
+	if (/^(drbd|lvm)$/.test(type) && hasNamed(drbd, name)) return `drbd:${plainName(name)}`;
 	const isOwnCeph =
 		servers.length === 0 ||
-		monitors.some(({value}) => servers.includes(value.address ?? value.name ?? ''));
+		monitors.some(monitor => servers.includes(monitor.address ?? monitor.name ?? ''));
 	return /^(rbd|cephfs)$/.test(type) && isOwnCeph ? 'ceph' : null;
 }
 
@@ -124,48 +119,42 @@ const KINDS = new Map<string, ImportedStore['kind']>([
 	['dir', 'nfs'],
 ]);
 
-function storeOf(
-	{value, from}: Sourced<StorageEntry>,
-	facts: MachineFacts,
-	notes: Notes,
-): ImportedStore {
-	const {type, base} = value;
-	const [name, kind] = [plainName(value.name) || 'shared', KINDS.get(type) ?? 'iscsi'];
-	const hosts = uniq(hostsOf(value, facts).map(host => resolved(facts, host)));
+function storeOf(storage: Sourced<StorageEntry>, facts: MachineFacts, notes: Notes): ImportedStore {
+	const {type, base, from} = storage;
+	const [name, kind] = [plainName(storage.name) || 'shared', KINDS.get(type) ?? 'iscsi'];
+	const hosts = uniq(hostsOf(storage, facts).map(host => resolved(facts, host)));
 	const path = ['stack', kind, name];
 	const isStandIn = hosts.length === 0;
 	if (isStandIn || !/^(nfs|cifs|iscsi|iscsidirect|zfs|lvm)$/.test(type)) {
-		const text = `What serves the shared storage ${name} (\`${type}\`)? The files do not show how it is built; one server that all nodes reach stands for it.`;
-		notes.questions.push({
-			weight: 87,
-			path,
-			text,
-			...scopeOfServer(isStandIn),
-		});
+		ask(
+			notes,
+			`What serves the shared storage ${name} (\`${type}\`)? The files do not show how it is built; one server that all nodes reach stands for it.`,
+			{weight: 87, path, ...scopeOfServer(isStandIn)},
+		);
 	} else if (type === 'lvm' && base === null) {
-		notes.questions.push({
-			weight: 78,
-			path,
-			text: `Is the shared volume group ${name} on the iSCSI portals in these files? That is assumed.`,
-		});
+		ask(
+			notes,
+			`Is the shared volume group ${name} on the iSCSI portals in these files? That is assumed.`,
+			{weight: 78, path},
+		);
 	}
 	return {
 		kind,
 		name,
 		hosts: isStandIn ? [`server of ${name}`] : hosts.slice(0, 8),
 		isStandIn,
-		logsInOnlyAtBoot: type === 'lvm' && !isStandIn && !hasIscsiStorage(value, facts),
-		clients: value.nodes,
+		logsInOnlyAtBoot: type === 'lvm' && !isStandIn && !hasIscsiStorage(storage, facts),
+		clients: storage.nodes,
 		from,
 	};
 }
 
 /** Whether a volume group is on a target that storage.cfg has. Without a `base`, it may be on any target with a session. */
 function hasIscsiStorage({base}: StorageEntry, {storages, portals}: MachineFacts): boolean {
-	const entries = storages.map(({value}) => value).filter(({type}) => type === 'iscsi');
+	const entries = storages.filter(({type}) => type === 'iscsi');
 	return base === null
-		? portals.every(({value}) => entries.some(({target}) => target === value.target))
-		: entries.some(({name}) => name === base);
+		? portals.every(portal => entries.some(({target}) => target === portal.target))
+		: hasNamed(entries, base);
 }
 
 /** Returns a store's addresses. For iSCSI these are all portals of the target, because Proxmox VE logs in to all that it discovers. */
@@ -175,12 +164,12 @@ function hostsOf(
 ): readonly string[] {
 	if (type !== 'lvm' && type !== 'iscsi') return servers.slice(0, 1);
 	// A volume group on NVMe/TCP is not behind the iSCSI portals.
-	if (storages.some(({value}) => value.name === base && value.type === 'nvmeof')) return [];
-	const entries = storages.map(({value}) => value).filter(entry => entry.type === 'iscsi');
-	const wanted = target ?? entries.find(({name}) => name === base)?.target ?? null;
+	if (storages.some(storage => storage.name === base && storage.type === 'nvmeof')) return [];
+	const entries = storages.filter(entry => entry.type === 'iscsi');
+	const wanted = target ?? findNamed(entries, base)?.target ?? null;
 	return [
 		...entries.flatMap(entry => entry.servers.map(host => ({host, target: entry.target}))),
-		...portals.map(({value}) => value),
+		...portals,
 	]
 		.filter(portal => wanted === null || portal.target === wanted)
 		.map(({host}) => host);

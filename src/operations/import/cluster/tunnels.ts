@@ -2,13 +2,14 @@
  * VPNs that join the nodes: ends that name each other's addresses, or have an address in one subnet, are of one VPN. It has one
  * interface name in a design, so that nodes that call it differently get the commonest.
  */
-import {difference} from 'es-toolkit/array';
-import {addressBits} from '../../../core/address-family.ts';
-import {isInSubnet} from '../../../model/network/subnet.ts';
+import {range} from 'es-toolkit/math';
 import type {Interface, TunnelEndConfig, TunnelPeer} from '../facts.types.ts';
+import {renamed} from '../formats/_interface.ts';
+import {byFrequency} from '../named.ts';
 import type {ImportedNode} from './cluster.types.ts';
-import {withoutPrefixLength, subnetsOf} from '../addresses.ts';
-import {addressesOfNode} from './stack.ts';
+import {isInAny, isSingle, withPrefixLength} from '../addresses.ts';
+import {connectedGroups} from './networks.ts';
+import {addressesOfNode, mapInterfaces} from './stack.ts';
 import {tunnelEnds} from './tunnel-ends.ts';
 
 export type VpnEnd = {
@@ -26,7 +27,7 @@ export function joinTunnels(nodes: readonly ImportedNode[]): {
 	readonly tunnels: readonly ImportedTunnel[];
 } {
 	const ends = nodes.flatMap(node => {
-		const configs = node.facts === null ? [] : tunnelEnds(node.facts).map(({value}) => value);
+		const configs = tunnelEnds(node.facts);
 		return node.interfaces
 			.filter(({kind}) => kind === 'tunnel')
 			.map(iface => ({
@@ -35,35 +36,14 @@ export function joinTunnels(nodes: readonly ImportedNode[]): {
 				config: configs.find(({device}) => device === iface.name) ?? null,
 			}));
 	});
-	const tunnels = named(groupsOf(ends).filter(group => group.length > 1));
-	const names = new Map(
-		tunnels.flatMap(({device, ends: vpnEnds}) => vpnEnds.map(({iface}) => [iface, device])),
-	);
-	const renamed = nodes.map(node => {
-		const nameOf = (name: string): string => {
-			const iface = node.interfaces.find(candidate => candidate.name === name);
-			return (iface === undefined ? undefined : names.get(iface)) ?? name;
-		};
-		return {
-			...node,
-			interfaces: node.interfaces.map(iface => ({
-				...iface,
-				name: names.get(iface) ?? iface.name,
-				ports: iface.ports.map(nameOf),
-			})),
-		};
+	const tunnels = named(connectedGroups(ends, isJoined).filter(group => group.length > 1));
+	const joined = nodes.map(node => {
+		const nameOf = (name: string): string =>
+			tunnels.find(tunnel => tunnel.ends.some(end => end.node === node && end.iface.name === name))
+				?.device ?? name;
+		return mapInterfaces(node, iface => ({...renamed(iface, nameOf), of: iface.of}));
 	});
-	return {nodes: renamed, tunnels};
-}
-
-function groupsOf(ends: readonly VpnEnd[]): readonly (readonly VpnEnd[])[] {
-	let groups: (readonly VpnEnd[])[] = [];
-	for (const end of ends) {
-		const isNear = (group: readonly VpnEnd[]): boolean => group.some(other => isJoined(end, other));
-		const near = groups.filter(isNear);
-		groups = [...difference(groups, near), [...near.flat(), end]];
-	}
-	return groups;
+	return {nodes: joined, tunnels};
 }
 
 /** The kinds of tunnel in which every node names every other. In the rest, two ends name each other, or clients name their server. */
@@ -91,15 +71,11 @@ function isJoined(end: VpnEnd, other: VpnEnd): boolean {
 
 function isInOneSubnet(end: VpnEnd, other: VpnEnd): boolean {
 	// Tailscale and its like give each machine an address by itself.
-	const isHost = ({iface}: VpnEnd): boolean =>
-		iface.addresses.some(text => /\/(32|128)$/.test(text));
+	const isHost = ({iface}: VpnEnd): boolean => iface.addresses.some(isSingle);
 	if (end.iface.name === other.iface.name && isHost(end) && isHost(other)) {
 		return true;
 	}
-	const subnets = subnetsOf(end.iface.addresses);
-	return other.iface.addresses.some(text =>
-		subnets.some(subnet => isInSubnet(withoutPrefixLength(text), subnet)),
-	);
+	return other.iface.addresses.some(held => isInAny(held, end.iface.addresses));
 }
 
 /** Whether the one's configuration names the other's end: by its address outside or inside the tunnel, or by name. */
@@ -107,9 +83,7 @@ export function isPeer({peers, kind}: TunnelEndConfig, end: VpnEnd): boolean {
 	const isNamed = ({name, port}: TunnelPeer): boolean =>
 		kind === 'tinc' && name !== null && isTincNode(end.config, {name, port});
 	const isInside = ({addresses}: TunnelPeer): boolean =>
-		end.iface.addresses.some(held =>
-			addresses.includes(`${withoutPrefixLength(held)}/${addressBits(held)}`),
-		);
+		end.iface.addresses.some(held => addresses.includes(withPrefixLength(held)));
 	return peers.some(peer => isOutside(peer, end) || isNamed(peer) || isInside(peer));
 }
 
@@ -136,16 +110,14 @@ const isTincNode = (
 
 /** The commonest name, unless another VPN of the same nodes has it. */
 function named(groups: readonly (readonly VpnEnd[])[]): readonly ImportedTunnel[] {
-	const taken = new Map<string, string>();
+	const taken = new Set<string>();
 	return groups.map(ends => {
-		const names = ends.map(({iface}) => iface.name);
-		const countOf = (name: string): number => names.filter(other => other === name).length;
 		const isFree = (name: string): boolean =>
 			ends.every(({node}) => !taken.has(`${node.name} ${name}`));
-		const further = Array.from({length: 64}, (_, index) => `vpn${index}`);
+		const further = range(64).map(index => `vpn${index}`);
 		const device =
-			[...names.toSorted((a, b) => countOf(b) - countOf(a)), ...further].find(isFree) ?? 'vpn';
-		for (const {node} of ends) taken.set(`${node.name} ${device}`, device);
+			[...byFrequency(ends.map(({iface}) => iface.name)), ...further].find(isFree) ?? 'vpn';
+		for (const {node} of ends) taken.add(`${node.name} ${device}`);
 		return {device, ends};
 	});
 }

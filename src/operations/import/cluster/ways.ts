@@ -1,32 +1,26 @@
 /** Finds the interface over which machines reach a store, and the owner of an address or a name. */
-import {networkOf} from '../addresses.ts';
-import type {MachineFacts} from '../facts.types.ts';
+import {intersects} from '../../../core/lists.ts';
+import {networkOf, subnetsOf, withoutPrefixLength} from '../addresses.ts';
+import type {ClusterSetting, Interface, MachineFacts} from '../facts.types.ts';
+import {findNamed} from '../named.ts';
+import {recordOf} from '../stated.ts';
 import type {ImportedNode} from './cluster.types.ts';
 import {resolved, serverNameOfHost} from './names.ts';
-import {holderOf} from './stack.ts';
+import {addressesOfNode, holdingsOf, nodeWith} from './stack.ts';
 
 /** Each node's interface in the network that the addresses belong to. */
 export function waysOf(
 	nodes: readonly ImportedNode[],
 	addresses: readonly string[],
 ): Record<string, string> {
-	const subnets = nodes
-		.flatMap(({interfaces}) => interfaces.flatMap(iface => iface.addresses))
-		.filter(held => addresses.includes(held.split('/')[0] ?? ''))
-		.map(networkOf);
-	const isRouted = nodes.some(node =>
-		addresses.some(address => holderOf(node, address)?.kind === 'loopback'),
+	const holdings = holdingsOf(nodes).filter(({address}) =>
+		addresses.includes(withoutPrefixLength(address)),
 	);
-	return Object.fromEntries(
-		nodes.flatMap(({name, interfaces}) => {
-			const way = interfaces.find(
-				iface =>
-					iface.addresses.some(held => subnets.includes(networkOf(held))) ||
-					(isRouted && iface.kind === 'loopback'),
-			);
-			return way === undefined ? [] : [[name, way.name]];
-		}),
-	);
+	const subnets = holdings.map(({address}) => networkOf(address));
+	const isRouted = holdings.some(({iface}) => iface.kind === 'loopback');
+	const isWay = (iface: Interface): boolean =>
+		intersects(subnetsOf(iface.addresses), subnets) || (isRouted && iface.kind === 'loopback');
+	return recordOf(nodes, ({name, interfaces}) => [name, interfaces.find(isWay)?.name]);
 }
 
 export const ownerOf = (
@@ -34,17 +28,18 @@ export const ownerOf = (
 	facts: MachineFacts,
 	host: string,
 ): ImportedNode | undefined =>
-	nodes.find(node => holderOf(node, resolved(facts, host)) !== undefined) ??
-	nodes.find(({name}) => name === serverNameOfHost(host));
+	nodeWith(nodes, resolved(facts, host)) ?? findNamed(nodes, serverNameOfHost(host));
 
 export const cephSubnets = (
-	{settings}: MachineFacts,
-	network: 'public_network' | 'cluster_network',
+	facts: MachineFacts,
+	...networks: readonly ('public_network' | 'cluster_network')[]
 ): readonly string[] =>
-	(settings.find(({key}) => key === network)?.value ?? '')
-		.split(/[\s,]+/)
-		.map(networkOf)
-		.filter(Boolean);
+	subnetsOf(networks.flatMap(network => settingOf(facts, network)?.value.split(/[\s,]+/) ?? []));
+
+export const settingOf = (
+	{settings}: MachineFacts,
+	wanted: ClusterSetting['key'],
+): ClusterSetting | undefined => settings.find(({key}) => key === wanted);
 
 /** Turns each machine's interface into the design's `over` key, which is a single name if all machines have the same. */
 export function formatOverKey(
@@ -53,3 +48,7 @@ export function formatOverKey(
 	const [only = '', ...others] = new Set(Object.values(ways));
 	return others.length === 0 ? only : ways;
 }
+
+/** The first address of each node. */
+export const firstAddresses = (nodes: readonly ImportedNode[]): readonly string[] =>
+	nodes.flatMap(node => addressesOfNode(node).slice(0, 1));

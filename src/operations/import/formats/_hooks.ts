@@ -1,4 +1,5 @@
 /** The commands of `up` and its like. What one sets becomes an option of the interface that it names; unknown ones are reported. */
+import {partition} from 'es-toolkit/array';
 import type {Unread} from '../facts.types.ts';
 import type {SourceLine} from './_lines.ts';
 import {KNOWN_COMMAND} from './_stanza-grammar.ts';
@@ -55,21 +56,17 @@ export function applyHooks(stanzas: Map<string, Stanza>): {
 	);
 	const others = commands.filter(({name, text, from}) => {
 		const settings = settingsIn(text);
-		for (const setting of settings) {
-			stanzaNamed(stanzas, setting.name ?? name, from).options.push({
-				key: setting.key,
-				value: setting.value,
-				from,
-				text: '',
-			});
-		}
+		for (const setting of settings)
+			stanzaNamed(stanzas, setting.name ?? name, from).options.push({...setting, from, text: ''});
 		return settings.length === 0 && !isIrrelevant(text);
 	});
+	const [routes, unknown] = partition(others, ({text}) => ROUTE.test(text));
 	return {
-		routes: others.filter(({text}) => ROUTE.test(text)),
-		unread: others
-			.filter(({text}) => !ROUTE.test(text))
-			.map(({key, text, from, index}) => ({word: `${key} ${programOf(text, index)}`.trim(), from})),
+		routes,
+		unread: unknown.map(({key, text, from, index}) => ({
+			word: `${key} ${programOf(text, index)}`.trim(),
+			from,
+		})),
 	};
 }
 

@@ -1,7 +1,8 @@
 /** Helpers for the readers of network interfaces. */
 import {parseDurationMs} from '../../../core/units.ts';
 import {USUAL_MIIMON_MS} from '../../../model/network/bond-timing.ts';
-import type {Interface, Origin} from '../facts.types.ts';
+import {isSameFamily} from '../addresses.ts';
+import type {Interface, Origin, SourcedText, TunnelEndConfig, TunnelPeer} from '../facts.types.ts';
 
 export const emptyInterface = (name: string, from: Origin): Interface => ({
 	name,
@@ -34,7 +35,7 @@ export const emptyInterface = (name: string, from: Origin): Interface => ({
 });
 
 /** Bonding's modes by number (Documentation/networking/bonding.rst). */
-const BOND_MODES: readonly string[] = [
+export const BOND_MODES = [
 	'balance-rr',
 	'active-backup',
 	'balance-xor',
@@ -42,19 +43,30 @@ const BOND_MODES: readonly string[] = [
 	'802.3ad',
 	'balance-tlb',
 	'balance-alb',
-];
+] as const;
 
 export const bondModeName = (text: string): string => BOND_MODES[Number(text)] ?? text;
 
-type Monitoring = Readonly<
-	Record<'mode' | 'miimon' | 'downdelay' | 'arpInterval', string | null | undefined>
-> & {readonly primary?: string | null | undefined};
+type BondOptions = Readonly<
+	Record<'mode' | 'lacpRate' | 'miimon' | 'downdelay' | 'arpInterval', string | null>
+> & {readonly primary?: string | null};
+
+/** Reads a bond's options. Bare numbers count in `unit`. */
+export function bondShape(bond: BondOptions, unit: 'ms' | 's' = 'ms'): Partial<Interface> {
+	const mode = bondModeName(bond.mode ?? 'balance-rr');
+	return {
+		kind: 'bond',
+		mode,
+		lacpRate: bond.lacpRate === 'fast' || bond.lacpRate === '1' ? 'fast' : null,
+		extraLines: mode === 'active-backup' ? monitoringLines(bond, unit) : [],
+	};
+}
 
 /**
  * Returns the settings that decide the failover of an active-backup bond, as lines of
- * /etc/network/interfaces. Bare numbers count in `unit`. miimon stands for ARP monitoring, which each reader reports.
+ * /etc/network/interfaces. miimon stands for ARP monitoring, which each reader reports.
  */
-export function monitoringLines(bond: Monitoring, unit: 'ms' | 's' = 'ms'): readonly string[] {
+function monitoringLines(bond: BondOptions, unit: string): readonly string[] {
 	const msOf = (text: string | null | undefined): number | undefined =>
 		parseDurationMs(
 			(text ?? '')
@@ -68,9 +80,7 @@ export function monitoringLines(bond: Monitoring, unit: 'ms' | 's' = 'ms'): read
 		bond.downdelay,
 		bond.arpInterval,
 	].map(msOf);
-	if (bondModeName(bond.mode ?? 'balance-rr') !== 'active-backup') {
-		return [];
-	}
+
 	const delays = [
 		...(miimonMs === USUAL_MIIMON_MS ? [] : [`bond-miimon ${Math.round(miimonMs)}`]),
 		...(downdelayMs === 0 ? [] : [`bond-downdelay ${Math.round(downdelayMs)}`]),
@@ -84,3 +94,77 @@ export const isGuestPort = (name: string): boolean =>
 	/^(tap\d+i\d+|veth|fwbr\d|fwpr\d|fwln\d|docker\d|br-[0-9a-f]{12}$|ifb|cali|flannel|cni|ovs-|vxlan_sys|gre_sys|genev_sys|virbr\d|lxdbr|podman|bonding_masters)/.test(
 		name,
 	);
+
+/** Whether this is a NIC, as any interface is of which no file says more. */
+export const isCard = ({kind}: Pick<Interface, 'kind'>): boolean => (kind ?? 'card') === 'card';
+
+export const isAddressed = ({addresses}: Interface): boolean => addresses.length > 0;
+
+export const hasGateway = ({gateway}: Interface): boolean => gateway !== null;
+
+export const newCard = (name: string, from: Origin): Interface => ({
+	...emptyInterface(name, from),
+	kind: 'card',
+});
+
+export const addressesOn = (interfaces: readonly Interface[]): readonly string[] =>
+	interfaces.flatMap(({addresses}) => addresses);
+
+/** Takes the first gateway, and the first of the other address family. */
+export const gatewaysOf = ([gateway, ...others]: readonly string[]): Pick<
+	Interface,
+	'gateway' | 'otherGateway'
+> => ({
+	gateway: gateway ?? null,
+	otherGateway: others.find(other => !isSameFamily(other, gateway ?? '')) ?? null,
+});
+
+/** The addresses of the loopback interface among these. */
+export const loopbacksIn = (interfaces: readonly Interface[]): readonly SourcedText[] =>
+	interfaces.flatMap(({name, addresses, from}) =>
+		name === 'lo' ? addresses.map(value => ({value, from})) : [],
+	);
+
+/** A tunnel's end of which only the name is known. */
+export const emptyTunnel = (
+	kind: TunnelEndConfig['kind'],
+	name: string,
+): Omit<TunnelEndConfig, 'peers' | 'options'> => ({
+	kind,
+	network: name,
+	device: name,
+	addresses: [],
+	mtu: null,
+	local: null,
+	port: null,
+	script: null,
+});
+
+export const peerOf = (known: Partial<TunnelPeer>): TunnelPeer => ({
+	name: null,
+	endpoint: null,
+	port: null,
+	addresses: [],
+	...known,
+});
+
+/** Takes an interface for a NIC, whatever it is built on. */
+export const asCard = (iface: Interface): Interface => ({
+	...iface,
+	kind: 'card',
+	ports: [],
+	of: null,
+	tag: null,
+});
+
+export const STANDARD_MTU = 1500;
+
+export const mtuOf = ({mtu}: Interface): number => mtu ?? STANDARD_MTU;
+
+/** Gives the interface, and those that it is built on, other names. */
+export const renamed = (iface: Interface, nameOf: (name: string) => string): Interface => ({
+	...iface,
+	name: nameOf(iface.name),
+	ports: iface.ports.map(nameOf),
+	of: iface.of === null ? null : nameOf(iface.of),
+});

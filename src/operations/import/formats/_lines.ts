@@ -1,18 +1,25 @@
 /** What the readers share: lines with their places, and words that are safe to repeat. */
-import type {Excerpt, Option, Origin, Sourced, ClusterSetting} from '../facts.types.ts';
+import type {
+	ClusterSetting,
+	Excerpt,
+	Format,
+	Option,
+	Origin,
+	Sourced,
+	SourcedText,
+} from '../facts.types.ts';
 
 export type SourceLine = {readonly text: string; readonly from: Origin};
 
-/** Where an excerpt begins. */
-export const originOf = ({what, file, firstLine}: Excerpt): Origin => ({
+/** Where an excerpt begins, or the place of its line with this index. */
+export const originOf = ({what, file, firstLine}: Excerpt, index = 0): Origin => ({
 	what,
 	file,
-	line: firstLine,
+	line: firstLine + index,
 });
 
-export function sourceLinesOf({what, file, firstLine, lines}: Excerpt): readonly SourceLine[] {
-	return lines.map((text, index) => ({text, from: {what, file, line: firstLine + index}}));
-}
+export const sourceLinesOf = (excerpt: Excerpt): readonly SourceLine[] =>
+	excerpt.lines.map((text, index) => ({text, from: originOf(excerpt, index)}));
 
 /** Returns the lines, without blank lines and comments. */
 export function writtenLines(excerpt: Excerpt): readonly SourceLine[] {
@@ -44,21 +51,86 @@ export const sentencesFor = (
 	excerpt: Excerpt,
 	pattern: RegExp,
 	sentence = (match: string): string => match,
-): readonly Sourced<string>[] =>
-	readSourced(writtenLines(excerpt), text => {
-		const match = pattern.exec(text);
-		return match === null ? null : sentence(match[1] ?? '');
-	});
+): readonly SourcedText[] =>
+	factsIn(writtenLines(excerpt), pattern, match => ({value: sentence(match)}));
 
 /** What `read` finds in each line, with the line's place. */
-export const readSourced = <Value>(
+export const readSourced = <Fact extends object>(
 	lines: readonly SourceLine[],
-	read: (text: string) => Value | null,
-): readonly Sourced<Value>[] =>
+	read: (text: string) => Fact | null,
+): readonly Sourced<Fact>[] =>
 	lines.flatMap(({text, from}) => {
-		const value = read(text);
-		return value === null ? [] : [{value, from}];
+		const fact = read(text);
+		return fact === null ? [] : {...fact, from};
 	});
+
+/** What `read` makes of the pattern's groups in each line that matches. */
+export const factsIn = <const Fact extends object>(
+	lines: readonly SourceLine[],
+	pattern: RegExp,
+	read: (...groups: string[]) => Fact | null,
+): readonly Sourced<Fact>[] =>
+	readSourced(lines, text => {
+		const match = pattern.exec(text);
+		return match && read(...match.slice(1));
+	});
+
+/** A head with the lines below it. */
+export type Block = {
+	/** The groups of the head's pattern. */
+	readonly groups: readonly string[];
+	readonly from: Origin;
+	readonly body: SourceLine[];
+	/** The head and the body, with each line trimmed. */
+	text: string;
+};
+
+/** Cuts the lines into blocks, each of which begins with a head. Lines before the first head are left out. */
+export function blocksOf(lines: readonly SourceLine[], head: RegExp): readonly Block[] {
+	const blocks: Block[] = [];
+	for (const line of lines) {
+		const [match, last] = [head.exec(line.text), blocks.at(-1)];
+		if (match !== null) {
+			blocks.push({...line, groups: match.slice(1), body: []});
+		} else if (last !== undefined) {
+			last.body.push(line);
+			last.text += `\n${line.text.trim()}`;
+		}
+	}
+	return blocks;
+}
+
+/** The pattern's first group in a text, or `null` if it does not match. */
+export const groupIn = (text: string, pattern: RegExp): string | null =>
+	pattern.exec(text)?.[1] ?? null;
+
+/** The first group of every match of a global pattern. */
+export const allIn = (text: string, pattern: RegExp): readonly string[] =>
+	[...text.matchAll(pattern)].map(([, group = '']) => group);
+
+/** The word behind a keyword, as in the output of ip(8). */
+export const wordAfter = (text: string, keyword: string): string | null =>
+	groupIn(text, new RegExp(` ${keyword} (\\S+)`));
+
+/** The value of the first `key: value` line in a text. */
+export const fieldOf = (text: string, key: string): string | null =>
+	groupIn(text, new RegExp(`^${key}:[ \\t]*(.+)$`, 'm'));
+
+/** Returns a test for lines among which each of the patterns matches one. */
+export const hasLines =
+	(...patterns: readonly RegExp[]) =>
+	(lines: readonly string[]): boolean =>
+		patterns.every(pattern => lines.some(line => pattern.test(line)));
+
+/** Recognises a file by its name, or by a line that only it has. */
+export const fileNamed = (
+	name: string,
+	telltale: RegExp,
+): Pick<Format, 'name' | 'command' | 'isLike'> => ({
+	name,
+	command: new RegExp(`^cat (\\S*/)?${name.replace('.', '\\.')}$`),
+	isLike: (lines, path) => path.endsWith(name) || hasLines(telltale)(lines),
+});
 
 /** The settings of a file, each read from the first group of its pattern. */
 export const settingsFor = (

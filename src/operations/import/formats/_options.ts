@@ -32,15 +32,22 @@ export function iniSections(excerpt: Excerpt): readonly [IniSection, ...IniSecti
 export const iniOptions = (excerpt: Excerpt): readonly Option[] =>
 	iniSections(excerpt).flatMap(({options}) => options);
 
-export const optionValuesOf = (options: readonly Option[], key: string): readonly string[] =>
-	options.filter(option => option.key === key).map(({value}) => value);
+export const optionValuesOf = (
+	options: readonly Option[],
+	...keys: readonly string[]
+): readonly string[] =>
+	keys.flatMap(key => options.filter(option => option.key === key)).map(({value}) => value);
+
+/** The words of an option's first value. */
+export const wordsAt = (options: readonly Option[], key: string): readonly string[] =>
+	firstOf(options, key)?.split(/\s+/) ?? [];
 
 export const firstOf = (options: readonly Option[], key: string): string | null =>
 	optionValuesOf(options, key)[0] ?? null;
 
 /** A whole number above 0, as MTUs, ports and times are. */
-export function countOf(text: string | null | undefined): number | null {
-	const value = Number(text ?? Number.NaN);
+export function countOf(text: string | number | null | undefined): number | null {
+	const value = Number(text);
 	return Number.isInteger(value) && value > 0 ? value : null;
 }
 
@@ -57,3 +64,15 @@ export const baseName = (path: string): string => path.slice(path.lastIndexOf('/
 
 /** Returns the path of the folder that holds a file. */
 export const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
+
+/** Parses JSON, and returns `undefined` for any other text. */
+export function jsonIn(text: string | null | undefined): unknown {
+	try {
+		return JSON.parse(text ?? '');
+	} catch {
+		return undefined;
+	}
+}
+
+export const optionMap = (options: readonly Option[]): Map<string, string> =>
+	new Map(options.map(({key, value}) => [key, value]));

@@ -1,7 +1,9 @@
 /** What a bridge passes at its ports, as ifupdown2 and Open vSwitch write it. */
+import {range} from 'es-toolkit/math';
 import type {PortVlans} from '../../../model/network/layer2.types.ts';
-import type {Interface, Sourced} from '../facts.types.ts';
-
+import type {Interface, SourcedText} from '../facts.types.ts';
+import {isAddressed} from './_interface.ts';
+import {groupIn} from './_lines.ts';
 import {takeFrom, type Stanza, type TakeOption} from './_stanzas.ts';
 import {tagOutside} from '../../../model/network/vlan.ts';
 
@@ -25,15 +27,12 @@ export function readPortVlans(take: TakeOption): PortVlans | null {
 
 /** ovs-vswitchd.conf.db(5), table Port: a tag alone is an access port, one with trunks is the trunk's native VLAN. */
 function ovsVlans(options: string): PortVlans | null {
-	const tag = /\btag=(\d+)/.exec(options)?.[1];
-	const trunks = /\btrunks=([\d,]+)/.exec(options)?.[1];
-	if (tag === undefined && trunks === undefined) {
-		return null;
-	}
+	const [tag, trunks] = [groupIn(options, /\btag=(\d+)/), groupIn(options, /\btrunks=([\d,]+)/)];
+	if ((tag ?? trunks) === null) return null;
 	const isTrunk = options.includes('vlan_mode=native');
 	return {
-		untagged: tag === undefined ? null : Number(tag),
-		tagged: trunks === undefined ? (isTrunk ? 'all' : []) : trunks.split(',').map(Number),
+		untagged: tag === null ? null : Number(tag),
+		tagged: trunks === null ? (isTrunk ? 'all' : []) : trunks.split(',').map(Number),
 	};
 }
 
@@ -41,16 +40,14 @@ function ovsVlans(options: string): PortVlans | null {
 function vlanList(text: string): PortVlans['tagged'] {
 	const tags = text.split(/[\s,]+/).flatMap(part => {
 		const [, first, last = first] = /^(\d{1,4})(?:-(\d{1,4}))?$/.exec(part) ?? [];
-		return first === undefined
-			? []
-			: Array.from({length: Number(last) - Number(first) + 1}, (_, index) => Number(first) + index);
+		return first === undefined ? [] : range(Number(first), Number(last) + 1);
 	});
 	return tags.length >= 4000 ? 'all' : tags;
 }
 
 /** What a VLAN-aware bridge sets for ports that set nothing themselves; `null`: it is not VLAN-aware. */
 function defaultsOf(stanza: Stanza | undefined): PortVlans | null {
-	const take = stanza === undefined ? () => null : takeFrom(stanza);
+	const take = takeFrom(stanza);
 	return /^(yes|on|1)$/.test(take('bridge-vlan-aware') ?? '')
 		? {
 				untagged: Number(take('bridge-pvid') ?? 1),
@@ -78,7 +75,7 @@ export function withBridgeVlans(
 		const defaults = defaultsOf(stanzas.get(bridge?.name ?? ''));
 		if (bridge === undefined || defaults === null) return iface;
 		const vlans = iface.vlans ?? defaults;
-		const hasAddress = bridge.addresses.length > 0 || bridge.unknownAddress !== null;
+		const hasAddress = isAddressed(bridge) || bridge.unknownAddress !== null;
 		const isUnfiltered = hasAddress
 			? !hasOwnPvid(stanzas.get(iface.name))
 			: passesAll(iface.vlans, defaults) && !withVlan1.has(bridge.name);
@@ -87,7 +84,6 @@ export function withBridgeVlans(
 }
 
 const hasOwnPvid = (stanza: Stanza | undefined): boolean =>
-	stanza !== undefined &&
 	takeFrom(stanza)('bridge-pvid', 'bridge-access', 'bridge-allow-untagged') !== null;
 
 const passesAll = (vlansOfPort: PortVlans | null, {untagged, tagged}: PortVlans): boolean =>
@@ -97,7 +93,7 @@ const passesAll = (vlansOfPort: PortVlans | null, {untagged, tagged}: PortVlans)
 export const filteredVlans = (
 	interfaces: readonly Interface[],
 	stanzas: ReadonlyMap<string, Stanza>,
-): readonly Sourced<string>[] =>
+): readonly SourcedText[] =>
 	interfaces.flatMap(({name, of, tag, addresses, from}) => {
 		const vlans = of === null || addresses.length === 0 ? null : defaultsOf(stanzas.get(of));
 		return tag === null || tagOutside(vlans, tag) !== null

@@ -3,6 +3,7 @@
  *
  *   [weekdays] [[years-]months-days] [[hours:]minutes[:seconds]] [UTC]
  */
+import {range} from 'es-toolkit/math';
 import {maxOf, minOf} from '../../../core/lists.ts';
 
 /** The times between two runs. A job must finish in the shortest, and a failure loses the data of the longest. */
@@ -74,15 +75,15 @@ const CALENDAR_DAYS = 29 * 365;
 function daysOf({weekdays = '*', months = '*', days}: Event): readonly number[] {
 	const numbered = weekdays.replaceAll(WEEKDAY, (_, day: string) => String(WEEKDAYS.indexOf(day)));
 	// `sat..mon` goes over the end of the week.
-	const ranges = numbered.replaceAll(/(\d)\.\.(\d)/g, (range, from: string, to: string) =>
-		from > to ? `${from}..6,0..${to}` : range,
+	const ranges = numbered.replaceAll(/(\d)\.\.(\d)/g, (span, from: string, to: string) =>
+		from > to ? `${from}..6,0..${to}` : span,
 	);
 	const [ofWeek, ofYear, ofMonth] = [
 		expand(ranges, 0, 6),
 		expand(months, 1, 12),
 		expand(days ?? '*', 1, 31),
 	];
-	return [...Array.from({length: days === undefined ? 14 : CALENDAR_DAYS}).keys()].filter(day => {
+	return range(days === undefined ? 14 : CALENDAR_DAYS).filter(day => {
 		const date = new Date(day * DAY_MINUTES * 60_000);
 		return (
 			ofWeek.includes((day + 3) % 7) &&
@@ -106,7 +107,7 @@ function expand(list: string, least: number, most: number): readonly number[] {
 	if (!ranges.every(({first, last}) => first <= last && last <= most)) {
 		return [];
 	}
-	return Array.from({length: most - least + 1}, (_, index) => least + index).filter(value =>
+	return range(least, most + 1).filter(value =>
 		ranges.some(
 			({first, last, step}) => value >= first && value <= last && (value - first) % step === 0,
 		),

@@ -1,6 +1,7 @@
 /** Proxmox VE's own form of file (PVE/SectionConfig.pm): `type: name`, with its options indented below. */
 import type {Excerpt, Option, Origin} from '../facts.types.ts';
-import {writtenLines} from './_lines.ts';
+import {blocksOf, factsIn, writtenLines} from './_lines.ts';
+import {optionMap} from './_options.ts';
 
 export type ConfigEntry = {
 	readonly type: string;
@@ -11,22 +12,15 @@ export type ConfigEntry = {
 	readonly written: readonly Option[];
 };
 
-export function configEntries(excerpt: Excerpt): readonly ConfigEntry[] {
-	const entries: (Omit<ConfigEntry, 'options' | 'written'> & {written: Option[]})[] = [];
-	for (const {text, from} of writtenLines(excerpt)) {
-		const [, type, name] = /^([\w-]+):\s*(\S+)$/.exec(text) ?? [];
-		const [, key, value = ''] = /^\s*([^\s#]\S*)\s*(.*)$/.exec(text) ?? [];
-		if (type !== undefined && name !== undefined) {
-			entries.push({type, name, from, written: []});
-		} else if (key !== undefined) {
-			entries.at(-1)?.written.push({key, value: value.trim(), from});
-		}
-	}
-	return entries.map(entry => ({
-		...entry,
-		options: new Map(entry.written.map(({key, value}) => [key, value])),
-	}));
-}
+/** `head` matches the line that begins an entry, with a group for its type and one for its name. */
+export const configEntries = (
+	excerpt: Excerpt,
+	head = /^([\w-]+):\s*(\S+)$/,
+): readonly ConfigEntry[] =>
+	blocksOf(writtenLines(excerpt), head).map(({groups: [type = '', name = ''], body, from}) => {
+		const written = factsIn(body, /^(\S+)\s*(.*)$/, (key, value) => ({key, value}));
+		return {type, name, from, written, options: optionMap(written)};
+	});
 
 /** A flag is written as `shared 1`, or as its name alone. */
 export const isSet = (options: ConfigEntry['options'], key: string): boolean =>

@@ -1,11 +1,11 @@
 /** Files of `name { key: value }` sections, such as corosync.conf. */
-import type {ConfigSection, Excerpt, Origin, Sourced} from '../facts.types.ts';
+import type {ConfigSection, Excerpt, Origin, SourcedText} from '../facts.types.ts';
 import {originOf, writtenLines} from './_lines.ts';
 
 type Open = {
 	readonly name: string;
 	readonly from: Origin;
-	readonly entries: Map<string, Sourced<string>>;
+	readonly entries: Map<string, SourcedText>;
 	readonly sections: Open[];
 };
 
@@ -52,9 +52,16 @@ const open = (name: string, from: Origin): Open => ({name, from, entries: new Ma
 
 /** All sections of a name directly within another. */
 export const subsectionsOf = (
-	section: ConfigSection | undefined,
+	section: ConfigSection | null | undefined,
 	name: string,
 ): readonly ConfigSection[] => (section?.sections ?? []).filter(inner => inner.name === name);
+
+/** The first section at a path such as `quorum.device`. */
+export const sectionAt = (
+	root: ConfigSection | null | undefined,
+	path: string,
+): ConfigSection | undefined =>
+	path.split('.').reduce((section, name) => subsectionsOf(section, name).at(0), root ?? undefined);
 
 export const sectionValueOf = (section: ConfigSection | undefined, key: string): string | null =>
 	section?.entries.get(key)?.value ?? null;

@@ -1,5 +1,6 @@
 /** What becomes of each option of interfaces(5): the design models it, or carries its line for the export, or it is unknown. */
-import type {Interface, MachineFacts, Sourced} from '../facts.types.ts';
+import {partition} from 'es-toolkit/array';
+import type {Interface, MachineFacts, SourcedText} from '../facts.types.ts';
 import {hasOnlyIrrelevantCommands, hasOnlyKnownCommands, onlyAddsAddresses} from './_hooks.ts';
 import {isKnownKey} from './_keys.ts';
 import {KNOWN_COLUMN, KNOWN_OPTION} from './_stanza-grammar.ts';
@@ -21,7 +22,7 @@ export const STANZA_KEYS = {
 };
 
 /** Reports each further `ovs_options` of an interface, which ifupdown2 does not read (addons/openvswitch_port.py). */
-export const ignoredOptions = ({name, options}: Stanza): readonly Sourced<string>[] =>
+export const ignoredOptions = ({name, options}: Stanza): readonly SourcedText[] =>
 	options
 		.filter(({key}) => key === 'ovs-options')
 		.slice(1)
@@ -67,18 +68,16 @@ export function withheldLines(
 	const lines = stanzas.flatMap(({name, options}) =>
 		options
 			.filter(option => isOption(option) && copyOf(option) !== option.text)
-			.map(option => {
-				const {key, value, from} = option;
-				const what = copyOf(option) === null ? 'A' : 'Part of a';
-				const isHarmless = HOOK.test(key) ? hasOnlyIrrelevantCommands(value) : key === 'alias';
-				const note = `${what} \`${key}\` line of ${name} may hold a credential and is not copied. An export will lack it.`;
-				return {isHarmless, note: {value: note, from}};
-			}),
+			.map(option => ({...option, name})),
 	);
-	return {
-		dropped: lines.flatMap(({isHarmless, note}) => (isHarmless ? [] : note)),
-		notCopied: lines.flatMap(({isHarmless, note}) => (isHarmless ? note : [])),
-	};
+	const [harmless, others] = partition(lines, ({key, value}) =>
+		HOOK.test(key) ? hasOnlyIrrelevantCommands(value) : key === 'alias',
+	);
+	const noteOf = (line: (typeof lines)[number]): SourcedText => ({
+		value: `${copyOf(line) === null ? 'A' : 'Part of a'} \`${line.key}\` line of ${line.name} may hold a credential and is not copied. An export will lack it.`,
+		from: line.from,
+	});
+	return {dropped: others.map(noteOf), notCopied: harmless.map(noteOf)};
 }
 
 /** Returns the lines that the export writes back. `start` is `auto` or `allow-hotplug`, if the interface has such a line. */

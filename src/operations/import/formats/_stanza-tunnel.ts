@@ -2,7 +2,8 @@
  * Reads the tunnels that /etc/network/interfaces makes itself: VXLAN of ifupdown2 and of Proxmox’s SDN, GRE ports of
  * Open vSwitch.
  */
-import type {TunnelEndConfig, TunnelPeer} from '../facts.types.ts';
+import type {TunnelEndConfig} from '../facts.types.ts';
+import {emptyTunnel, peerOf} from './_interface.ts';
 import {countOf} from './_options.ts';
 
 export const TUNNEL_OPTIONS = [
@@ -21,21 +22,16 @@ export function stanzaTunnel(
 	device: string,
 	read: (key: string) => string | null,
 ): TunnelEndConfig | null {
-	const common = {
-		network: device,
-		device,
-		addresses: [],
-		mtu: null,
-		script: null,
-	};
 	const vni = read('vxlan-id');
 	if (vni !== null) {
 		return {
-			...common,
-			kind: 'vxlan',
+			...emptyTunnel('vxlan', device),
 			local: read('vxlan-local-tunnelip'),
 			port: countOf(read('vxlan-port')),
-			peers: (read('vxlan-remoteip') ?? '').split(/\s+/).filter(Boolean).map(peerAt),
+			peers: (read('vxlan-remoteip') ?? '')
+				.split(/\s+/)
+				.filter(Boolean)
+				.map(endpoint => peerOf({endpoint})),
 			options: new Map([['vni', vni]]),
 		};
 	}
@@ -51,18 +47,9 @@ export function stanzaTunnel(
 		([, name = '', value = '']) => [`bfd:${name}`, value] as const,
 	);
 	return {
-		...common,
-		kind: 'gre',
-		port: null,
+		...emptyTunnel('gre', device),
 		local: option('local_ip'),
-		peers: [peerAt(remote)],
+		peers: [peerOf({endpoint: remote})],
 		options: new Map([...(key === null ? [] : [['key', key] as const]), ...bfd]),
 	};
 }
-
-const peerAt = (endpoint: string): TunnelPeer => ({
-	name: null,
-	endpoint,
-	port: null,
-	addresses: [],
-});

@@ -1,9 +1,9 @@
 /** The syntax of interfaces(5): stanzas of options. */
-import type {Excerpt, Origin, Sourced, Unread} from '../facts.types.ts';
+import type {Excerpt, Origin, SourcedText, Unread} from '../facts.types.ts';
 import {unread} from './_keys.ts';
 import {optionOfLine, wordsOf, writtenLines, type SourceLine} from './_lines.ts';
 
-export type StanzaOption = Sourced<string> & {
+export type StanzaOption = SourcedText & {
 	/** `bridge_ports` and `bridge-ports` are one. */
 	readonly key: string;
 	/** The line as written; empty for a setting that a hook makes. */
@@ -90,9 +90,9 @@ function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
 export type TakeOption = (...keys: string[]) => string | null;
 
 export const takeFrom =
-	({options}: Stanza): TakeOption =>
+	({options = []}: Partial<Stanza> = {}): TakeOption =>
 	(...keys) => {
-		const values = options.filter(({key}) => keys.includes(key)).map(({value}) => value);
+		const values = options.flatMap(({key, value}) => (keys.includes(key) ? value : []));
 		return values.length === 0 ? null : values.join('\n');
 	};
 

@@ -1,6 +1,7 @@
 /** The elements of an XML file with their attributes and lines. The CIB has no text, and entities of a DTD are not expanded. */
 import sax from 'sax';
 import type {Excerpt, Origin} from '../facts.types.ts';
+import {originOf} from './_lines.ts';
 
 export type Element = {
 	readonly name: string;
@@ -14,29 +15,17 @@ export type Element = {
 const DEPTH_MAX = 64;
 
 /** An element without a name that holds those of the file. A paste may have prose around it, or end early. */
-export function readXml({what, file, firstLine, lines}: Excerpt): Element {
-	const root: Element = {
-		name: '',
-		attributes: new Map(),
-		children: [],
-		from: {what, file, line: firstLine},
-		isClosed: true,
-	};
+export function readXml(excerpt: Excerpt): Element {
+	const root = elementOf('', {}, originOf(excerpt));
 	const open = [root];
-	let line = firstLine;
+	let line = 0;
 	const parser = sax.parser(false, {lowercase: true, noscript: true});
 	parser.onopentagstart = () => {
-		line = firstLine + parser.line;
+		line = parser.line;
 	};
 	parser.onopentag = ({name, attributes}) => {
 		if (open.length > DEPTH_MAX) throw new RangeError('The elements are nested too deeply.');
-		const element: Element = {
-			name,
-			attributes: new Map(Object.entries(attributes as Record<string, string>)),
-			children: [],
-			from: {what, file, line},
-			isClosed: false,
-		};
+		const element = elementOf(name, attributes as Record<string, string>, originOf(excerpt, line));
 		open.at(-1)?.children.push(element);
 		open.push(element);
 	};
@@ -46,7 +35,7 @@ export function readXml({what, file, firstLine, lines}: Excerpt): Element {
 		if (element !== undefined) element.isClosed = hasEndTag(text, parser, name);
 	};
 	parser.onerror = () => void parser.resume();
-	const text = lines.join('\n').replaceAll(/[“”″]/g, '"');
+	const text = excerpt.lines.join('\n').replaceAll(/[“”″]/g, '"');
 	try {
 		parser.write(text);
 	} catch (error) {
@@ -54,6 +43,14 @@ export function readXml({what, file, firstLine, lines}: Excerpt): Element {
 	}
 	return root;
 }
+
+const elementOf = (name: string, attributes: Record<string, string>, from: Origin): Element => ({
+	name,
+	attributes: new Map(Object.entries(attributes)),
+	children: [],
+	from,
+	isClosed: false,
+});
 
 function hasEndTag(text: string, {startTagPosition, position}: sax.SAXParser, name: string) {
 	const tag = text.slice(startTagPosition - 1, position);

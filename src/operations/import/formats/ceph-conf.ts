@@ -1,7 +1,14 @@
 /** ceph.conf and `ceph config dump`. Blanks, dashes and underscores in keys mean the same. */
-import type {CephMonitor, CephRules, Excerpt, Format, Sourced} from '../facts.types.ts';
-import {writtenLines} from './_lines.ts';
-import {canonical, hostsIn} from '../addresses.ts';
+import type {
+	CephMonitor,
+	CephRules,
+	Excerpt,
+	Format,
+	Sourced,
+	SourcedText,
+} from '../facts.types.ts';
+import {groupIn, hasLines, writtenLines} from './_lines.ts';
+import {canonical, hostsIn, isAddress} from '../addresses.ts';
 
 const DUMP_HEADER = /^WHO\s+(MASK\s+)?LEVEL\s+OPTION\s/;
 
@@ -9,8 +16,7 @@ export const cephConfFormat: Format = {
 	name: 'ceph.conf',
 	command: /^(cat \S*ceph\.conf|ceph config dump\b.*)$/,
 	starts: new RegExp(String.raw`^\[global\]$|${DUMP_HEADER.source}`),
-	isLike: lines =>
-		lines.some(line => /^\s*(fsid|mon[_ ]host)\s*=/.test(line) || DUMP_HEADER.test(line.trim())),
+	isLike: hasLines(/^\s*((fsid|mon[_ ]host)\s*=|WHO\s+(MASK\s+)?LEVEL\s+OPTION\s)/),
 	keys: {
 		of: entriesOf,
 		used: `mon_(host|addr|initial_members) (public|cluster)_(addr|network) osd_pool_default_(min_)?size osd_crush_chooseleaf_type=[01]
@@ -27,34 +33,29 @@ export const cephConfFormat: Format = {
 	read: excerpt => {
 		const entries = entriesOf(excerpt);
 		return {
-			facts: {
-				monitors: monitorsIn(entries),
-				otherCephServices: entries
-					.filter(({section, key}) => section.startsWith('mds.') && key === 'host')
-					.map(({value: host, from}) => ({value: {name: 'mds', host}, from})),
-				settings: entries.flatMap(({key, value, from}) =>
-					key === 'public_network' || key === 'cluster_network' ? [{key, value, from}] : [],
-				),
-				poolDefaults: entries.flatMap(({key, value, from}) => {
-					const name = /^osd_pool_default_(size|min_size)$/.exec(key)?.[1];
-					return name === undefined ? [] : [{value: {name, copies: Number(value)}, from}];
-				}),
-				cephRules: entries.flatMap(entry => {
-					const rule = ruleOf(entry);
-					return rule === null ? [] : [{value: rule, from: entry.from}];
-				}),
-				osdMemory: entries.flatMap(entry => {
-					const bytes = osdMemoryOf(entry);
-					const isForAll = !entry.isMasked && /^(global|osd|)$/.test(entry.section);
-					return bytes === null ? [] : [{value: {bytes, isForAll}, from: entry.from}];
-				}),
-			},
+			monitors: monitorsIn(entries),
+			otherCephServices: entries
+				.filter(({section, key}) => section.startsWith('mds.') && key === 'host')
+				.map(({value: host, from}) => ({name: 'mds', host, from})),
+			settings: entries.flatMap(({key, value, from}) =>
+				key === 'public_network' || key === 'cluster_network' ? [{key, value, from}] : [],
+			),
+			poolDefaults: entries.flatMap(({key, value, from}) => {
+				const name = /^osd_pool_default_(size|min_size)$/.exec(key)?.[1];
+				return name === undefined ? [] : {name, copies: Number(value), from};
+			}),
+			cephRules: entries.flatMap(entry => ruleOf(entry) ?? []),
+			osdMemory: entries.flatMap(entry => {
+				const bytes = osdMemoryOf(entry);
+				const isForAll = !entry.isMasked && /^(global|osd|)$/.test(entry.section);
+				return bytes === null ? [] : {bytes, isForAll, from: entry.from};
+			}),
 		};
 	},
 };
 
 /** One Ceph option. A masked option applies only to one host or one class of disks. */
-type Entry = Sourced<string> & {
+type Entry = SourcedText & {
 	readonly section: string;
 	readonly isMasked: boolean;
 	readonly key: string;
@@ -85,17 +86,16 @@ function monitorsIn(entries: readonly Entry[]): readonly Sourced<CephMonitor>[] 
 	const named = entries
 		.filter(({key, section}) => section.startsWith('mon') && /^(public_addr|mon_addr)$/.test(key))
 		.map(({section, value, from}) => ({
-			value: {
-				name: /^mon\.(.+)$/.exec(section)?.[1] ?? null,
-				address: canonical(hostsIn(value)[0] ?? ''),
-			},
+			name: groupIn(section, /^mon\.(.+)$/),
+			address: canonical(hostsIn(value)[0] ?? ''),
 			from,
 		}));
 	const listed = entries
 		.filter(({key}) => key === 'mon_host')
 		.flatMap(({value, from}) =>
 			hostsIn(value).map(host => ({
-				value: canonical(host) === null ? {name: host, address: null} : {name: null, address: host},
+				name: isAddress(host) ? null : host,
+				address: canonical(host),
 				from,
 			})),
 		);

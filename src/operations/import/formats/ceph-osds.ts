@@ -1,38 +1,34 @@
 /** `ceph osd tree` and `ceph osd df tree`: each host with its OSDs below it. */
 import type {Format} from '../facts.types.ts';
-import {sourceLinesOf, sentencesFor} from './_lines.ts';
+import {blocksOf, factsIn, hasLines, sentencesFor, sourceLinesOf} from './_lines.ts';
 
 export const cephOsds: Format = {
 	name: 'ceph osd tree',
 	command: /^ceph osd (df )?tree\b/,
 	starts: /^ID\s+CLASS\s+WEIGHT/,
-	isLike: lines => lines.some(line => /^\s*-?\d+\s.*\bhost \S+/.test(line)),
+	isLike: hasLines(/^\s*-?\d+\s.*\bhost \S+/),
 	keys: null,
 	read: excerpt => {
-		let host = '';
-		const rows = sourceLinesOf(excerpt).flatMap(({text, from}) => {
-			host = /\bhost (\S+)\s*$|\bhost (\S+)\s/.exec(text)?.slice(1).find(Boolean) ?? host;
-			const id = /\bosd\.\d+\b/.exec(text)?.[0];
-			return host === '' || id === undefined ? [] : [{value: {id, host}, from, text}];
-		});
+		const osds = blocksOf(sourceLinesOf(excerpt), /\bhost (\S+)/).flatMap(
+			({groups: [host = ''], body}) =>
+				factsIn(body, /^(.*?\b(osd\.\d+)\b.*)/, (row, id) => ({id, host, row})),
+		);
 		return {
-			facts: {
-				dropped: sentencesFor(
-					excerpt,
-					/^-\d+\s.*\s(datacenter|room|rack|zone|chassis) \S+/,
-					type =>
-						`Ceph groups its hosts by ${type}; the design places copies by host. If a CRUSH rule uses that, set \`site\` and \`failure_domain\`.`,
-				),
-				defects: sentencesFor(
-					excerpt,
-					/^(?=.*\sdown\s).*\b(osd\.\d+)/,
-					osd => `${osd} is down. The design counts it.`,
-				),
-				osds: rows.map(({value, from}) => ({value, from})),
-				state: rows.flatMap(({value, from, text}) =>
-					stateOf(text).map(state => ({value: {kind: 'osd', ...value, ...state} as const, from})),
-				),
-			},
+			dropped: sentencesFor(
+				excerpt,
+				/^-\d+\s.*\s(datacenter|room|rack|zone|chassis) \S+/,
+				type =>
+					`Ceph groups its hosts by ${type}; the design places copies by host. If a CRUSH rule uses that, set \`site\` and \`failure_domain\`.`,
+			),
+			defects: sentencesFor(
+				excerpt,
+				/^(?=.*\sdown\s).*\b(osd\.\d+)/,
+				osd => `${osd} is down. The design counts it.`,
+			),
+			osds,
+			state: osds.flatMap(({row, ...osd}) =>
+				stateOf(row).map(state => ({kind: 'osd', ...osd, ...state}) as const),
+			),
 		};
 	},
 };

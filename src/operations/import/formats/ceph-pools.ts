@@ -1,6 +1,6 @@
 /** `pveceph pool ls` and `ceph osd pool ls detail`: how many copies each pool keeps, and by which CRUSH rule. */
 import type {ReportedCephPool, Format} from '../facts.types.ts';
-import {readSourced, writtenLines} from './_lines.ts';
+import {hasLines, readSourced, writtenLines} from './_lines.ts';
 
 const HEADER = /^[│|]?\s*Name\s*[│|]?\s*Size\s+[│|]?\s*Min.Size/i;
 const DETAIL =
@@ -11,43 +11,39 @@ const DEFAULT_RULE = /^(0|replicated_rule(set)?|)$/;
 export const cephPools: Format = {
 	name: 'ceph pools',
 	command: /^(pveceph (pool ls|lspools)|ceph osd (pool ls detail|dump))\b/,
-	isLike: lines => lines.some(line => DETAIL.test(line) || HEADER.test(line)),
+	isLike: lines => [DETAIL, HEADER].some(pattern => hasLines(pattern)(lines)),
 	keys: null,
 	read: excerpt => {
 		const lines = writtenLines(excerpt);
 		const header = lines.find(({text}) => HEADER.test(text))?.text ?? '';
 		const ruleColumn = cellsOf(header).indexOf('Crush Rule Name');
-		const pools = readSourced(
-			lines,
-			text => detailedPool(text) ?? poolOfRow(cellsOf(text), ruleColumn),
-		);
-		return {facts: {pools}};
+		return {
+			pools: readSourced(lines, text =>
+				poolOf(DETAIL.exec(text)?.groups ?? rowOf(cellsOf(text), ruleColumn)),
+			),
+		};
 	},
 };
 
-function detailedPool(line: string): ReportedCephPool | null {
-	const {name, kind, size, minSize, rule} = DETAIL.exec(line)?.groups ?? {};
+type PoolTexts = Readonly<Partial<Record<string, string>>>;
+
+function poolOf({name, kind, size, minSize, rule = ''}: PoolTexts): ReportedCephPool | null {
 	if (name === undefined) return null;
 	return {
 		name,
 		size: Number(size),
 		minSize: Number(minSize),
-		isErasureCoded: kind === 'erasure',
-		ownRule: ownRule(rule),
+		isErasureCoded: kind === undefined ? null : kind === 'erasure',
+		ownRule: DEFAULT_RULE.test(rule) ? null : rule,
 	};
 }
 
 /** The table shows an erasure-coded pool like a replicated one: 2+1 reads as size 3. */
-function poolOfRow(cells: readonly string[], ruleColumn: number): ReportedCephPool | null {
-	const [name = '', size = '', minSize = ''] = cells;
-	if (!/^\S+$/.test(name) || !/^\d{1,2}$/.test(size) || !/^\d{1,2}$/.test(minSize)) return null;
-	return {
-		name,
-		size: Number(size),
-		minSize: Number(minSize),
-		isErasureCoded: null,
-		ownRule: ownRule(cells[ruleColumn]),
-	};
+function rowOf(cells: readonly string[], ruleColumn: number): PoolTexts {
+	const [name, size, minSize] = cells;
+	return /^\S+ \d{1,2} \d{1,2}$/.test([name, size, minSize].join(' '))
+		? {name, size, minSize, rule: cells[ruleColumn]}
+		: {};
 }
 
 /** A table without borders has empty cells that cannot be told apart, so only its first three are read. */
@@ -58,5 +54,3 @@ const cellsOf = (row: string): readonly string[] =>
 				.slice(1)
 				.map(cell => cell.trim())
 		: row.split(/\s+/, 3);
-
-const ownRule = (rule = ''): string | null => (DEFAULT_RULE.test(rule) ? null : rule);

@@ -2,7 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import type {CephService, Excerpt, Format, Origin, Sourced} from '../facts.types.ts';
 import type {CephState} from '../state.types.ts';
-import {sourceLinesOf, sentencesFor, writtenLines} from './_lines.ts';
+import {factsIn, hasLines, sentencesFor, sourceLinesOf, writtenLines} from './_lines.ts';
 
 /** Matches a line such as `mon: 3 daemons, quorum a,b (age 6w), out of quorum: c`. */
 const MONITORS = /^\s*mon: \d+ daemons?, quorum ([^\s(]+)(?:.*out of quorum: (\S+))?/;
@@ -10,26 +10,24 @@ const MONITORS = /^\s*mon: \d+ daemons?, quorum ([^\s(]+)(?:.*out of quorum: (\S
 export const cephStatus: Format = {
 	name: 'ceph status',
 	command: /^(ceph (-s|status)|pveceph status)$/,
-	isLike: lines => lines.some(line => MONITORS.test(line)),
+	isLike: hasLines(MONITORS),
 	keys: null,
 	read: excerpt => ({
-		facts: {
-			state: cephHealthIn(excerpt),
-			dropped: sentencesFor(
-				excerpt,
-				/^flags .*\b(nodown|noup)\b/,
-				flag =>
-					`Ceph has the flag \`${flag}\`, which blocks writes when an OSD fails or returns. The design assumes that it is unset.`,
-			),
-			otherCephServices: otherServices(excerpt),
-			workingCeph: workingOsds(excerpt),
-			monitors: sourceLinesOf(excerpt).flatMap(({text, from}) => {
-				const [, inside = '', outside = ''] = MONITORS.exec(text) ?? [];
-				return [...inside.split(','), ...outside.split(',')]
-					.filter(name => name !== '')
-					.map(name => ({value: {name, address: null}, from}));
-			}),
-		},
+		state: cephHealthIn(excerpt),
+		dropped: sentencesFor(
+			excerpt,
+			/^flags .*\b(nodown|noup)\b/,
+			flag =>
+				`Ceph has the flag \`${flag}\`, which blocks writes when an OSD fails or returns. The design assumes that it is unset.`,
+		),
+		otherCephServices: otherServices(excerpt),
+		workingCeph: workingOsds(excerpt),
+		monitors: sourceLinesOf(excerpt).flatMap(({text, from}) => {
+			const [, inside = '', outside = ''] = MONITORS.exec(text) ?? [];
+			return [...inside.split(','), ...outside.split(',')]
+				.filter(Boolean)
+				.map(name => ({name, address: null, from}));
+		}),
 	}),
 };
 
@@ -44,10 +42,11 @@ function otherServices(excerpt: Excerpt): readonly Sourced<CephService>[] {
 	const lines = sourceLinesOf(excerpt);
 	const first = lines.findIndex(({text}) => MONITORS.test(text));
 	const end = lines.findIndex(({text}, index) => index > first && /^\s*(data|pgs):/.test(text));
-	return lines.slice(first + 1, end === -1 ? undefined : end).flatMap(({text, from}) => {
-		const [, name, state = ''] = OTHER_SERVICE.exec(text) ?? [];
-		return name === undefined ? [] : {value: {name, hasSpare: SPARE.test(state)}, from};
-	});
+	return factsIn(
+		lines.slice(first + 1, end === -1 ? undefined : end),
+		OTHER_SERVICE,
+		(name, state) => ({name, hasSpare: SPARE.test(state)}),
+	);
 }
 
 const ALL_UP = /^\s*osd: (\d+) osds: \1 up\b/;
@@ -56,11 +55,9 @@ const WAITS =
 
 /** Returns the place of the `osd:` line if Ceph holds data, every OSD is up and nothing waits. */
 function workingOsds(excerpt: Excerpt): readonly Origin[] {
-	const lines = sourceLinesOf(excerpt);
-	const hasData = lines.some(({text}) => /^\s*objects:\s+[1-9]/.test(text));
-	return hasData && !lines.some(({text}) => WAITS.test(text))
-		? lines.filter(({text}) => ALL_UP.test(text)).map(({from}) => from)
-		: [];
+	const {lines} = excerpt;
+	const isWorking = hasLines(/^\s*objects:\s+[1-9]/)(lines) && !hasLines(WAITS)(lines);
+	return isWorking ? sentencesFor(excerpt, ALL_UP).map(({from}) => from) : [];
 }
 
 const PLACEMENT_GROUPS = /^(?:pgs:\s+)?(\d+)\s+([a-z_]+(?:\+[a-z_]+)*)$/;
@@ -74,23 +71,22 @@ function cephHealthIn(excerpt: Excerpt): readonly Sourced<CephState>[] {
 	}
 	const first = texts.findIndex(text => text.startsWith('pgs:'));
 	// Without a manager, the figures are those of its last report.
-	const isStale =
-		first === -1 || texts.some(text => /no active mgr|^mgr: no daemons active/.test(text));
-	const placementGroups = (isStale ? [] : texts.slice(first)).flatMap(text => {
-		const [, count, state] = PLACEMENT_GROUPS.exec(text) ?? [];
-		return state === undefined ? [] : `${count ?? ''} ${state}`;
-	});
-	const monitorsOut = /out of quorum: (.+)$/.exec(monitors.text)?.[1]?.split(/,\s*/) ?? [];
-	const hasError = texts.some(text => text.includes('HEALTH_ERR'));
-	const value = {
-		monitorsOut,
-		placementGroups,
-		managers: managersIn(texts),
-		blocks: blocksIn(texts),
-		hasError,
-		warnings: warningsIn(texts),
-	};
-	return [{value: {kind: 'ceph', ...value}, from: monitors.from}];
+	const isStale = first === -1 || hasLines(/no active mgr|^mgr: no daemons active/)(texts);
+	const groups = factsIn(isStale ? [] : lines.slice(first), PLACEMENT_GROUPS, (count, state) => ({
+		text: `${count} ${state}`,
+	}));
+	return [
+		{
+			kind: 'ceph',
+			monitorsOut: /out of quorum: (.+)$/.exec(monitors.text)?.[1]?.split(/,\s*/) ?? [],
+			placementGroups: groups.map(({text}) => text),
+			managers: managersIn(texts),
+			blocks: blocksIn(texts),
+			hasError: hasLines(/HEALTH_ERR/)(texts),
+			warnings: warningsIn(texts),
+			from: monitors.from,
+		},
+	];
 }
 
 /** The health checks stand between `health:` and `services:`. A muted one stands there too, even under `HEALTH_OK`. */

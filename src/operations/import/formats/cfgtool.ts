@@ -1,9 +1,9 @@
 /** `corosync-cfgtool -n` and `-s` of corosync 3: which of knet's links work (corosync, tools/corosync-cfgtool.c). */
-import type {Format, Sourced} from '../facts.types.ts';
+import type {Format} from '../facts.types.ts';
 import type {ReportedLinkState} from '../state.types.ts';
-import {writtenLines} from './_lines.ts';
+import {blocksOf, factsIn, hasLines, writtenLines} from './_lines.ts';
 
-const HEAD = /^Local node ID (\d+)\b/;
+const HEAD = /^\s*Local node ID (\d+)\b/;
 
 /** `-n`: `nodeid: 2 reachable`, then `LINK: 0 udp (10.0.0.1->10.0.0.2) enabled connected mtu: 1397`. A dead link only lacks a word. */
 const PEER = /^nodeid: (\d+) reachable/;
@@ -13,38 +13,36 @@ const LINK_OF_PEER = /^LINK: (\d+)\b.*\)(.*)$/;
 const LINK = /^LINK ID (\d+)/;
 const PEER_OF_LINK = /^node(?:id)?:?\s+(\d+):\s+(.+)$/;
 
-function numberIn(text: string, pattern: RegExp): number | undefined {
-	const digits = pattern.exec(text)?.[1];
-	return digits === undefined ? undefined : Number(digits);
-}
-
-const saysConnected = (match: RegExpExecArray | null): boolean =>
-	/(^|\s)connected(:1|\s|$)/.test(match?.[2] ?? '');
-
 export const cfgtool: Format = {
 	name: 'corosync-cfgtool',
 	command: /^corosync-cfgtool -[ns]$/,
 	starts: HEAD,
-	isLike: lines => lines.some(line => HEAD.test(line.trim())),
+	isLike: hasLines(HEAD),
 	keys: null,
 	read: excerpt => {
-		const state: Sourced<ReportedLinkState>[] = [];
-		let [localId, peer, link] = [NaN, NaN, NaN];
-		for (const {text, from} of writtenLines(excerpt)) {
-			localId = numberIn(text, HEAD) ?? localId;
-			peer = numberIn(text, PEER) ?? peer;
-			link = numberIn(text, LINK) ?? link;
-			const [ofPeer, ofLink] = [LINK_OF_PEER.exec(text), PEER_OF_LINK.exec(text)];
-			const [other, linkNumber] =
-				ofPeer === null ? [Number(ofLink?.[1]), link] : [peer, Number(ofPeer[1])];
-			if (![localId, other, linkNumber].some(Number.isNaN) && other !== localId) {
-				const isConnected = saysConnected(ofPeer ?? ofLink);
-				state.push({
-					value: {kind: 'link', nodeids: [localId, other], linkNumber, isConnected},
-					from,
-				});
-			}
-		}
-		return {facts: {state}};
+		const state = blocksOf(writtenLines(excerpt), HEAD).flatMap(({groups: [local], body}) => {
+			const linkOf = (
+				peer: string | undefined,
+				link: string | undefined,
+				words: string,
+			): ReportedLinkState | null =>
+				peer === local
+					? null
+					: {
+							kind: 'link',
+							nodeids: [Number(local), Number(peer)],
+							linkNumber: Number(link),
+							isConnected: /(^|\s)connected(:1|\s|$)/.test(words),
+						};
+			return [
+				...blocksOf(body, PEER).flatMap(({groups: [peer], body: lines}) =>
+					factsIn(lines, LINK_OF_PEER, (link, words) => linkOf(peer, link, words)),
+				),
+				...blocksOf(body, LINK).flatMap(({groups: [link], body: lines}) =>
+					factsIn(lines, PEER_OF_LINK, (peer, words) => linkOf(peer, link, words)),
+				),
+			];
+		});
+		return {state};
 	},
 };

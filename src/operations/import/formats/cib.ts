@@ -1,8 +1,10 @@
 /** Reads Pacemaker's configuration as `cibadmin --query` and `pcs cluster cib` print it (Pacemaker Explained). */
-import {sum} from 'es-toolkit/math';
+import {clamp, sum} from 'es-toolkit/math';
 import {ANY_FAILURE, type Scope} from '../../../model/draft/import-notes.ts';
-import type {Excerpt, Format, Option, Sourced} from '../facts.types.ts';
+import type {Excerpt, Format, Option, Sourced, SourcedText} from '../facts.types.ts';
 import type {Cib, CibFenceDevice, CibResource} from '../pacemaker.types.ts';
+import {unlessEmpty} from '../stated.ts';
+import {hasLines} from './_lines.ts';
 import {allBelow, attributeOf, childrenOf, readXml, type Element} from './_xml.ts';
 
 const START = /^\s*<(cib[\s>]|crm_config>)/;
@@ -11,7 +13,7 @@ export const cib: Format = {
 	name: 'Pacemaker CIB',
 	command:
 		/^(cibadmin (-Ql?|--query|-l -Q)( (-l|--local))?|pcs cluster cib|crm configure show xml|cat \S*cib\.xml)$/,
-	isLike: lines => lines.some(line => START.test(line)),
+	isLike: hasLines(START),
 	keys: {
 		of: optionsIn,
 		used: `(stonith|fencing)-(enabled|timeout|watchdog-timeout|action) no-quorum-policy=(stop|freeze|demote|suicide|fence|ignore) symmetric-cluster
@@ -29,38 +31,33 @@ export const cib: Format = {
 		const [head] = allBelow(root, 'cib');
 		const configuration = allBelow(root, 'configuration')[0] ?? root;
 		const part = (name: string): Element | undefined => childrenOf(configuration, name)[0];
-		if (part('constraints')?.isClosed !== true || part('resources') === undefined) {
+		const [constraints, resources] = [part('constraints'), part('resources')];
+		if (constraints?.isClosed !== true || resources === undefined) {
 			const value =
 				'Pacemaker’s configuration is incomplete, and is left out. Give the whole output of `cibadmin --query`.';
-			return {
-				facts: {dropped: [{value, from: root.from, ...ANY_FAILURE, checks: ['split-brain-never']}]},
-			};
+			return {dropped: [{value, from: root.from, ...ANY_FAILURE, checks: ['split-brain-never']}]};
 		}
 		const properties = optionsOf(part('crm_config'), 'cluster_property_set');
 		const defaults = new Map([
 			['resource-stickiness', properties.get('default-resource-stickiness') ?? '0'],
-			...optionsOf(part('rsc_defaults'), 'meta_attributes'),
+			...metaOptionsOf(part('rsc_defaults')),
 		]);
-		const templates = childrenOf(part('resources'), 'template');
+		const templates = childrenOf(resources, 'template');
 		const agentOf = (primitive: Element): Element =>
-			templates.find(
-				template => attributeOf(template, 'id') === attributeOf(primitive, 'template'),
-			) ?? primitive;
+			templates.find(template => idOf(template) === attributeOf(primitive, 'template')) ??
+			primitive;
 		const known = {defaults, agentOf, status: allBelow(root, 'node_state')};
-		const running = (part('resources')?.children ?? []).filter(
+		const running = resources.children.filter(
 			element => /^(primitive|group|clone|master)$/.test(element.name) && !isStopped(element),
 		);
-		const value: Cib = {
+		const found: Sourced<Cib> = {
+			from: (head ?? root).from,
 			version: [Number(attributeOf(head, 'admin_epoch')), Number(attributeOf(head, 'epoch'))],
 			properties: new Map(
 				[...properties].map(([key, text]) => [key.replace(/^fencing-/, 'stonith-'), text]),
 			),
 			standbyNodes: childrenOf(part('nodes'), 'node')
-				.filter(node =>
-					['standby', 'maintenance'].some(key =>
-						isTrue(optionsOf(node, 'instance_attributes').get(key)),
-					),
-				)
+				.filter(node => ['standby', 'maintenance'].some(key => isTrue(parametersOf(node).get(key))))
 				.map(node => attributeOf(node, 'uname')),
 			fenceDevices: running.flatMap(outer =>
 				primitivesOf(outer)
@@ -71,18 +68,16 @@ export const cib: Format = {
 					.map(resource => fenceDeviceOf(resource, agentOf(resource), outer)),
 			),
 			resources: running.flatMap(element => resourceOf(element, known) ?? []),
-			locations: childrenOf(part('constraints'), 'rsc_location').flatMap(
+			locations: childrenOf(constraints, 'rsc_location').flatMap(
 				location => locationsOf(location) ?? [],
 			),
-			colocations: childrenOf(part('constraints'), 'rsc_colocation').flatMap(colocationsOf),
-			orders: childrenOf(part('constraints'), 'rsc_order').filter(isMandatory).flatMap(ordersOf),
+			colocations: childrenOf(constraints, 'rsc_colocation').flatMap(colocationsOf),
+			orders: childrenOf(constraints, 'rsc_order').filter(isMandatory).flatMap(ordersOf),
 		};
 		return {
-			facts: {
-				cibs: [{value, from: (head ?? root).from}],
-				dropped: droppedIn(configuration),
-				defects: known.status.flatMap(permanentFailures),
-			},
+			cibs: [found],
+			dropped: droppedIn(configuration),
+			defects: known.status.flatMap(permanentFailures),
 		};
 	},
 };
@@ -156,20 +151,19 @@ export function parsePacemakerDurationMs(text: string | undefined): number | nul
 /** Pacemaker's INFINITY. */
 export const MANDATORY = 1_000_000;
 
-const scoreOf = (text: string): number =>
-	Math.max(
-		-MANDATORY,
-		Math.min(MANDATORY, Number(text.replace(/inf(inity)?/i, String(MANDATORY))) || 0),
-	);
+const parseScore = (text: string): number =>
+	clamp(Number(text.replace(/inf(inity)?/i, String(MANDATORY))) || 0, -MANDATORY, MANDATORY);
+
+const scoreOf = (element: Element): number => parseScore(attributeOf(element, 'score'));
+
+const idOf = (element: Element): string => attributeOf(element, 'id');
 
 /**
  * Ranks a set of options. `cib-bootstrap-options` comes first, and the others follow by score (Pacemaker Explained,
  * Cluster Options).
  */
 const rankOf = (set: Element): number =>
-	attributeOf(set, 'id') === 'cib-bootstrap-options'
-		? MANDATORY + 1
-		: scoreOf(attributeOf(set, 'score'));
+	idOf(set) === 'cib-bootstrap-options' ? MANDATORY + 1 : scoreOf(set);
 
 /** Merges sets of options. The first set that has an option decides. Sets with a rule are reported as dropped. */
 const optionsOf = (parent: Element | undefined, set: string): ReadonlyMap<string, string> =>
@@ -182,16 +176,18 @@ const optionsOf = (parent: Element | undefined, set: string): ReadonlyMap<string
 			.map(pair => [attributeOf(pair, 'name'), attributeOf(pair, 'value')]),
 	);
 
+const metaOptionsOf = (element: Element | undefined) => optionsOf(element, 'meta_attributes');
+
+const parametersOf = (element: Element) => optionsOf(element, 'instance_attributes');
+
 const isStopped = (element: Element): boolean =>
-	/^stopped$/i.test(optionsOf(element, 'meta_attributes').get('target-role') ?? '');
+	/^stopped$/i.test(metaOptionsOf(element).get('target-role') ?? '');
 
 const primitivesOf = (element: Element): readonly Element[] =>
 	element.name === 'primitive' ? [element] : allBelow(element, 'primitive');
 
 function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibFenceDevice {
-	const options = new Map(
-		[agent, primitive].flatMap(resource => [...optionsOf(resource, 'instance_attributes')]),
-	);
+	const options = new Map([agent, primitive].flatMap(resource => [...parametersOf(resource)]));
 	const first = (...keys: string[]) => keys.map(key => options.get(key)).find(Boolean);
 	const mapped = (first('pcmk_host_map') ?? '')
 		.split(/[;\s]+/)
@@ -206,9 +202,9 @@ function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibF
 		return [node, (parsePacemakerDurationMs(time) ?? 0) + agentDelayMs] as const;
 	});
 	return {
-		ids: [primitive, outer].map(resource => attributeOf(resource, 'id')),
+		ids: [primitive, outer].map(idOf),
 		agent: attributeOf(agent, 'type').slice(0, 40),
-		hosts: hosts.length === 0 ? null : hosts,
+		hosts: unlessEmpty(hosts),
 		address: first('ip', 'ipaddr') ?? null,
 		delaysMs: new Map(delays),
 	};
@@ -226,39 +222,32 @@ function resourceOf(element: Element, {defaults, agentOf, status}: Known): CibRe
 	);
 	const [first] = primitives;
 	if (first === undefined) return null;
-	const meta = new Map([...defaults, ...optionsOf(element, 'meta_attributes')]);
-	const metaOptions = primitives.map(
-		resource => new Map([...meta, ...optionsOf(resource, 'meta_attributes')]),
-	);
+	const meta = new Map([...defaults, ...metaOptionsOf(element)]);
+	const metaOptions = primitives.map(resource => new Map([...meta, ...metaOptionsOf(resource)]));
 	const isPromotable = element.name === 'master' || isTrue(meta.get('promotable'));
 	return {
-		ids: [
-			attributeOf(element, 'id'),
-			...[...allBelow(element, 'group'), ...primitives].map(resource =>
-				attributeOf(resource, 'id'),
-			),
-		],
+		ids: [idOf(element), ...[...allBelow(element, 'group'), ...primitives].map(idOf)],
 		kind: isPromotable ? 'promotable' : element.name === 'clone' ? 'clone' : 'single',
 		agents: primitives.map(resource => attributeOf(agentOf(resource), 'type').slice(0, 40)),
 		drbdResources: primitives.flatMap(
-			resource => optionsOf(resource, 'instance_attributes').get('drbd_resource') ?? [],
+			resource => parametersOf(resource).get('drbd_resource') ?? [],
 		),
 		isManaged: metaOptions.every(
 			options => !isFalse(options.get('is-managed')) && !isTrue(options.get('maintenance')),
 		),
 		// A group's stickiness is the sum of its members'.
-		stickiness: sum(metaOptions.map(options => scoreOf(options.get('resource-stickiness') ?? ''))),
+		stickiness: sum(
+			metaOptions.map(options => parseScore(options.get('resource-stickiness') ?? '')),
+		),
 		runsOn:
-			status
-				.find(node => runsOn(node, attributeOf(first, 'id'), isPromotable))
-				?.attributes.get('uname') ?? null,
+			status.find(node => runsOn(node, idOf(first), isPromotable))?.attributes.get('uname') ?? null,
 	};
 }
 
 /** Whether a resource runs on a node, judged by its last operation there. The OCF code 0 means running, and 8 means promoted. */
 function runsOn(node: Element, id: string, isPromotable: boolean): boolean {
 	const [last] = allBelow(node, 'lrm_resource')
-		.filter(resource => attributeOf(resource, 'id').replace(/:\d+$/, '') === id)
+		.filter(resource => idOf(resource).replace(/:\d+$/, '') === id)
 		.flatMap(resource => childrenOf(resource, 'lrm_rsc_op'))
 		.toSorted((a, b) => Number(attributeOf(b, 'call-id')) - Number(attributeOf(a, 'call-id')));
 	const outcome = `${attributeOf(last, 'operation')} ${attributeOf(last, 'rc-code')}`;
@@ -270,7 +259,7 @@ function runsOn(node: Element, id: string, isPromotable: boolean): boolean {
 function locationsOf(location: Element): Cib['locations'] | null {
 	const named = [
 		attributeOf(location, 'rsc'),
-		...allBelow(location, 'resource_ref').map(reference => attributeOf(reference, 'id')),
+		...allBelow(location, 'resource_ref').map(idOf),
 	].filter(Boolean);
 	const rules = childrenOf(location, 'rule');
 	const places = rules.flatMap(rule => {
@@ -279,23 +268,17 @@ function locationsOf(location: Element): Cib['locations'] | null {
 			more === undefined &&
 			attributeOf(only, 'attribute') === '#uname' &&
 			attributeOf(only, 'operation') === 'eq';
-		return isPlain
-			? [{node: attributeOf(only, 'value'), score: scoreOf(attributeOf(rule, 'score'))}]
-			: [];
+		return isPlain ? [{node: attributeOf(only, 'value'), score: scoreOf(rule)}] : [];
 	});
 	if (named.length === 0 || places.length < rules.length) return null;
 	const all =
-		rules.length > 0
-			? places
-			: [{node: attributeOf(location, 'node'), score: scoreOf(attributeOf(location, 'score'))}];
+		rules.length > 0 ? places : [{node: attributeOf(location, 'node'), score: scoreOf(location)}];
 	return named.flatMap(resource => all.map(place => ({resource, ...place})));
 }
 
 const setsOf = (constraint: Element) =>
 	childrenOf(constraint, 'resource_set').map(set => ({
-		ids: childrenOf(set, 'resource_ref')
-			.map(reference => attributeOf(reference, 'id'))
-			.slice(0, 64),
+		ids: childrenOf(set, 'resource_ref').map(idOf).slice(0, 64),
 		isSequential: !isFalse(set.attributes.get('sequential')),
 	}));
 
@@ -314,7 +297,7 @@ const pairsIn = (sets: ReturnType<typeof setsOf>, step: 1 | -1) =>
  * a sequential set.
  */
 function colocationsOf(colocation: Element): Cib['colocations'] {
-	const score = scoreOf(attributeOf(colocation, 'score'));
+	const score = scoreOf(colocation);
 	const sets = setsOf(colocation);
 	if (sets.length === 0)
 		return [
@@ -340,19 +323,19 @@ function ordersOf(order: Element): Cib['orders'] {
 }
 
 /** Reports the resources whose fail count on a node is INFINITY, as it is after a failed start. */
-function permanentFailures(node: Element): readonly Sourced<string>[] {
+function permanentFailures(node: Element): readonly SourcedText[] {
 	return allBelow(node, 'nvpair').flatMap(pair => {
 		const resource = /^fail-count-([^#]+)/.exec(attributeOf(pair, 'name'))?.[1];
 		const value =
 			`${resource ?? ''} has failed on ${attributeOf(node, 'uname')}, ` +
 			`and Pacemaker keeps it off that node until \`crm_resource --cleanup\`. The design lets it run there.`;
-		return resource !== undefined && scoreOf(attributeOf(pair, 'value')) >= MANDATORY
+		return resource !== undefined && parseScore(attributeOf(pair, 'value')) >= MANDATORY
 			? {value, from: pair.from}
 			: [];
 	});
 }
 
-function droppedIn(configuration: Element): readonly (Sourced<string> & Scope)[] {
+function droppedIn(configuration: Element): readonly (SourcedText & Scope)[] {
 	const all = (name: string) => allBelow(configuration, name);
 	const pairs = (name: string) =>
 		all('nvpair').filter(
@@ -386,8 +369,7 @@ function droppedIn(configuration: Element): readonly (Sourced<string> & Scope)[]
 		[
 			all('primitive').filter(
 				resource =>
-					attributeOf(resource, 'type') === 'remote' ||
-					optionsOf(resource, 'meta_attributes').has('remote-node'),
+					attributeOf(resource, 'type') === 'remote' || metaOptionsOf(resource).has('remote-node'),
 			),
 			'remote or guest nodes, which the design leaves out',
 			ANY_FAILURE,

@@ -1,55 +1,33 @@
 /** `pvesh get /cluster/resources --type node --output-format=yaml`: every node's cores and memory. */
 import type {Format, NodeResources, Sourced} from '../facts.types.ts';
-import {sourceLinesOf, type SourceLine} from './_lines.ts';
+import {type Block, blocksOf, fieldOf, hasLines, sourceLinesOf} from './_lines.ts';
 
 export const clusterResources: Format = {
 	name: 'cluster resources',
 	command: /^pvesh get \/cluster\/resources\b/,
-	isLike: lines => lines.some(line => /^\s*-?\s*maxcpu: \d/.test(line)),
+	isLike: hasLines(/^\s*-?\s*maxcpu: \d/),
 	keys: null,
 	read: excerpt => {
-		const nodes = entriesOf(sourceLinesOf(excerpt)).flatMap(resourcesOf);
+		// Perl’s YAML writer puts the dash on a line of its own, others put it before the first key.
+		const nodes = blocksOf(sourceLinesOf(excerpt), /^\s*-(?:\s|$)/).flatMap(resourcesOf);
 		return {
-			facts: {
-				resources: nodes.map(({value: {usedBytes, ...value}, from}) => ({value, from})),
-				state: nodes.flatMap(({value: {node, memoryBytes, usedBytes}, from}) =>
-					usedBytes > 0
-						? {value: {kind: 'memory', node, freeBytes: memoryBytes - usedBytes}, from}
-						: [],
-				),
-			},
+			resources: nodes,
+			state: nodes.flatMap(({node, memoryBytes, usedBytes, from}) =>
+				usedBytes > 0 ? {kind: 'memory', node, freeBytes: memoryBytes - usedBytes, from} : [],
+			),
 		};
 	},
 };
 
-/** Perl’s YAML writer puts the dash on a line of its own, others put it before the first key. */
-function entriesOf(lines: readonly SourceLine[]): readonly (readonly SourceLine[])[] {
-	const entries: SourceLine[][] = [];
-	for (const line of lines) {
-		if (/^\s*-(\s|$)/.test(line.text)) entries.push([]);
-		entries.at(-1)?.push(line);
-	}
-	return entries;
-}
-
-function resourcesOf(
-	lines: readonly SourceLine[],
-): readonly Sourced<NodeResources & {readonly usedBytes: number}>[] {
-	const entry = new Map(
-		lines.flatMap(({text}) => {
-			const [, key, value] = /^[\s-]*(\w+): ['"]?([^'"]*)['"]?\s*$/.exec(text) ?? [];
-			return key === undefined || value === undefined ? [] : [[key, value] as const];
-		}),
+function resourcesOf({
+	text,
+	from,
+}: Block): readonly Sourced<NodeResources & {readonly usedBytes: number}>[] {
+	const valueOf = (key: string): string | null =>
+		fieldOf(text, `[ \\t-]*${key}`)?.replaceAll(/['"]/g, '') ?? null;
+	const node = valueOf('node');
+	const [cpuCores = 0, memoryBytes = 0, usedBytes = 0] = ['maxcpu', 'maxmem', 'mem'].map(key =>
+		Number(valueOf(key)),
 	);
-	const figure = (key: string): number => Number(entry.get(key) ?? 0);
-	const node = entry.get('node');
-	const [first] = lines;
-	const value = {
-		cpuCores: figure('maxcpu'),
-		memoryBytes: figure('maxmem'),
-		usedBytes: figure('mem'),
-	};
-	return node === undefined || first === undefined || !(value.cpuCores > 0)
-		? []
-		: [{value: {node, ...value}, from: first.from}];
+	return node !== null && cpuCores > 0 ? [{node, cpuCores, memoryBytes, usedBytes, from}] : [];
 }

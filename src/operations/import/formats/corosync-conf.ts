@@ -1,12 +1,13 @@
 /** Parses corosync.conf(5) of corosync 2 and 3. Its settings are interpreted later, when the whole cluster is known. */
 import type {ConfigSection, Format, Option} from '../facts.types.ts';
+import {hasLines} from './_lines.ts';
 import {readSections} from './_sections.ts';
 
 export const corosyncConfFormat: Format = {
 	name: 'corosync.conf',
 	command: /^cat \S*corosync\.conf$/,
 	starts: /^(logging|totem|nodelist|quorum)\s*\{/,
-	isLike: lines => lines.some(line => /^\s*((totem|nodelist)\s*\{|ring0_addr:)/.test(line)),
+	isLike: hasLines(/^\s*((totem|nodelist)\s*\{|ring0_addr:)/),
 	keys: {
 		of: excerpt => optionsIn(readSections(excerpt), ''),
 		used: `totem.(cluster_name|config_version|transport=(udpu?|knet)|link_mode=(passive|active|rr)|rrp_mode|secauth|crypto_cipher)
@@ -20,10 +21,8 @@ export const corosyncConfFormat: Format = {
 			quorum.device.(timeout=10000|sync_timeout=30000|net.(port|force_ip_version)) (logging|system|qb|uidgid|service|amf|aisexec|event).*`,
 	},
 	read: excerpt => {
-		const value = readSections(excerpt);
-		return value.sections.length === 0
-			? {facts: {}}
-			: {facts: {corosync: [{value, from: value.from}]}};
+		const root = readSections(excerpt);
+		return root.sections.length === 0 ? {} : {corosync: [root]};
 	},
 };
 

@@ -1,6 +1,6 @@
 /** datacenter.cfg(5): what the HA manager does at a shutdown, how it places guests and fences, and where migrations go. */
 import type {Format} from '../facts.types.ts';
-import {lineOptions, propertiesOf, sentencesFor, settingsFor} from './_lines.ts';
+import {fileNamed, lineOptions, propertiesOf, sentencesFor, settingsFor} from './_lines.ts';
 
 /** Of two values for one key the first counts: a limit for migrations overrides the default limit. */
 const SETTINGS = [
@@ -14,11 +14,7 @@ const SETTINGS = [
 ] as const;
 
 export const datacenterCfg: Format = {
-	name: 'datacenter.cfg',
-	command: /^cat (\S*\/)?datacenter\.cfg$/,
-	isLike: (lines, path) =>
-		path.endsWith('datacenter.cfg') ||
-		lines.some(line => /^(ha: shutdown_policy=|crs: ha|migration: .*network=)/.test(line)),
+	...fileNamed('datacenter.cfg', /^(ha: shutdown_policy=|crs: ha|migration: .*network=)/),
 	keys: {
 		of: excerpt =>
 			lineOptions(excerpt).flatMap(option =>
@@ -30,27 +26,25 @@ export const datacenterCfg: Format = {
 			mac_prefix next-id notify registered-tags tag-style u2f user-tag-access webauthn`,
 	},
 	read: excerpt => ({
-		facts: {
-			settings: settingsFor(excerpt, SETTINGS),
-			dropped: [
-				...sentencesFor(
-					excerpt,
-					/^crs:.*\bha=(?!basic|static)(\w+)/,
-					value =>
-						`The HA manager places guests with the \`${value}\` scheduler; the design assumes \`basic\`.`,
-				),
-				...sentencesFor(
-					excerpt,
-					/^crs:.*\b(ha-rebalance-on-start|ha-auto-rebalance)=(?:1|on|yes|true)\b/i,
-					value =>
-						`The HA manager moves guests to balance the load (\`${value}\`); the design assumes that they stay on their nodes.`,
-				),
-				...sentencesFor(
-					excerpt,
-					/^fencing: *(hardware|both)/,
-					() => 'Hardware fencing is configured; the design assumes the watchdog.',
-				),
-			],
-		},
+		settings: settingsFor(excerpt, SETTINGS),
+		dropped: [
+			...sentencesFor(
+				excerpt,
+				/^crs:.*\bha=(?!basic|static)(\w+)/,
+				value =>
+					`The HA manager places guests with the \`${value}\` scheduler; the design assumes \`basic\`.`,
+			),
+			...sentencesFor(
+				excerpt,
+				/^crs:.*\b(ha-rebalance-on-start|ha-auto-rebalance)=(?:1|on|yes|true)\b/i,
+				value =>
+					`The HA manager moves guests to balance the load (\`${value}\`); the design assumes that they stay on their nodes.`,
+			),
+			...sentencesFor(
+				excerpt,
+				/^fencing: *(hardware|both)/,
+				() => 'Hardware fencing is configured; the design assumes the watchdog.',
+			),
+		],
 	}),
 };

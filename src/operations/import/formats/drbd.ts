@@ -29,14 +29,18 @@ export const drbdConf: Format = {
 			if (kind === 'resource' || kind === 'common') {
 				const key = `${kind} ${name ?? ''}`;
 				const section = sections.get(key) ?? {
-					value: {name, options: [], addresses: new Map(), connections: [], diskless: []},
+					name,
+					options: [],
+					addresses: new Map(),
+					connections: [],
+					diskless: [],
 					from,
 				};
 				sections.set(key, section);
-				add(section.value, statement);
+				add(section, statement);
 			}
 		}
-		return {facts: {drbd: [...sections.values()]}};
+		return {drbd: [...sections.values()]};
 	},
 };
 
@@ -50,7 +54,7 @@ type Open = Sourced<
 >;
 
 /** An address is written within `on HOST`, or as `host HOST address …` in a connection, which has two such lines. */
-function add(section: Open['value'], {path, words, from}: Statement): void {
+function add(section: Open, {path, words, from}: Statement): void {
 	const on = path.find(([word]) => word === 'on')?.[1];
 	const [key = '', value = 'yes'] = words;
 	if (key === 'host') {

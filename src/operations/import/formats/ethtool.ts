@@ -1,33 +1,27 @@
 /** `ethtool NIC`: the speed that NIC and switch have agreed on. */
 import type {Format} from '../facts.types.ts';
-import {sourceLinesOf} from './_lines.ts';
+import {blocksOf, factsIn, hasLines, writtenLines} from './_lines.ts';
+
+const HEAD = /^Settings for (\S+):$/;
 
 export const ethtool: Format = {
 	name: 'ethtool',
 	command: /^ethtool '?[\w.-]+'?$/,
-	isLike: lines => lines.some(line => /^Settings for \S+:$/.test(line)),
+	isLike: hasLines(HEAD),
 	keys: null,
 	read: excerpt => {
-		let nic = '';
-		const lines = sourceLinesOf(excerpt);
+		const nics = blocksOf(writtenLines(excerpt), HEAD);
 		return {
-			facts: {
-				unplugged: excerpt.lines
-					.join('\n')
-					.split('Settings for ')
-					.filter(block => block.includes('Link detected: no'))
-					.map(block => block.slice(0, block.indexOf(':'))),
-				speeds: lines.flatMap(({text, from}, index) => {
-					nic = /^Settings for (\S+):$/.exec(text)?.[1] ?? nic;
-					const megabits = Number(/^\s*Speed: (\d+)Mb\/s/.exec(text)?.[1]);
-					if (nic === '' || !(megabits > 0)) return [];
-					// Newer versions print `Lanes` between the two.
-					const isHalfDuplex = lines
-						.slice(index, index + 5)
-						.some(line => /^\s*Duplex: Half/.test(line.text));
-					return [{value: {nic, megabits, isHalfDuplex}, from}];
-				}),
-			},
+			unplugged: nics.flatMap(({groups, text}) =>
+				text.includes('Link detected: no') ? groups : [],
+			),
+			speeds: nics.flatMap(({groups: [nic = ''], body, text}) =>
+				factsIn(body, /^Speed: ([1-9]\d*)Mb\/s/, megabits => ({
+					nic,
+					megabits: Number(megabits),
+					isHalfDuplex: text.includes('Duplex: Half'),
+				})),
+			),
 		};
 	},
 };

@@ -3,19 +3,19 @@
  * OpenFabric's hellos, and each interface of a node has their multiplier.
  */
 import type {Format, Option} from '../facts.types.ts';
+import {findNamed} from '../named.ts';
 import type {FrrInterface} from '../routing.types.ts';
-import {propertiesOf} from './_lines.ts';
+import {fileNamed, propertiesOf} from './_lines.ts';
 import {countOf, firstOf} from './_options.ts';
 import {configEntries, entryOptions} from './_section-config.ts';
 
 const HEAD = /^openfabric_(fabric|node): \S+$/;
 
 export const fabricsCfg: Format = {
-	name: 'fabrics.cfg',
-	command: /^cat (\S*\/)?fabrics\.cfg$/,
+	...fileNamed('fabrics.cfg', HEAD),
 	starts: HEAD,
 	unindented: /^\w+: \S+$/,
-	isLike: (lines, path) => path.endsWith('fabrics.cfg') || lines.some(line => HEAD.test(line)),
+
 	keys: {
 		of: excerpt => entryOptions(excerpt).flatMap(propertiesOf),
 		used: 'openfabric_(fabric|node) interfaces.(name|hello_multiplier) hello_interval',
@@ -28,15 +28,13 @@ export const fabricsCfg: Format = {
 			.map(({name, written, from}) => {
 				// A node's entry is named `FABRIC_NODE`.
 				const [fabric, node = ''] = name.split('_');
-				const helloSeconds = countOf(
-					entries.find(entry => entry.name === fabric)?.options.get('hello_interval'),
-				);
+				const helloSeconds = countOf(findNamed(entries, fabric)?.options.get('hello_interval'));
 				const interfaces = written
 					.filter(({key}) => key === 'interfaces')
 					.map(option => interfaceOf(propertiesOf(option), helloSeconds));
-				return {value: {node, interfaces}, from};
+				return {node, interfaces, from};
 			});
-		return {facts: {fabrics}};
+		return {fabrics};
 	},
 };
 

@@ -1,26 +1,23 @@
 /** FRR's integrated configuration, as vtysh writes it: what each interface speaks, and the routers behind that. */
 import {uniq} from 'es-toolkit/array';
 import type {Excerpt, Format, Option} from '../facts.types.ts';
+import {namesOf} from '../named.ts';
 import type {FrrConfig, FrrInterface} from '../routing.types.ts';
-import {type SourceLine, originOf, writtenLines} from './_lines.ts';
+import {allIn, type Block, blocksOf, groupIn, hasLines, originOf, writtenLines} from './_lines.ts';
 import {countOf} from './_options.ts';
 import {canonical} from '../addresses.ts';
 
-type Block = {readonly title: string; readonly from: SourceLine['from']; readonly lines: string[]};
-
 const ROUTES = /^(interface|router|vrf|ip(v6)? route)\b/;
 
-const TITLE = /^(interface|router|vrf|route-map|line|segment-routing|key chain|ip prefix-list)\b/;
+const TITLE =
+	/^(interface|router|vrf|route-map|line|segment-routing|key chain|ip prefix-list)\b ?(\S*)/;
 
 export const frrConfFormat: Format = {
 	name: 'frr.conf',
 	command: /^(cat \S*\/frr\.conf|vtysh .*running-config.*)$/,
 	starts: /^(frr (version|defaults) \S+)$/,
 	identity: () => ['frr'],
-	isLike: lines =>
-		lines.some(line =>
-			/^(frr (version|defaults) \S|router (openfabric|ospf6?|bgp|isis)\b)/.test(line),
-		),
+	isLike: hasLines(/^(frr (version|defaults) \S|router (openfabric|ospf6?|bgp|isis)\b)/),
 	keys: {
 		of: optionsIn,
 		used: `interface router.(openfabric|ospf)* ip(v6)?.(address|router*) network passive-interface=(?!default)*
@@ -31,21 +28,22 @@ export const frrConfFormat: Format = {
 			(no.)?ip(v6)?.(forwarding|nd|nht|protocol|prefix-list|access-list) redistribute=connected* access-list route-map`,
 	},
 	read: excerpt => {
-		const blocks = blocksOf(excerpt);
+		const lines = writtenLines(excerpt).map(({text, from}) => ({
+			text: text.replace(/^ipv6 ospf6 /, 'ip ospf ').replace(/\s+[#!].*/, ''),
+			from,
+		}));
 		// The file that the package installs routes nothing.
-		if (!writtenLines(excerpt).some(({text}) => ROUTES.test(text))) return {facts: {}};
+		if (!lines.some(({text}) => ROUTES.test(text))) return {};
+		const blocks = blocksOf(lines, TITLE);
 		return {
-			facts: {
-				frr: [{value: configOf(blocks), from: originOf(excerpt)}],
-				loopbacks: blocks
-					.filter(({title}) => title === 'interface lo')
-					.flatMap(({lines, from}) =>
-						lines.flatMap(line => {
-							const value = canonical(/^ip(?:v6)? address (\S+)/.exec(line)?.[1] ?? '');
-							return value === null ? [] : [{value, from}];
-						}),
-					),
-			},
+			frr: [{...configOf(blocks), from: originOf(excerpt)}],
+			loopbacks: ofKind(blocks, 'interface')
+				.filter(({name}) => name === 'lo')
+				.flatMap(({text, from}) =>
+					allIn(text, /^ip(?:v6)? address (\S+)/gm)
+						.flatMap(address => canonical(address) ?? [])
+						.map(value => ({value, from})),
+				),
 		};
 	},
 };
@@ -64,49 +62,35 @@ function optionsIn(excerpt: Excerpt): readonly Option[] {
 	});
 }
 
-function blocksOf(excerpt: Excerpt): readonly Block[] {
-	const blocks: Block[] = [];
-	for (const {text, from} of writtenLines(excerpt)) {
-		if (TITLE.test(text)) {
-			blocks.push({title: text, from, lines: []});
-		} else if (!text.startsWith('!')) {
-			blocks.at(-1)?.lines.push(text.replace(/^ipv6 ospf6 /, 'ip ospf ').replace(/\s+[#!].*/, ''));
-		}
-	}
-	return blocks;
-}
+const ofKind = (blocks: readonly Block[], wanted: string) =>
+	blocks.flatMap(({groups: [kind, name = ''], text, from}) =>
+		kind === wanted && name !== '' ? {name, text, from} : [],
+	);
 
 function configOf(blocks: readonly Block[]): FrrConfig {
-	const ofKind = (kind: string): readonly (readonly [string, readonly string[]])[] =>
-		blocks
-			.filter(({title}) => title.startsWith(`${kind} `))
-			.map(({title, lines}) => [title.split(' ')[1] ?? '', lines]);
-	const routers = ofKind('router');
-	const ospf = routers.filter(([protocol]) => protocol === 'ospf').flatMap(([, lines]) => lines);
-	const found = (pattern: RegExp): readonly string[] =>
-		ospf.flatMap(line => pattern.exec(line)?.[1] ?? []);
-	const passive = found(/^passive-interface (\S+)/);
+	const routers = ofKind(blocks, 'router');
+	const ospf = routers.flatMap(({name, text}) => (name === 'ospf' ? text : [])).join('\n');
+	const passive = allIn(ospf, /^passive-interface (\S+)/gm);
 	return {
-		protocols: uniq(routers.map(([protocol]) => protocol)),
-		ospfNetworks: found(/^network (\S+) area/),
-		interfaces: ofKind('interface').map(([name, lines]) =>
-			interfaceOf(name, passive.includes(name) ? [...lines, 'ip ospf passive'] : lines),
+		protocols: uniq(namesOf(routers)),
+		ospfNetworks: allIn(ospf, /^network (\S+) area/gm),
+		interfaces: ofKind(blocks, 'interface').map(({name, text}) =>
+			interfaceOf(name, text, passive.includes(name)),
 		),
 	};
 }
 
-function interfaceOf(name: string, lines: readonly string[]): FrrInterface {
-	const has = (pattern: RegExp): boolean => lines.some(line => pattern.test(line));
+function interfaceOf(name: string, text: string, isPassive: boolean): FrrInterface {
 	const numberOf = (option: string): number | null =>
-		countOf(lines.find(line => line.startsWith(`${option} `))?.slice(option.length + 1) ?? null);
+		countOf(groupIn(text, new RegExp(`^${option} (.*)`, 'm')));
 	return {
 		name,
-		protocol: has(/^ip(v6)? router openfabric\b/)
+		protocol: /^ip(v6)? router openfabric\b/m.test(text)
 			? 'openfabric'
-			: has(/^ip ospf (\d+ )?area\b/)
+			: /^ip ospf (\d+ )?area\b/m.test(text)
 				? 'ospf'
 				: null,
-		isPassive: has(/^(openfabric|ip ospf) passive\b/),
+		isPassive: isPassive || /^(openfabric|ip ospf) passive\b/m.test(text),
 		helloSeconds: numberOf('openfabric hello-interval') ?? numberOf('ip ospf hello-interval'),
 		helloMultiplier: numberOf('openfabric hello-multiplier'),
 		deadSeconds: numberOf('ip ospf dead-interval'),

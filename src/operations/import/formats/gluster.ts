@@ -1,15 +1,15 @@
 /** Reads the bricks and options from `gluster volume info`. */
 import type {Format, GlusterInfo, Sourced} from '../facts.types.ts';
-import {lineOptions, writtenLines} from './_lines.ts';
+import {type Block, blocksOf, factsIn, hasLines, lineOptions, writtenLines} from './_lines.ts';
+import {optionMap} from './_options.ts';
 
+const HEAD = /^Volume Name: +(\S+)/;
 const OPTION = /^[a-z][\w-]*\.[\w.-]+$|^Thin-arbiter-path$/;
 
 export const glusterInfo: Format = {
 	name: 'gluster volume info',
 	command: /^gluster v(ol|olume)? info\b/,
-	isLike: lines =>
-		lines.some(line => /^Volume Name: \S/.test(line)) &&
-		lines.some(line => /^Brick\d+: /.test(line)),
+	isLike: hasLines(HEAD, /^Brick\d+: /),
 	keys: {
 		of: excerpt =>
 			lineOptions(excerpt)
@@ -26,38 +26,22 @@ export const glusterInfo: Format = {
 			cluster.(shd-|data-self-heal-algorithm|locking-scheme|eager-lock|granular-entry-heal|choose-local|lookup-|readdir-|read-hash-mode|brick-multiplex)*
 			cluster.(enable-shared-storage|use-anonymous-inode|self-heal-daemon=(on|enable)|favorite-child-policy=none|server-quorum-ratio=51%?)`,
 	},
-	read: excerpt => {
-		const volumes: Volume[] = [];
-		for (const {text, from} of writtenLines(excerpt)) {
-			const [, key = '', value = ''] = /^([\w .-]+): (.*)$/.exec(text.replace(/\s#.*/, '')) ?? [];
-			if (key === 'Volume Name') {
-				const name = value.trim();
-				const empty = {type: '', copies: 1, arbiter: false, bricks: [], options: new Map()};
-				volumes.push({value: {name, ...empty}, from});
-			} else {
-				add(volumes.at(-1), key, value.trim());
-			}
-		}
-		return {facts: {gluster: volumes}};
-	},
+	read: excerpt => ({gluster: blocksOf(writtenLines(excerpt), HEAD).map(volumeOf)}),
 };
 
-type Volume = {value: GlusterInfo; readonly from: Sourced<GlusterInfo>['from']};
-
-function add(volume: Volume | undefined, key: string, value: string): void {
-	if (volume === undefined) {
-		return;
-	}
-	const {value: known} = volume;
-	if (/^Brick\d+$/.test(key)) {
-		volume.value = {...known, bricks: [...known.bricks, value.replace(/:\/.*$/, '')]};
-	} else if (key === 'Type') {
-		volume.value = {...known, type: value};
-	} else if (key === 'Number of Bricks') {
-		volume.value = {...known, ...layoutOf(value)};
-	} else if (OPTION.test(key)) {
-		volume.value = {...known, options: new Map([...known.options, [key, value]])};
-	}
+function volumeOf({groups: [name = ''], body, from}: Block): Sourced<GlusterInfo> {
+	const fields = factsIn(body, /^([\w .-]+): +(.*?)(?:\s+#.*)?$/, (key, value) => ({key, value}));
+	const options = optionMap(fields);
+	return {
+		name,
+		type: options.get('Type') ?? '',
+		...layoutOf(options.get('Number of Bricks') ?? ''),
+		bricks: fields.flatMap(({key, value}) =>
+			/^Brick\d+$/.test(key) ? value.replace(/:\/.*$/, '') : [],
+		),
+		options,
+		from,
+	};
 }
 
 /** Parses the number of bricks, which is `2 x 3 = 6`, `1 x (2 + 1) = 3` with an arbiter, or `3` without copies. */

@@ -1,34 +1,23 @@
 /** Reads from `qm list` and `pct list` which guests run. Stopped guests take no memory. */
 import type {Format} from '../facts.types.ts';
-import {writtenLines} from './_lines.ts';
+import {factsIn, hasLines, writtenLines} from './_lines.ts';
 
-const HEADER = /^VMID\s+(NAME|Status)\s/;
+const HEADER = /^\s*VMID\s+(NAME|Status)\s/;
 
 /** `qm list` has the name before the status. `pct list` has it last, after a lock that may be empty. */
-const ROW =
-	/^(?<id>\d+)\s+(?:(?<vmName>\S+)\s+)?(?<status>running|stopped|paused|suspended|unknown)(?:\s.*?(?<last>\S+))?$/;
+const ROW = /^(\d+)\s+(?:(\S+)\s+)?(running|stopped|paused|suspended|unknown)(?:\s.*?(\S+))?$/;
 
 export const guestList: Format = {
 	name: 'qm list',
 	command: /^(qm|pct) list(?: --?full.*)?$/,
 	starts: HEADER,
-	isLike: lines => lines.some(line => HEADER.test(line.trim())),
+	isLike: hasLines(HEADER),
 	keys: null,
-	read: excerpt => {
-		const rows = writtenLines(excerpt).flatMap(({text, from}) => {
-			const {id, vmName, status, last = ''} = ROW.exec(text)?.groups ?? {};
-			return id === undefined ? [] : [{id, name: vmName ?? last, status, from}];
-		});
-		const idsOf = (wanted: string) =>
-			rows.filter(({status}) => status === wanted).map(({id}) => id);
-		return {
-			facts: {
-				stoppedGuests: idsOf('stopped'),
-				runningGuests: idsOf('running'),
-				listedGuests: rows
-					.filter(({status}) => status !== 'stopped')
-					.map(({id, name, from}) => ({value: {id, name}, from})),
-			},
-		};
-	},
+	read: excerpt => ({
+		listedGuests: factsIn(
+			writtenLines(excerpt),
+			ROW,
+			(...[id = '', vmName, status = '', last = '']) => ({id, name: vmName ?? last, status}),
+		),
+	}),
 };

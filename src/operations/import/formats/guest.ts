@@ -1,4 +1,5 @@
 /** Reads the configuration of a virtual machine or container: `/etc/pve/qemu-server/100.conf`, `/etc/pve/lxc/101.conf`. */
+import {sumBy} from 'es-toolkit/math';
 import {uniq} from 'es-toolkit/array';
 import {canonical} from '../addresses.ts';
 import {groupBy} from '../../../core/group-by.ts';
@@ -11,7 +12,8 @@ import type {
 	Volume,
 } from '../facts.types.ts';
 import {GUEST_KEYS, mappedBy, needsItsNode, tiesOfSetting, VOLUME_KEY} from './_guest-keys.ts';
-import {lineOptions, writtenLines, type SourceLine} from './_lines.ts';
+import {allIn, groupIn, hasLines, lineOptions, type SourceLine, writtenLines} from './_lines.ts';
+import {countOf} from './_options.ts';
 
 const FILE = /(?:^|\/)(qemu-server|lxc)\/(\d+)\.conf$/;
 
@@ -20,14 +22,11 @@ const LOOSE_FILE = /(\d{3,9})\.conf$/;
 /** Matches the keys of disks, such as `scsi0`, `rootfs` or `mp0`. A CD drive has such a key too, but holds no data. */
 const DISK = /^(?:(?:scsi|virtio|ide|sata|efidisk|tpmstate|mp)\d+|rootfs)$/;
 
-const GIB: Readonly<Record<string, number>> = {K: 2 ** -20, M: 2 ** -10, G: 1, T: 2 ** 10};
-
 export const guest: Format = {
 	name: 'guest configuration',
 	command: FILE,
 	isLike: (lines, path) =>
-		FILE.test(path) ||
-		(LOOSE_FILE.test(path) && lines.some(line => /^(memory|cores|rootfs): /.test(line))),
+		FILE.test(path) || (LOOSE_FILE.test(path) && hasLines(/^(memory|cores|rootfs): /)(lines)),
 	keys: {
 		...GUEST_KEYS,
 		of: excerpt => {
@@ -36,7 +35,7 @@ export const guest: Format = {
 			return lineOptions(end === -1 ? excerpt : {...excerpt, lines: excerpt.lines.slice(0, end)});
 		},
 	},
-	read: excerpt => ({facts: {guests: guestOf(excerpt)}}),
+	read: excerpt => ({guests: guestOf(excerpt)}),
 };
 
 function guestOf(excerpt: Excerpt): readonly GuestConfig[] {
@@ -89,14 +88,16 @@ const storageOf = (disk: string): string | undefined =>
 		? 'local'
 		: /^([\w.-]+):/.exec(fileOf(disk))?.[1];
 
+const fileOn = (storage: string | null, key: string): Volume => ({
+	key,
+	storage,
+	kind: 'file',
+	skipsReplication: false,
+});
+
 function volumesOf([key, value]: readonly [string, string]): readonly Volume[] {
 	if (key === 'hookscript' || key === 'cicustom') {
-		return [...value.matchAll(/(?:^|=)([\w.-]+):snippets\//g)].map(([, storage = null]) => ({
-			key,
-			storage,
-			kind: 'file',
-			skipsReplication: false,
-		}));
+		return allIn(value, /(?:^|=)([\w.-]+):snippets\//g).map(storage => fileOn(storage, key));
 	}
 	const isOfHost = fileOf(value).startsWith('/');
 	const storage = isOfHost ? null : storageOf(value);
@@ -110,19 +111,17 @@ function volumesOf([key, value]: readonly [string, string]): readonly Volume[] {
 	return [{key, storage, kind, skipsReplication: /\breplicate=(0|no|off|false)\b/.test(value)}];
 }
 
+const valuesOf = (entries: ReadonlyMap<string, string>, keys: RegExp): readonly string[] =>
+	[...entries].flatMap(([key, value]) => (keys.test(key) ? value : []));
+
 function networkOf(entries: ReadonlyMap<string, string>): Pick<GuestConfig, 'nics' | 'addresses'> {
-	const valuesOf = (key: RegExp) =>
-		[...entries].flatMap(([entryKey, value]) => (key.test(entryKey) ? value : []));
 	return {
-		nics: valuesOf(/^net\d+$/).flatMap(value => {
-			const bridge = /\bbridge=([\w.-]+)/.exec(value)?.[1];
-			const tag = /\btag=(\d+)/.exec(value)?.[1];
-			return bridge === undefined ? [] : [{bridge, tag: tag === undefined ? null : Number(tag)}];
+		nics: valuesOf(entries, /^net\d+$/).flatMap(value => {
+			const [bridge, tag] = [groupIn(value, /\bbridge=([\w.-]+)/), groupIn(value, /\btag=(\d+)/)];
+			return bridge === null ? [] : {bridge, tag: tag === null ? null : Number(tag)};
 		}),
-		addresses: valuesOf(/^(net|ipconfig)\d+$/).flatMap(value =>
-			[...value.matchAll(/\bip6?=([\da-f.:]+)\//gi)].flatMap(
-				([, address = '']) => canonical(address) ?? [],
-			),
+		addresses: valuesOf(entries, /^(net|ipconfig)\d+$/).flatMap(value =>
+			allIn(value, /\bip6?=([\da-f.:]+)\//gi).flatMap(address => canonical(address) ?? []),
 		),
 	};
 }
@@ -130,18 +129,16 @@ function networkOf(entries: ReadonlyMap<string, string>): Pick<GuestConfig, 'nic
 function sizesOf(
 	entries: ReadonlyMap<string, string>,
 ): Pick<GuestConfig, 'cpuCores' | 'memoryMib' | 'diskGib' | 'storages'> {
-	const disks = [...entries]
-		.filter(([key, value]) => DISK.test(key) && !value.includes('media=cdrom'))
-		.map(([, value]) => value);
+	const disks = valuesOf(entries, DISK).filter(disk => !disk.includes('media=cdrom'));
 	// A container, which has a `rootfs`, may use all of its node's CPUs unless it states `cores`.
 	const defaultCores = entries.has('rootfs') ? NaN : 1;
 	const cores = Number(entries.get('cores') ?? defaultCores) * Number(entries.get('sockets') ?? 1);
 	// The default is 512 MiB, according to qm(1) and pct(1).
-	const memoryMib = Number(/\d+/.exec(entries.get('memory') ?? '512')?.[0]);
+	const memoryMib = countOf(groupIn(entries.get('memory') ?? '512', /(\d+)/));
 	return {
-		cpuCores: Number.isInteger(cores) && cores > 0 ? cores : null,
-		memoryMib: memoryMib > 0 ? memoryMib : null,
-		diskGib: disks.reduce((sum, disk) => sum + sizeGib(disk), 0),
+		cpuCores: countOf(cores),
+		memoryMib,
+		diskGib: sumBy(disks, sizeGib),
 		storages: uniq(disks.flatMap(disk => storageOf(disk) ?? [])),
 	};
 }
@@ -211,9 +208,7 @@ function heldVolumesOf(
 	const file = fileOf(value);
 	// `cdrom` is the drive of the node.
 	const volumes: readonly Volume[] =
-		file === 'cdrom' && VOLUME_KEY.test(key)
-			? [{key, storage: null, kind: 'file', skipsReplication: false}]
-			: volumesOf([key, value]);
+		file === 'cdrom' && VOLUME_KEY.test(key) ? [fileOn(null, key)] : volumesOf([key, value]);
 	const [name, sizeBytes] = [file.replace(/^[\w.-]+:/, ''), sizeGib(value) * 2 ** 30];
 	return volumes.map(volume => ({...volume, name, sizeBytes}));
 }
@@ -223,6 +218,6 @@ const fileOf = (disk: string): string =>
 	/(?:^|,)(?:(?:file|volume)=([^,]*)|([^,=]+)(?=,|$))/.exec(disk)?.slice(1).join('') ?? '';
 
 function sizeGib(disk: string): number {
-	const [, digits, unit = 'G'] = /\bsize=(\d+(?:\.\d+)?)([KMGT])?/.exec(disk) ?? [];
-	return digits === undefined ? 0 : Number(digits) * (GIB[unit] ?? 1);
+	const [, digits = 0, unit = 'G'] = /\bsize=(\d+(?:\.\d+)?)([KMGT])?/.exec(disk) ?? [];
+	return Number(digits) * 1024 ** ('KMGT'.indexOf(unit) - 2);
 }

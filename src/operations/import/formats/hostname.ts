@@ -1,6 +1,5 @@
 /** `hostname`. */
 import type {Format} from '../facts.types.ts';
-import {sourceLinesOf} from './_lines.ts';
 
 export const hostname: Format = {
 	name: 'hostname',
@@ -11,12 +10,10 @@ export const hostname: Format = {
 		/(^|[/._-])hostname(\.txt)?$/.test(path) &&
 		/^[A-Za-z0-9][A-Za-z0-9.-]{0,252}$/.test(lines[0] ?? ''),
 	keys: null,
-	read: excerpt => ({
-		facts: {
-			hostname: sourceLinesOf(excerpt)
-				.filter(({text}) => text.trim() !== '')
-				.slice(0, 1)
-				.map(({text, from}) => ({value: text.trim(), from})),
-		},
+	read: ({lines}) => ({
+		hostname: lines
+			.map(line => line.trim())
+			.filter(Boolean)
+			.slice(0, 1),
 	}),
 };

@@ -1,11 +1,13 @@
 /** Reads interfaces(5), with the extensions of ifupdown2 and Open vSwitch. */
+import {range} from 'es-toolkit/math';
 import {uniq} from 'es-toolkit/array';
 import {addressBits, isIpv6} from '../../../core/address-family.ts';
-import {canonical} from '../addresses.ts';
-import type {Excerpt, Format, Interface, Sourced} from '../facts.types.ts';
+import {canonical, isAddress, isLoopback} from '../addresses.ts';
+import type {Excerpt, Format, Interface, SourcedText} from '../facts.types.ts';
+import {findNamed} from '../named.ts';
 import {applyHooks} from './_hooks.ts';
-import {bondModeName, emptyInterface} from './_interface.ts';
-import {readSourced} from './_lines.ts';
+import {bondModeName, emptyInterface, gatewaysOf, loopbacksIn} from './_interface.ts';
+import {hasLines, readSourced} from './_lines.ts';
 import {countOf} from './_options.ts';
 import {filteredVlans, readPortVlans, withBridgeVlans} from './_port-vlans.ts';
 import {
@@ -32,7 +34,7 @@ export const interfaces: Format = {
 		/^(auto|source|mapping|rename|address|netmask|gateway|mtu|up|down|slaves|(allow|source|no|pre|post|bridge|bond|vlan|ovs|dns)[-_]\S+)\s/,
 	restarts,
 	identity: lines => lines.flatMap(line => headOf(line) ?? []),
-	isLike: lines => lines.some(line => headOf(line) !== undefined),
+	isLike: hasLines(/^\s*iface\s+\S/),
 	keys: {
 		...STANZA_KEYS,
 		of(excerpt) {
@@ -54,34 +56,28 @@ export const interfaces: Format = {
 			all.filter(({name}) => name !== 'lo'),
 			byName,
 		);
-		const loopback = all.filter(({name}) => name === 'lo');
+		const loopback = findNamed(all, 'lo')?.extraLines ?? [];
 		return {
-			facts: {
-				configured,
-				loopbacks: loopback
-					.flatMap(({addresses, from}) => addresses.map(value => ({value, from})))
-					.filter(({value}) => !/^(127\.|::1\/)/.test(value)),
-				subnetRoutes: subnetRoutesIn(hooks.routes),
-				hostRoutes: readSourced(hooks.routes, text => hostRoute(text.replace(/^ip \S+ \S+ /, ''))),
-				tunnels: stanzas.flatMap(stanza => {
-					const value = stanzaTunnel(stanza.name, takeFrom(stanza));
-					return value === null ? [] : [{value, from: stanza.from}];
-				}),
-				otherStanzas: [
-					...loopback
-						.filter(iface => iface.extraLines.length > 0)
-						.map(iface => ['iface lo inet loopback', ...iface.extraLines].join('\n\t')),
-					...excerpt.lines.flatMap(
-						line => /^iface [\w.-]+ inet6 (?:auto|dhcp)$/.exec(line)?.[0] ?? [],
-					),
-				],
-				...(!isGenerated && withheldLines(stanzas)),
-				defects: [
-					...filteredVlans(configured, byName),
-					...notStarted(configured, started),
-					...stanzas.flatMap(ignoredOptions),
-				],
-			},
+			configured,
+			loopbacks: loopbacksIn(all).filter(({value}) => !isLoopback(value)),
+			subnetRoutes: subnetRoutesIn(hooks.routes),
+			hostRoutes: readSourced(hooks.routes, text => hostRoute(text.replace(/^ip \S+ \S+ /, ''))),
+			tunnels: stanzas.flatMap(stanza => {
+				const tunnel = stanzaTunnel(stanza.name, takeFrom(stanza));
+				return tunnel === null ? [] : {...tunnel, from: stanza.from};
+			}),
+			otherStanzas: [
+				...(loopback.length === 0 ? [] : [['iface lo inet loopback', ...loopback].join('\n\t')]),
+				...excerpt.lines.flatMap(
+					line => /^iface [\w.-]+ inet6 (?:auto|dhcp)$/.exec(line)?.[0] ?? [],
+				),
+			],
+			...(!isGenerated && withheldLines(stanzas)),
+			defects: [
+				...filteredVlans(configured, byName),
+				...notStarted(configured, started),
+				...stanzas.flatMap(ignoredOptions),
+			],
 		};
 	},
 };
@@ -98,7 +94,7 @@ function parsed(excerpt: Excerpt) {
 function notStarted(
 	all: readonly Interface[],
 	started: ReadonlyMap<string, string>,
-): readonly Sourced<string>[] {
+): readonly SourcedText[] {
 	const names = new Set([...started.keys()].map(name => name.replace(/:.*/, '')));
 	const below = new Set(all.flatMap(({ports, of}) => [...ports, of]));
 	return all.some(({name}) => names.has(name))
@@ -133,15 +129,14 @@ function interfaceOf(stanza: Stanza): Interface {
 	const {name, from} = stanza;
 	const take = takeFrom(stanza);
 	const written = addressesOf(stanza);
-	const [gateway = null, ...gateways] = names(take('gateway'));
+
 	const isDhcp = (take('iface') ?? '').includes(' inet dhcp');
 	return {
 		...emptyInterface(name, from),
 		...shapeOf(name, take),
 		addresses: uniq(written.flatMap(text => canonical(text) ?? [])),
-		unknownAddress: written.find(text => canonical(text) === null) ?? (isDhcp ? 'dhcp' : null),
-		gateway,
-		otherGateway: gateways.find(other => addressBits(other) !== addressBits(gateway ?? '')) ?? null,
+		unknownAddress: written.find(text => !isAddress(text)) ?? (isDhcp ? 'dhcp' : null),
+		...gatewaysOf(names(take('gateway'))),
 		mtu: countOf(lastOf(take('mtu', 'ovs-mtu'))),
 		vlans: readPortVlans(take),
 		isWireless: isWireless(stanza) || null,
@@ -230,10 +225,9 @@ const names = (text: string | null): readonly string[] =>
 
 /** Expands ifupdown2's `glob eno1-4`. */
 const globbed = (...[, stem = '', first, last]: string[]): string =>
-	Array.from(
-		{length: Number(last) - Number(first) + 1},
-		(_, index) => `${stem}${Number(first) + index}`,
-	).join(' ');
+	range(Number(first), Number(last) + 1)
+		.map(number => `${stem}${number}`)
+		.join(' ');
 
 /** Returns a stanza's addresses with prefix lengths. A `netmask` applies to the addresses below the same `iface` line. */
 function addressesOf({name, options}: Stanza): readonly string[] {

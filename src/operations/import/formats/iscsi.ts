@@ -1,7 +1,7 @@
 /** `iscsiadm -m session` and multipath.conf(5): the paths to a SAN, and what happens when they fail. */
 import {hostWithoutPort} from '../addresses.ts';
 import type {Excerpt, Format, ClusterSetting, Option} from '../facts.types.ts';
-import {optionOfLine, writtenLines} from './_lines.ts';
+import {factsIn, hasLines, optionOfLine, writtenLines} from './_lines.ts';
 
 /** `tcp: [1] 10.0.0.50:3260,1 iqn.2024-01.org.example:array (non-flash)` */
 const SESSION = /^\w+: \[\d+\] (\S+),\d+ (\S+)/;
@@ -9,15 +9,13 @@ const SESSION = /^\w+: \[\d+\] (\S+),\d+ (\S+)/;
 export const iscsiSessions: Format = {
 	name: 'iscsiadm -m session',
 	command: /^iscsiadm (-m|--mode) session$/,
-	isLike: lines => lines.some(line => SESSION.test(line)),
+	isLike: hasLines(SESSION),
 	keys: null,
 	read: excerpt => ({
-		facts: {
-			portals: writtenLines(excerpt).flatMap(({text, from}) => {
-				const [, portal, target = ''] = SESSION.exec(text) ?? [];
-				return portal === undefined ? [] : [{value: {host: hostWithoutPort(portal), target}, from}];
-			}),
-		},
+		portals: factsIn(writtenLines(excerpt), SESSION, (portal, target) => ({
+			host: hostWithoutPort(portal),
+			target,
+		})),
 	}),
 };
 
@@ -26,8 +24,7 @@ const TIMERS = ['no_path_retry', 'polling_interval', 'fast_io_fail_tmo'] as cons
 export const multipathConfFormat: Format = {
 	name: 'multipath.conf',
 	command: /^cat (\S*\/)?multipath(\/conf\.d\/[^/]+|-overrides)?\.conf$/,
-	isLike: lines =>
-		lines.some(line => /^\s*(no_path_retry|path_grouping_policy|user_friendly_names)\s/.test(line)),
+	isLike: hasLines(/^\s*(no_path_retry|path_grouping_policy|user_friendly_names)\s/),
 	keys: {
 		of: optionsIn,
 		used: 'no_path_retry=(queue|fail|[0-9]+) (polling_interval|fast_io_fail_tmo)=[1-9][0-9]{0,4} features',
@@ -37,13 +34,11 @@ export const multipathConfFormat: Format = {
 			failback rr_* max_(fds|sectors_kb) dev_loss_tmo flush_on_last_del queue_without_daemon skip_kpartx auto_resize recheck_wwid enable_foreign verbosity`,
 	},
 	read: excerpt => ({
-		facts: {
-			settings: optionsIn(excerpt).flatMap((option): readonly ClusterSetting[] =>
-				option.key === 'features' && option.value.includes('queue_if_no_path')
-					? [{...option, key: 'no_path_retry', value: 'queue', section: 'features'}]
-					: TIMERS.filter(key => key === option.key).map(key => ({...option, key})),
-			),
-		},
+		settings: optionsIn(excerpt).flatMap((option): readonly ClusterSetting[] =>
+			option.key === 'features' && option.value.includes('queue_if_no_path')
+				? [{...option, key: 'no_path_retry', value: 'queue', section: 'features'}]
+				: TIMERS.filter(key => key === option.key).map(key => ({...option, key})),
+		),
 	}),
 };
 

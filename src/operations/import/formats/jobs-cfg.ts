@@ -1,5 +1,6 @@
 /** Proxmox VE's jobs.cfg (vzdump(1), Backup Jobs): where backups go, how often, and how fast. */
 import type {Excerpt, Format} from '../facts.types.ts';
+import {fileNamed} from './_lines.ts';
 import {parseScheduleGaps} from './_schedule.ts';
 import {configEntries, isSet} from './_section-config.ts';
 import {VZDUMP_KEYS} from './vzdump-conf.ts';
@@ -7,26 +8,23 @@ import {VZDUMP_KEYS} from './vzdump-conf.ts';
 const JOB = /^(vzdump|realm-sync): \S+$/;
 
 export const jobsCfg: Format = {
-	name: 'jobs.cfg',
-	command: /^cat (\S*\/)?jobs\.cfg$/,
+	...fileNamed('jobs.cfg', JOB),
 	starts: JOB,
 	unindented: JOB,
-	isLike: (lines, path) => path.endsWith('jobs.cfg') || lines.some(line => JOB.test(line)),
+
 	keys: {...VZDUMP_KEYS, of: excerpt => backupJobs(excerpt).flatMap(({written}) => written)},
 	read: excerpt => {
 		const backups = backupJobs(excerpt).map(({name, options, from}) => ({
-			value: {
-				name,
-				isEnabled: !options.has('enabled') || isSet(options, 'enabled'),
-				storage: options.get('storage') ?? 'local',
-				everyMinutes: parseScheduleGaps(options.get('schedule') ?? '')?.shortestMinutes ?? null,
-				limitKib: options.has('bwlimit') ? Number(options.get('bwlimit')) || 0 : null,
-				changeDetection: options.get('pbs-change-detection-mode') ?? null,
-				isOfAll: isSet(options, 'all') && !options.has('node'),
-			},
+			name,
+			isEnabled: !options.has('enabled') || isSet(options, 'enabled'),
+			storage: options.get('storage') ?? 'local',
+			everyMinutes: parseScheduleGaps(options.get('schedule') ?? '')?.shortestMinutes ?? null,
+			limitKib: options.has('bwlimit') ? Number(options.get('bwlimit')) || 0 : null,
+			changeDetection: options.get('pbs-change-detection-mode') ?? null,
+			isOfAll: isSet(options, 'all') && !options.has('node'),
 			from,
 		}));
-		return {facts: {backups}};
+		return {backups};
 	},
 };
 

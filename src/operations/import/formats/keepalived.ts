@@ -1,7 +1,8 @@
 /** Reads the VRRP instances of keepalived.conf(5). The passwords under `authentication` are never read. */
 import {isIpv6} from '../../../core/address-family.ts';
 import type {Excerpt, Format, Option, Origin, VrrpInstance} from '../facts.types.ts';
-import {originOf, wordsOf, writtenLines} from './_lines.ts';
+import {oneOf} from '../stated.ts';
+import {hasLines, originOf, wordsOf, writtenLines} from './_lines.ts';
 import {countOf} from './_options.ts';
 
 type Block = {
@@ -16,7 +17,7 @@ type Block = {
 export const keepalived: Format = {
 	name: 'keepalived.conf',
 	command: /^cat \S*keepalived\S*\.conf$/,
-	isLike: lines => lines.some(line => /^\s*vrrp_(instance|sync_group)\b/.test(line)),
+	isLike: hasLines(/^\s*vrrp_(instance|sync_group)\b/),
 	keys: {
 		of: optionsIn,
 		used: `global_defs vrrp_(instance|script|version|strict) version interface virtual_(router_id|ipaddress) priority advert_int unicast_*
@@ -26,17 +27,15 @@ export const keepalived: Format = {
 			vrrp_(skip_check_adv_addr|mcast_group*|iptables|priority|no_swap) dynamic_interfaces interval timeout weight rise fall user init_fail`,
 	},
 	read: excerpt => {
-		const {blocks} = blocksOf(excerpt);
+		const {blocks} = nestedBlocksOf(excerpt);
 		const instances = blocks.filter(({words: [kind]}) => kind === 'vrrp_instance');
-		return {
-			facts: {vrrp: instances.map(block => ({value: instanceOf(block, blocks), from: block.from}))},
-		};
+		return {vrrp: instances.map(block => ({...instanceOf(block, blocks), from: block.from}))};
 	},
 };
 
 /** Lists the blocks, and the keys of those that are read. Any other line outside the blocks than `include` is prose around a paste. */
 function optionsIn(excerpt: Excerpt): readonly Option[] {
-	const root = blocksOf(excerpt);
+	const root = nestedBlocksOf(excerpt);
 	const read = root.blocks.filter(({words: [kind = '']}) =>
 		/^(global_defs|vrrp_(instance|script))$/.test(kind),
 	);
@@ -46,7 +45,7 @@ function optionsIn(excerpt: Excerpt): readonly Option[] {
 }
 
 /** Parses the file into nested blocks. An opening brace may end a line or stand on its own line. */
-function blocksOf(excerpt: Excerpt): Block {
+function nestedBlocksOf(excerpt: Excerpt): Block {
 	const root = open([], originOf(excerpt));
 	const path = [root];
 	for (const {text, from} of writtenLines(excerpt)) {
@@ -110,12 +109,9 @@ function protocolOf(
 		version === 3 ||
 		globals.some(([key]) => key === 'vrrp_strict') ||
 		!authentication.flat().includes('auth_pass');
-	return {version, authType: isIgnored ? null : authTypeIn(authentication)};
-}
-
-/** Only the known types are returned, so that no word of a password can be. */
-function authTypeIn(lines: Block['lines']): string | null {
-	return ['PASS', 'AH'].find(type => type === wordIn(lines, 'auth_type')) ?? null;
+	// Only the known types are returned, so that no word of a password can be.
+	const authType = oneOf(['PASS', 'AH'], wordIn(authentication, 'auth_type')) ?? null;
+	return {version, authType: isIgnored ? null : authType};
 }
 
 function instanceOf(block: Block, top: readonly Block[]): VrrpInstance {

@@ -1,19 +1,15 @@
 /** Reads the processor from `lscpu`. It decides whether a running VM can migrate to the machine. */
 import type {Format} from '../facts.types.ts';
-import {sentencesFor} from './_lines.ts';
+import {fieldOf, hasLines} from './_lines.ts';
 
 export const lscpu: Format = {
 	name: 'lscpu',
 	command: /^lscpu$/,
-	isLike: lines => lines.some(line => /^Vendor ID:\s/.test(line)),
+	isLike: hasLines(/^Vendor ID:\s/),
 	keys: null,
 	read: excerpt => {
-		const [vendor] = sentencesFor(excerpt, /^Vendor ID:\s+(.+)/);
-		const [model] = sentencesFor(excerpt, /^Model name:\s+(.+)/);
-		const processors =
-			vendor === undefined || model === undefined
-				? []
-				: [{vendor: vendor.value, model: model.value}];
-		return {facts: {processors}};
+		const text = excerpt.lines.map(line => line.trim()).join('\n');
+		const [vendor, model] = [fieldOf(text, 'Vendor ID'), fieldOf(text, 'Model name')];
+		return vendor === null || model === null ? {} : {processors: [{vendor, model}]};
 	},
 };

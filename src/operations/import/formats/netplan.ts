@@ -2,7 +2,9 @@
 import {isMapping} from '../../../core/ranges.ts';
 import {parse} from 'yaml';
 import type {Excerpt, Format, Interface, Option} from '../facts.types.ts';
-import {bondModeName, emptyInterface, monitoringLines} from './_interface.ts';
+import {bondShape, emptyInterface} from './_interface.ts';
+import {hasLines, originOf} from './_lines.ts';
+import {countOf} from './_options.ts';
 
 type Tree = Readonly<Record<string, unknown>>;
 
@@ -13,12 +15,12 @@ const LINES_MAX = 5000;
 export const netplan: Format = {
 	name: 'netplan',
 	command: /^cat \/etc\/netplan\/\S+\.ya?ml$/,
-	identity: lines => (lines.some(line => /gateway4:|to: default/.test(line)) ? ['gateway'] : []),
+	identity: lines => (hasLines(/gateway4:|to: default/)(lines) ? ['gateway'] : []),
 	isLike: lines =>
-		lines.slice(0, LINES_MAX).some(line => /^network:\s*$/.test(line)) &&
-		lines
-			.slice(0, LINES_MAX)
-			.some(line => /^\s+(ethernets|wifis|bonds|bridges|vlans|renderer):/.test(line)),
+		hasLines(
+			/^network:\s*$/,
+			/^\s+(ethernets|wifis|bonds|bridges|vlans|renderer):/,
+		)(lines.slice(0, LINES_MAX)),
 	keys: {
 		of: optionsIn,
 		used: `ethernets wifis bonds bridges vlans dummy-devices addresses gateway[46] routes to via mtu interfaces parameters id link mode lacp-rate
@@ -29,20 +31,19 @@ export const netplan: Format = {
 	read: excerpt => {
 		const network = treeIn(treeOf(excerpt), 'network');
 		return {
-			facts: {
-				subnetRoutes: entriesOf(network)
-					.flatMap(routesOf)
-					.map(({to, via}) => ({
-						value: {subnet: textOf(to) ?? '', via: textOf(via) ?? ''},
-						from: placeOf('routes', excerpt),
-					}))
-					.filter(({value}) => /\/[1-9]/.test(value.subnet)),
-				configured: KINDS.flatMap(kind =>
-					Object.keys(treeIn(network, kind)).map(name =>
-						interfaceOf({name, kind, options: treeIn(treeIn(network, kind), name)}, excerpt),
-					),
+			subnetRoutes: entriesOf(network)
+				.flatMap(routesOf)
+				.map(({to, via}) => ({
+					subnet: textOf(to) ?? '',
+					via: textOf(via) ?? '',
+					from: placeOf('routes', excerpt),
+				}))
+				.filter(fact => /\/[1-9]/.test(fact.subnet)),
+			configured: KINDS.flatMap(kind =>
+				Object.keys(treeIn(network, kind)).map(name =>
+					interfaceOf({name, kind, options: treeIn(treeIn(network, kind), name)}, excerpt),
 				),
-			},
+			),
 		};
 	},
 };
@@ -106,43 +107,40 @@ const textsIn = (tree: Tree, key: string): readonly string[] => {
 type Entry = {readonly name: string; readonly kind: (typeof KINDS)[number]; readonly options: Tree};
 
 function interfaceOf({name, kind, options}: Entry, excerpt: Excerpt): Interface {
-	const mtu = Number(textOf(options['mtu']));
 	const routes = routesOf(options);
 	const byDefault = routes.find(({to}) => /^(default|0\.0\.0\.0\/0|::\/0)$/.test(textOf(to) ?? ''));
 	return {
 		...emptyInterface(name, placeOf(name, excerpt)),
-		...(kind === 'wifis' ? {kind: 'card', isWireless: true} : shapeOf(kind, options)),
+		...shapeOf(kind, options),
 		addresses: textsIn(options, 'addresses').filter(text => text.includes('/')),
 		unknownAddress: /^(true|yes)$/.test(textOf(options['dhcp4']) ?? '') ? 'dhcp' : null,
 		gateway: textOf(options['gateway4'] ?? options['gateway6']) ?? textOf(byDefault?.['via']),
-		mtu: Number.isInteger(mtu) && mtu > 0 ? mtu : null,
+		mtu: countOf(textOf(options['mtu'])),
 	};
 }
 
-/** netplan(5): link monitoring is off by default. */
-const monitoringOf = (parameters: Tree): readonly string[] =>
-	monitoringLines({
-		mode: textOf(parameters['mode']),
-		miimon: textOf(parameters['mii-monitor-interval']) ?? '0',
-		downdelay: textOf(parameters['down-delay']),
-		arpInterval: textOf(parameters['arp-interval']),
-		primary: textOf(parameters['primary']),
-	});
-
-function shapeOf(kind: Exclude<Entry['kind'], 'wifis'>, options: Tree): Partial<Interface> {
+function shapeOf(kind: Entry['kind'], options: Tree): Partial<Interface> {
 	const parameters = treeIn(options, 'parameters');
 	const ports = textsIn(options, 'interfaces');
-	const priority = Number(textOf(parameters['priority']) ?? Number.NaN);
+	const parameter = (key: string): string | null => textOf(parameters[key]);
+	const priority = Number(parameter('priority') ?? NaN);
 	switch (kind) {
 		case 'ethernets':
 			return {kind: 'card'};
+		case 'wifis':
+			return {kind: 'card', isWireless: true};
 		case 'bonds':
 			return {
-				kind: 'bond',
 				ports,
-				mode: bondModeName(textOf(parameters['mode']) ?? 'balance-rr'),
-				lacpRate: textOf(parameters['lacp-rate']) === 'fast' ? 'fast' : null,
-				extraLines: monitoringOf(parameters),
+				...bondShape({
+					mode: parameter('mode'),
+					lacpRate: parameter('lacp-rate'),
+					// netplan(5): link monitoring is off by default.
+					miimon: parameter('mii-monitor-interval') ?? '0',
+					downdelay: parameter('down-delay'),
+					arpInterval: parameter('arp-interval'),
+					primary: parameter('primary'),
+				}),
 			};
 		case 'bridges':
 			return {
@@ -150,7 +148,7 @@ function shapeOf(kind: Exclude<Entry['kind'], 'wifis'>, options: Tree): Partial<
 				ports,
 				priority: Number.isInteger(priority) ? priority : null,
 				// netplan turns the spanning tree on unless the file turns it off.
-				spanningTree: textOf(parameters['stp']) === 'false' ? null : 'stp',
+				spanningTree: parameter('stp') === 'false' ? null : 'stp',
 			};
 		case 'vlans':
 			return {kind: 'vlan', of: textOf(options['link']), tag: Number(textOf(options['id']) ?? 0)};
@@ -159,7 +157,9 @@ function shapeOf(kind: Exclude<Entry['kind'], 'wifis'>, options: Tree): Partial<
 	}
 }
 
-function placeOf(name: string, {what, file, firstLine, lines}: Excerpt): Interface['from'] {
-	const index = lines.findIndex(line => line.trim().replaceAll(/["']/g, '').startsWith(`${name}:`));
-	return {what, file, line: firstLine + Math.max(0, index)};
+function placeOf(name: string, excerpt: Excerpt): Interface['from'] {
+	const index = excerpt.lines.findIndex(line =>
+		line.trim().replaceAll(/["']/g, '').startsWith(`${name}:`),
+	);
+	return originOf(excerpt, Math.max(0, index));
 }

@@ -3,118 +3,104 @@
  * bridge that it belongs to, so that each file says a part of several interfaces.
  */
 import type {Excerpt, Format, Interface, Option} from '../facts.types.ts';
-import {bondModeName, emptyInterface, monitoringLines} from './_interface.ts';
+import {bondShape, emptyInterface} from './_interface.ts';
+import {hasLines} from './_lines.ts';
 import {countOf, firstOf, iniSections, optionValuesOf} from './_options.ts';
+
+const NAME = /^[\w.-]+$/;
 
 export const networkd: Format = {
 	name: 'systemd-networkd',
 	command: /^cat \/etc\/systemd\/network\/\S+\.(network|netdev)$/,
-	isLike: lines =>
-		lines.some(line => line.startsWith('[NetDev]')) ||
-		(lines.some(line => line.startsWith('[Match]')) &&
-			lines.some(line => line.startsWith('[Network]'))),
+	isLike: lines => hasLines(/^\[NetDev\]/)(lines) || hasLines(/^\[Match\]/, /^\[Network\]/)(lines),
 	keys: {
-		of: optionsIn,
+		// A file that matches no single name, such as `en*`, is not read, so its `[Match]` is unknown.
+		of(excerpt) {
+			const all = optionsIn(excerpt);
+			const isNamed = NAME.test(firstOf(all, 'match.name') ?? '');
+			return all.filter(({key}) => !(isNamed && key.startsWith('match.')));
+		},
 		used: `netdev.(name|kind) (netdev|link).mtubytes (network|address).address (network|route).gateway network.(bond|bridge|vlan|dhcp|primaryslave)
 			vlan.id bridge.stp bond.(mode|lacptransmitrate|miimonitorsec|downdelaysec)`,
 		irrelevant: `(dhcp|ipv6|wireguard)* bond.(transmithashpolicy|updelaysec) route.(metric|gatewayonlink)
 			*[.](description|macaddress|dns*|domains|ntp|ipv6*|ip*forward*|linklocaladdressing|(emit)?lldp|required*|configurewithoutcarrier)`,
 	},
 	read: excerpt => {
-		const sections = iniSections(excerpt);
-		const optionsOf = (name: string): readonly Option[] =>
-			sections.filter(section => section.name === name).flatMap(({options}) => options);
-		const [netdev, match] = [optionsOf('NetDev'), optionsOf('Match')];
-		const name = firstOf(netdev, 'name') ?? firstOf(match, 'name');
-		const [first] = netdev.length > 0 ? netdev : match;
-		if (name === null || first === undefined || !/^[\w.-]+$/.test(name)) return {facts: {}};
-		const blank = {...emptyInterface(name, first.from)};
+		const options = optionsIn(excerpt);
+		const name = firstOf(options, 'netdev.name') ?? firstOf(options, 'match.name') ?? '';
+		const netdev = options.find(({key}) => key.startsWith('netdev.'));
+		const first = netdev ?? options.find(({key}) => key.startsWith('match.'));
+		if (first === undefined || !NAME.test(name)) return {};
+		const blank = {
+			...emptyInterface(name, first.from),
+			mtu: countOf(firstOf(options, netdev ? 'netdev.mtubytes' : 'link.mtubytes')),
+		};
 		return {
-			facts: {
-				configured:
-					netdev.length > 0
-						? [{...blank, ...deviceOf(netdev, optionsOf)}]
-						: [{...blank, ...networkOf(optionsOf)}, ...ownersOf(blank, optionsOf('Network'))],
-			},
+			configured: netdev
+				? [{...blank, ...deviceOf(options)}]
+				: [{...blank, ...networkOf(options)}, ...ownersOf(blank, options)],
 		};
 	},
 };
 
-/** A key has its section before it. A file that matches no single name, such as `en*`, is not read, so its `[Match]` is unknown. */
+/** A key has its section before it. */
 function optionsIn(excerpt: Excerpt): readonly Option[] {
-	const all = iniSections(excerpt)
+	return iniSections(excerpt)
 		.slice(1)
 		.flatMap(({name, options}) =>
 			options.map(option => ({...option, key: `${name.toLowerCase()}.${option.key}`})),
 		);
-	const isNamed = /^[\w.-]+$/.test(firstOf(all, 'match.name') ?? '');
-	return all.filter(({key}) => !(isNamed && key.startsWith('match.')));
 }
 
-type OptionsOf = (section: string) => readonly Option[];
+/** A boolean of systemd.syntax(7). */
+const isOn = (text: string | null): boolean => /^(yes|true|1|on)$/.test(text ?? '');
 
-/** systemd.netdev(5): link monitoring is off by default. */
-const monitoringOf = (bond: readonly Option[]): readonly string[] =>
-	monitoringLines(
+function deviceOf(options: readonly Option[]): Partial<Interface> {
+	const option = (key: string): string | null => firstOf(options, key);
+	const kind = option('netdev.kind');
+	if (kind === 'bridge') return {kind, spanningTree: isOn(option('bridge.stp')) ? 'stp' : null};
+	if (kind === 'vlan') return {kind, tag: countOf(option('vlan.id'))};
+	if (kind !== 'bond') return {kind: 'tunnel', tunnel: kind === 'wireguard' ? kind : 'other'};
+	return bondShape(
 		{
-			mode: firstOf(bond, 'mode'),
-			miimon: firstOf(bond, 'miimonitorsec') ?? '0',
-			downdelay: firstOf(bond, 'downdelaysec'),
-			arpInterval: firstOf(bond, 'arpintervalsec'),
+			mode: option('bond.mode'),
+			lacpRate: option('bond.lacptransmitrate'),
+			// systemd.netdev(5): link monitoring is off by default.
+			miimon: option('bond.miimonitorsec') ?? '0',
+			downdelay: option('bond.downdelaysec'),
+			arpInterval: option('bond.arpintervalsec'),
 		},
 		's',
 	);
-
-function deviceOf(netdev: readonly Option[], optionsOf: OptionsOf): Partial<Interface> {
-	const mtu = countOf(firstOf(netdev, 'mtubytes'));
-	const bond = optionsOf('Bond');
-	switch (firstOf(netdev, 'kind')) {
-		case 'bond':
-			return {
-				kind: 'bond',
-				mtu,
-				mode: bondModeName(firstOf(bond, 'mode') ?? 'balance-rr'),
-				lacpRate: firstOf(bond, 'lacptransmitrate') === 'fast' ? 'fast' : null,
-				extraLines: monitoringOf(bond),
-			};
-		case 'bridge': {
-			const isTree = /^(yes|true|1|on)$/.test(firstOf(optionsOf('Bridge'), 'stp') ?? '');
-			return {kind: 'bridge', mtu, spanningTree: isTree ? 'stp' : null};
-		}
-		case 'vlan':
-			return {kind: 'vlan', mtu, tag: countOf(firstOf(optionsOf('VLAN'), 'id'))};
-		case 'wireguard':
-			return {kind: 'tunnel', tunnel: 'wireguard', mtu};
-		case null:
-		default:
-			return {kind: 'tunnel', tunnel: 'other', mtu};
-	}
 }
 
-function networkOf(optionsOf: OptionsOf): Partial<Interface> {
-	const network = optionsOf('Network');
-	const gateway = optionValuesOf([...network, ...optionsOf('Route')], 'gateway').find(
-		text => !text.startsWith('_'),
-	);
+function networkOf(options: readonly Option[]): Partial<Interface> {
 	return {
-		addresses: optionValuesOf([...network, ...optionsOf('Address')], 'address').filter(text =>
+		addresses: optionValuesOf(options, 'network.address', 'address.address').filter(text =>
 			text.includes('/'),
 		),
-		gateway: gateway ?? null,
-		unknownAddress: /^(yes|true|ipv4)$/.test(firstOf(network, 'dhcp') ?? '') ? 'dhcp' : null,
-		mtu: countOf(firstOf(optionsOf('Link'), 'mtubytes')),
+		gateway:
+			optionValuesOf(options, 'network.gateway', 'route.gateway').find(
+				text => !text.startsWith('_'),
+			) ?? null,
+		unknownAddress: /^(yes|true|ipv4)$/.test(firstOf(options, 'network.dhcp') ?? '')
+			? 'dhcp'
+			: null,
 	};
 }
 
 /** Returns the bond, the bridge and the VLANs that this interface's file puts on top of it. */
-function ownersOf({name, from}: Interface, network: readonly Option[]): readonly Interface[] {
-	const isPrimary = /^(yes|true|1|on)$/.test(firstOf(network, 'primaryslave') ?? '');
+function ownersOf({name, from}: Interface, options: readonly Option[]): readonly Interface[] {
+	const extraLines = isOn(firstOf(options, 'network.primaryslave')) ? [`bond-primary ${name}`] : [];
 	return [
-		...[...optionValuesOf(network, 'bond'), ...optionValuesOf(network, 'bridge')].map(owner => ({
+		...optionValuesOf(options, 'network.bond', 'network.bridge').map(owner => ({
 			...emptyInterface(owner, from),
 			ports: [name],
-			extraLines: isPrimary ? [`bond-primary ${name}`] : [],
+			extraLines,
 		})),
-		...optionValuesOf(network, 'vlan').map(vlan => ({...emptyInterface(vlan, from), of: name})),
+		...optionValuesOf(options, 'network.vlan').map(vlan => ({
+			...emptyInterface(vlan, from),
+			of: name,
+		})),
 	];
 }

@@ -1,7 +1,16 @@
 /** Reads the configuration file of openvpn(8). Inline certificates and keys are skipped. */
-import type {Excerpt, Format, Option, TunnelPeer} from '../facts.types.ts';
-import {writtenLines} from './_lines.ts';
-import {baseName, countOf, firstOf, folderOf, optionValuesOf} from './_options.ts';
+import type {Excerpt, Format, Option} from '../facts.types.ts';
+import {peerOf} from './_interface.ts';
+import {hasLines, wordsOf, writtenLines} from './_lines.ts';
+import {
+	baseName,
+	countOf,
+	firstOf,
+	folderOf,
+	optionMap,
+	optionValuesOf,
+	wordsAt,
+} from './_options.ts';
 import {maskBits} from './tunnel-script.ts';
 
 /** The options that a design can express, besides those that have a field of their own below. */
@@ -18,9 +27,10 @@ const WANTED = [
 export const openvpnFormat: Format = {
 	name: 'OpenVPN',
 	command: /^cat \/etc\/openvpn\/\S+\.conf$/,
-	isLike: lines =>
-		lines.some(line => /^\s*dev(-type)?\s+\S/.test(line)) &&
-		lines.some(line => /^\s*(remote|client|server|mode|proto|ifconfig|secret)\b/.test(line)),
+	isLike: hasLines(
+		/^\s*dev(-type)?\s+\S/,
+		/^\s*(remote|client|server|mode|proto|ifconfig|secret)\b/,
+	),
 	keys: {
 		of: optionsOf,
 		used: `${WANTED.join(' ')} mode server(-ipv6|-bridge)? client remote local [lr]?port proto
@@ -34,13 +44,14 @@ export const openvpnFormat: Format = {
 	read: excerpt => {
 		const options = optionsOf(excerpt);
 		const [first] = options;
-		const word = (key: string): string | null => firstOf(options, key)?.split(/\s+/)[0] ?? null;
+		const word = (key: string): string | null => wordsAt(options, key)[0] ?? null;
 		if (first === undefined) {
-			return {facts: {}};
+			return {};
 		}
 		const device = word('dev');
 		const isTap = (word('dev-type') ?? device ?? '').startsWith('tap');
-		const value = {
+		const tunnel = {
+			from: first.from,
 			kind: 'openvpn' as const,
 			network: networkOf(excerpt.path),
 			// `dev tun` without a number takes the first that is free (openvpn(8), --dev).
@@ -49,19 +60,19 @@ export const openvpnFormat: Format = {
 			mtu: countOf(word('tun-mtu')),
 			local: word('local'),
 			port: countOf(word('lport') ?? word('port')),
-			peers: optionValuesOf(options, 'remote').map(remote =>
-				peerOf(remote, word('rport') ?? word('port')),
-			),
+			peers: optionValuesOf(options, 'remote').map(remote => {
+				// It is `remote host [port] [proto]`.
+				const [endpoint = null, port] = wordsOf(remote);
+				return peerOf({endpoint, port: countOf(port ?? word('rport') ?? word('port'))});
+			}),
 			options: new Map([
 				['mode', modeOf(options)],
 				['dev-type', isTap ? 'tap' : 'tun'],
-				...options
-					.filter(({key}) => WANTED.includes(key))
-					.map(({key, value: text}) => [key, text] as const),
+				...optionMap(options.filter(({key}) => WANTED.includes(key))),
 			]),
 			script: word('up'),
 		};
-		return {facts: {tunnels: [{value, from: first.from}]}};
+		return {tunnels: [tunnel]};
 	},
 };
 
@@ -98,10 +109,9 @@ function networkOf(path: string): string {
 }
 
 function addressesOf(options: readonly Option[], isTap: boolean): readonly string[] {
-	const wordsAt = (key: string): readonly string[] => firstOf(options, key)?.split(/\s+/) ?? [];
-	const [localAddress, mask = ''] = wordsAt('ifconfig');
-	const [subnet, subnetMask = ''] = wordsAt('server');
-	const ipv6 = wordsAt('ifconfig-ipv6').slice(0, 1);
+	const [localAddress, mask = ''] = wordsAt(options, 'ifconfig');
+	const [subnet, subnetMask = ''] = wordsAt(options, 'server');
+	const ipv6 = wordsAt(options, 'ifconfig-ipv6').slice(0, 1);
 	const prefixed = ipv6.map(text => (text.includes('/') ? text : `${text}/64`));
 	if (localAddress !== undefined) {
 		// On a point-to-point tun device, the second argument is the peer's address and not a mask.
@@ -112,10 +122,4 @@ function addressesOf(options: readonly Option[], isTap: boolean): readonly strin
 	return subnet === undefined
 		? prefixed
 		: [`${subnet.replace(/\.0$/, '.1')}/${maskBits(subnetMask)}`, ...prefixed];
-}
-
-/** Parses `remote host [port] [proto]`. */
-function peerOf(remote: string, port: string | null): TunnelPeer {
-	const [endpoint = null, remotePort] = remote.split(/\s+/);
-	return {name: null, endpoint, port: countOf(remotePort ?? port), addresses: []};
 }

@@ -1,27 +1,29 @@
 /** `ip route show`: default routes, for nodes whose addresses come by DHCP, and routes to subnets and single addresses. */
-import {addressBits} from '../../../core/address-family.ts';
 import type {Format, Sourced} from '../facts.types.ts';
 import type {HostRoute, SubnetRoute} from '../routing.types.ts';
-import {type SourceLine, readSourced, writtenLines} from './_lines.ts';
-import {canonical} from '../addresses.ts';
+import {
+	factsIn,
+	hasLines,
+	readSourced,
+	type SourceLine,
+	wordAfter,
+	writtenLines,
+} from './_lines.ts';
+import {canonical, prefixOf, withPrefixLength} from '../addresses.ts';
+
+const DEFAULT_ROUTE = /^(?:unicast )?default via (\S+) dev (\S+)/;
 
 export const routesFormat: Format = {
 	name: 'ip route',
 	command: /^ip (-\S+ )*r(oute)?( show)?$/,
-	isLike: lines => lines.some(line => /^(unicast )?default via \S+ dev \S+/.test(line)),
+	isLike: hasLines(DEFAULT_ROUTE),
 	keys: null,
 	read: excerpt => {
 		const lines = writtenLines(excerpt);
 		return {
-			facts: {
-				defaultRoutes: lines.flatMap(({text, from}) => {
-					const [, via, device] = /^(?:unicast )?default via (\S+) dev (\S+)/.exec(text) ?? [];
-
-					return via === undefined || device === undefined ? [] : [{value: {via, device}, from}];
-				}),
-				subnetRoutes: subnetRoutesIn(lines),
-				hostRoutes: readSourced(lines, hostRoute),
-			},
+			defaultRoutes: factsIn(lines, DEFAULT_ROUTE, (via, device) => ({via, device})),
+			subnetRoutes: subnetRoutesIn(lines),
+			hostRoutes: readSourced(lines, hostRoute),
 		};
 	},
 };
@@ -30,8 +32,11 @@ export const routesFormat: Format = {
 export function hostRoute(text: string): HostRoute | null {
 	const [, to] =
 		/^(?:unicast )?(\d+\.\d+\.\d+\.\d+|[\da-f]+:[\da-f:]+)(?:\/32|\/128)? /.exec(text) ?? [];
-	const word = (key: string): string | null => new RegExp(` ${key} (\\S+)`).exec(text)?.[1] ?? null;
-	const [via, device, proto] = [word('via'), word('dev'), word('proto')];
+	const [via, device, proto] = [
+		wordAfter(text, 'via'),
+		wordAfter(text, 'dev'),
+		wordAfter(text, 'proto'),
+	];
 	const protocol = proto === 'openfabric' || proto === 'ospf' ? proto : 'static';
 	return to === undefined || device === null
 		? null
@@ -48,6 +53,6 @@ export function subnetRoutesIn(lines: readonly SourceLine[]): readonly Sourced<S
 		const isLearnt = / proto (?!static|boot|dhcp)/.test(text);
 		return subnet === undefined || via === undefined || isLearnt
 			? null
-			: {subnet: subnet.includes('/') ? subnet : `${subnet}/${addressBits(subnet)}`, via};
+			: {subnet: withPrefixLength(subnet, prefixOf(subnet)), via};
 	});
 }

@@ -1,11 +1,11 @@
 /** /etc/sysconfig/sbd and /etc/default/sbd: how soon the watchdog resets a node. */
 import type {Format} from '../facts.types.ts';
-import {lineOptions, settingsFor} from './_lines.ts';
+import {hasLines, lineOptions, settingsFor} from './_lines.ts';
 
 export const sbd: Format = {
 	name: 'sbd',
 	command: /^cat \/etc\/(sysconfig|default)\/sbd$/,
-	isLike: lines => lines.some(line => /^SBD_\w+=/.test(line)),
+	isLike: hasLines(/^SBD_\w+=/),
 	keys: {
 		of: excerpt =>
 			lineOptions(excerpt).map(option => ({
@@ -17,10 +17,6 @@ export const sbd: Format = {
 			SBD_WATCHDOG_DEV=/dev/watchdog* SBD_TIMEOUT_ACTION=((no)?flush,)?reboot SBD_OPTS=($|-n*)`,
 	},
 	read: excerpt => ({
-		facts: {
-			settings: settingsFor(excerpt, [
-				['SBD_WATCHDOG_TIMEOUT', /^SBD_WATCHDOG_TIMEOUT=["']?(\d+)/],
-			]),
-		},
+		settings: settingsFor(excerpt, [['SBD_WATCHDOG_TIMEOUT', /^SBD_WATCHDOG_TIMEOUT=["']?(\d+)/]]),
 	}),
 };

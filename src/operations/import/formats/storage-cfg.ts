@@ -2,6 +2,8 @@
 import {difference} from 'es-toolkit/array';
 import {hostsIn} from '../addresses.ts';
 import type {Format, StorageEntry} from '../facts.types.ts';
+import {namesOf} from '../named.ts';
+import {hasLines} from './_lines.ts';
 import {configEntries, isSet, type ConfigEntry} from './_section-config.ts';
 
 const HEAD =
@@ -12,7 +14,7 @@ export const storageCfg: Format = {
 	command: /^cat (\S*\/)?storage\.cfg$/,
 	starts: HEAD,
 	unindented: /^[a-z]+: \S+$/,
-	isLike: lines => lines.some(line => HEAD.test(line)),
+	isLike: hasLines(HEAD),
 	keys: {
 		of: excerpt =>
 			configEntries(excerpt)
@@ -29,19 +31,15 @@ export const storageCfg: Format = {
 		const all = configEntries(excerpt).filter(isStorage);
 		const entries = all.filter(({options}) => !isSet(options, 'disable'));
 		return {
-			facts: {
-				storages: entries.map(entry => ({value: storageOf(entry), from: entry.from})),
-				disabledStorages: difference(all, entries).map(({name}) => name),
-				dropped: entries
-					.filter(holdsGuests)
-					.filter(
-						({type, options}) => type === 'nfs' && /\bsoft/.test(options.get('options') ?? ''),
-					)
-					.map(({name, from}) => ({
-						value: `The NFS storage ${name} is mounted \`soft\`, so writes fail during an outage; the design assumes \`hard\`.`,
-						from,
-					})),
-			},
+			storages: entries.map(entry => ({...storageOf(entry), from: entry.from})),
+			disabledStorages: namesOf(difference(all, entries)),
+			dropped: entries
+				.filter(holdsGuests)
+				.filter(({type, options}) => type === 'nfs' && /\bsoft/.test(options.get('options') ?? ''))
+				.map(({name, from}) => ({
+					value: `The NFS storage ${name} is mounted \`soft\`, so writes fail during an outage; the design assumes \`hard\`.`,
+					from,
+				})),
 		};
 	},
 };

@@ -1,13 +1,13 @@
 /** sysctl.conf(5): whether a NIC answers ARP only for its own addresses. */
 import type {Format} from '../facts.types.ts';
-import {lineOptions, settingsFor} from './_lines.ts';
+import {hasLines, lineOptions, settingsFor} from './_lines.ts';
 
 const ARP_IGNORE = /^\s*-?net[./]ipv4[./]conf[./](?:all|\*)[./]arp_ignore\s*=\s*(\d+)/;
 
 export const sysctl: Format = {
 	name: 'sysctl.conf',
 	command: /^cat \/etc\/sysctl(\.d\/\S+)?\.conf$/,
-	isLike: lines => lines.some(line => ARP_IGNORE.test(line)),
+	isLike: hasLines(ARP_IGNORE),
 	keys: {
 		of: excerpt =>
 			lineOptions(excerpt).map(option => ({
@@ -19,5 +19,5 @@ export const sysctl: Format = {
 			net.ipv[46].(tcp_(?!retries2)|udp_|icmp_|igmp_|ipfrag_|ping_|neigh|route|ip_(forward|local_|nonlocal_bind|unprivileged))*
 			net.ipv[46].conf.*.(rp_filter|accept_*|*_redirects|log_martians|promote_secondaries|*forwarding|autoconf|disable_ipv6|use_tempaddr|arp_(announce|notify))`,
 	},
-	read: excerpt => ({facts: {settings: settingsFor(excerpt, [['arp_ignore', ARP_IGNORE]])}}),
+	read: excerpt => ({settings: settingsFor(excerpt, [['arp_ignore', ARP_IGNORE]])}),
 };

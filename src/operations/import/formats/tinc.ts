@@ -1,5 +1,7 @@
 /** Reads tinc.conf(5) and the files in `hosts/`. The keys that follow the options are not read. */
 import type {Format, Keys} from '../facts.types.ts';
+import {emptyTunnel, peerOf} from './_interface.ts';
+import {hasLines} from './_lines.ts';
 import {
 	baseName,
 	countOf,
@@ -7,7 +9,9 @@ import {
 	folderOf,
 	iniOptions,
 	iniSections,
+	optionMap,
 	optionValuesOf,
+	wordsAt,
 } from './_options.ts';
 
 /** tinc takes the options of a host file in tinc.conf too. */
@@ -22,43 +26,27 @@ export const tincConf: Format = {
 	name: 'tinc.conf',
 	command: /^cat \S*\/tinc\/\S+\/tinc\.conf$/,
 	isLike: (lines, path) =>
-		baseName(path) === 'tinc.conf' ||
-		(lines.some(line => /^\s*ConnectTo\s*=/i.test(line)) &&
-			lines.some(line => /^\s*Name\s*=/i.test(line))),
+		baseName(path) === 'tinc.conf' || hasLines(/^\s*ConnectTo\s*=/i, /^\s*Name\s*=/i)(lines),
 	keys: KEYS,
 	read: excerpt => {
 		const [{options, from}] = iniSections(excerpt);
-		const name = firstOf(options, 'name');
-		if (name === null) {
-			return {facts: {}};
+		if (firstOf(options, 'name') === null) {
+			return {};
 		}
 		const folder = folderOf(excerpt.path);
 		const network = baseName(folder);
-		const wanted = ['mode', 'pinginterval', 'pingtimeout'];
-		const value = {
-			kind: 'tinc' as const,
-			network: network === '' ? 'tinc' : network,
-			addresses: [],
-			device: firstOf(options, 'interface') ?? (network === '' ? null : network),
-			mtu: null,
-			local: firstOf(options, 'bindtoaddress')?.split(/\s+/)[0] ?? null,
+		const tunnel = {
+			...emptyTunnel('tinc', network || 'tinc'),
+			device: firstOf(options, 'interface') ?? (network || null),
+			local: wordsAt(options, 'bindtoaddress')[0] ?? null,
 			port: countOf(firstOf(options, 'port')),
-			peers: optionValuesOf(options, 'connectto').map(peer => ({
-				name: peer,
-				endpoint: null,
-				port: null,
-				addresses: [],
-			})),
-			options: new Map([
-				['name', name],
-				...wanted.flatMap(key => {
-					const text = firstOf(options, key);
-					return text === null ? [] : [[key, text] as const];
-				}),
-			]),
+			peers: optionValuesOf(options, 'connectto').map(name => peerOf({name})),
+			// The first value of an option counts.
+			options: optionMap(options.toReversed()),
 			script: `${folder}/tinc-up`,
+			from,
 		};
-		return {facts: {tunnels: [{value, from}]}};
+		return {tunnels: [tunnel]};
 	},
 };
 
@@ -67,19 +55,18 @@ export const tincHost: Format = {
 	command: /^cat \S*\/tinc\/\S+\/hosts\/\S+$/,
 	isLike: (lines, path) =>
 		/(^|\/)hosts\/[^/]+$/.test(path) &&
-		lines.some(line =>
-			/^(\s*(Address|Subnet|Ed25519PublicKey)\s*=|-----BEGIN RSA PUBLIC)/i.test(line),
-		),
+		hasLines(/^(\s*(Address|Subnet|Ed25519PublicKey)\s*=|-----BEGIN RSA PUBLIC)/i)(lines),
 	keys: KEYS,
 	read: excerpt => {
 		const [{options, from}] = iniSections(excerpt);
-		const [address = null, port] = firstOf(options, 'address')?.split(/\s+/) ?? [];
-		const value = {
+		const [address = null, port] = wordsAt(options, 'address');
+		const host = {
+			from,
 			folder: folderOf(folderOf(excerpt.path)),
 			name: baseName(excerpt.path),
 			address,
 			port: countOf(port ?? firstOf(options, 'port')),
 		};
-		return {facts: {tincHosts: [{value, from}]}};
+		return {tincHosts: [host]};
 	},
 };

@@ -1,7 +1,14 @@
 /** What OpenVPN's `up` and tinc's `tinc-up` run: the commands that give the tunnel's interface its place. */
 import {sum} from 'es-toolkit/math';
 import type {Format} from '../facts.types.ts';
-import {optionOfLine, sourceLinesOf, writtenLines, type SourceLine} from './_lines.ts';
+import {
+	hasLines,
+	optionOfLine,
+	originOf,
+	type SourceLine,
+	sourceLinesOf,
+	writtenLines,
+} from './_lines.ts';
 import {countOf} from './_options.ts';
 import {subnetRoutesIn} from './routes.ts';
 
@@ -40,19 +47,16 @@ export const tunnelScript: Format = {
 	read: excerpt => {
 		const lines = sourceLinesOf(excerpt);
 		const found = (pattern: RegExp) => lines.flatMap(({text}) => pattern.exec(text)?.[1] ?? []);
-		const [first] = lines;
-		if (first === undefined) {
-			return {facts: {}};
-		}
-		const value = {
+		const script = {
+			from: originOf(excerpt),
 			path: excerpt.path,
 			addresses: [...found(ADDRESS), ...lines.flatMap(ifconfigAddress)],
 			mtu: countOf(found(MTU)[0]),
 			bridge: BRIDGES.flatMap(found)[0] ?? null,
-			routesMulticast: lines.some(({text}) => MULTICAST.test(text)),
+			routesMulticast: hasLines(MULTICAST)(excerpt.lines),
 		};
 		const subnetRoutes = subnetRoutesIn(writtenLines(excerpt));
-		return {facts: {subnetRoutes, tunnelScripts: [{value, from: first.from}]}};
+		return {subnetRoutes, tunnelScripts: [script]};
 	},
 };
 

@@ -1,6 +1,7 @@
 /** Files that affect a cluster and have no reader. They are recognised so that the design records their absence. */
 import {ANY_FAILURE} from '../../../model/draft/import-notes.ts';
 import type {Format} from '../facts.types.ts';
+import {hasLines, originOf} from './_lines.ts';
 
 const KINDS: readonly (readonly [RegExp, what: string, remedy: string])[] = [
 	[
@@ -19,17 +20,15 @@ const KINDS: readonly (readonly [RegExp, what: string, remedy: string])[] = [
 export const unsupported: Format = {
 	name: 'a format without a reader',
 	command: /^(pcs config|crm configure show)$/,
-	isLike: lines => KINDS.some(([pattern]) => lines.some(line => pattern.test(line))),
+	isLike: lines => KINDS.some(([pattern]) => hasLines(pattern)(lines)),
 	keys: null,
-	read: ({what, file, firstLine, lines}) => ({
-		facts: {
-			dropped: KINDS.filter(([pattern]) => lines.some(line => pattern.test(line))).map(
-				([, kind, remedy]) => ({
-					value: `${kind} is among the files, and there is no reader for it. ${remedy}`,
-					from: {what, file, line: firstLine},
-					...ANY_FAILURE,
-				}),
-			),
-		},
+	read: excerpt => ({
+		dropped: KINDS.filter(([pattern]) => hasLines(pattern)(excerpt.lines)).map(
+			([, kind, remedy]) => ({
+				value: `${kind} is among the files, and there is no reader for it. ${remedy}`,
+				from: originOf(excerpt),
+				...ANY_FAILURE,
+			}),
+		),
 	}),
 };

@@ -1,6 +1,6 @@
 /** /etc/vzdump.conf (vzdump(1), Configuration): a node's defaults for what a backup job leaves out. */
 import type {Format} from '../facts.types.ts';
-import {lineOptions, settingsFor} from './_lines.ts';
+import {fileNamed, lineOptions, settingsFor} from './_lines.ts';
 
 const SETTINGS = [
 	['backup_bwlimit', /^\s*bwlimit: *(\d+)\s*$/],
@@ -15,11 +15,7 @@ export const VZDUMP_KEYS = {
 };
 
 export const vzdumpConf: Format = {
-	name: 'vzdump.conf',
-	command: /^cat (\S*\/)?vzdump\.conf$/,
-	isLike: (lines, path) =>
-		path.endsWith('vzdump.conf') ||
-		lines.some(line => line.startsWith('# vzdump default settings')),
+	...fileNamed('vzdump.conf', /^# vzdump default settings/),
 	keys: {...VZDUMP_KEYS, of: lineOptions},
-	read: excerpt => ({facts: {settings: settingsFor(excerpt, SETTINGS)}}),
+	read: excerpt => ({settings: settingsFor(excerpt, SETTINGS)}),
 };

@@ -1,7 +1,7 @@
 /** Finds the row of headings in a table, and the columns of a guest list in it. */
 import {deburr} from 'es-toolkit/string';
 import {UNIT} from './sizes.ts';
-import type {Cell, Table} from './table.types.ts';
+import type {Table} from './table.types.ts';
 
 /**
  * The headings of RVTools, vCenter, PowerCLI, Hyper-V and Proxmox VE, and those that people write. They are compared in lower case, without
@@ -59,10 +59,10 @@ const PATTERNS = Object.entries(HEADINGS).flatMap(([kind, headings]) => {
 	);
 });
 
-function columnsIn(row: readonly Cell[]): Partial<Columns> {
+function columnsIn(row: readonly string[]): Partial<Columns> {
 	// RVTools can write its internal names, such as `vInfoMemory`.
 	const keys = row.map(cell =>
-		deburr(String(cell))
+		deburr(cell)
 			.toLowerCase()
 			.replaceAll(/^vinfo|[^a-z\d%]/g, ''),
 	);
@@ -71,7 +71,7 @@ function columnsIn(row: readonly Cell[]): Partial<Columns> {
 		const index = keys.findIndex(key => pattern.test(key));
 		if (index !== -1 && columns[kind] === undefined) {
 			const [, before, after] = pattern.exec(keys[index] ?? '') ?? [];
-			columns[kind] = {index, heading: String(row[index]), unit: after ?? before};
+			columns[kind] = {index, heading: row[index] ?? '', unit: after ?? before};
 			keys[index] = '';
 		}
 	}

@@ -17,6 +17,9 @@ export type GuestListOptions = {
 
 type Source = GuestListOptions & GuestTable & {readonly file: string};
 
+/** What is wrong, and how to correct it. */
+type Mistake = readonly [what: string, remedy: string];
+
 /** @throws RingproofError (65) with the row and column of the first cell that cannot be read */
 export async function readGuestList(
 	content: Uint8Array | string,
@@ -40,15 +43,21 @@ export async function readGuestList(
 			'List the guests of one cluster. Templates and guests that are off do not count.',
 		);
 	}
-	const names = running.map(row => nameIn(row, source));
+	const unnamed = running.find(row => cellAt(row, table.columns.name) === '');
+	if (unnamed !== undefined)
+		throw mistake(
+			source,
+			[unnamed.number, table.columns.name],
+			['it is empty.', 'Name the guest, or delete the row.'],
+		);
 	const memory = await sizesIn(running, 'memory', source);
 	const disk = await sizesIn(running, 'disk', source);
 	const cores = columnWithFigures(running, table.columns.cores);
-	const others = tables.flatMap(({sheet = ''}) => (sheet === (table.sheet ?? '') ? [] : sheet));
+	const others = tables.flatMap(({sheet}) => (sheet === table.sheet ? [] : (sheet ?? [])));
 	return {
 		file,
 		guests: running.map((row, index) => ({
-			name: names[index] ?? '',
+			name: cellAt(row, table.columns.name),
 			memoryMib: memory.sizes[index] ?? 0,
 			cpuCores: cores && coresIn(row, cores, source),
 			diskMib: disk.sizes[index] === 0 ? undefined : disk.sizes[index],
@@ -64,7 +73,7 @@ export async function readGuestList(
 function mistake(
 	{file}: Source,
 	[row, column]: readonly [number, Column?],
-	[what, remedy]: readonly [string, string],
+	[what, remedy]: Mistake,
 ): Error {
 	const message = `Row ${row}${column ? `, column \`${column.heading}\`` : ''}: ${what}`;
 	const place = {file, line: row, column: (column?.index ?? 0) + 1};
@@ -87,25 +96,12 @@ function alignedRows(source: Source): readonly Row[] {
 	return filled;
 }
 
-function nameIn(row: Row, source: Source): string {
-	const {name} = source.columns;
-	const text = String(cellAt(row, name));
-	if (text === '') {
-		throw mistake(
-			source,
-			[row.number, name],
-			['it is empty.', 'Name the guest, or delete the row.'],
-		);
-	}
-	return text;
-}
-
 /** A column of words, such as the names of datastores under `Storage`, is not the one that its heading suggests. */
 const columnWithFigures = (rows: readonly Row[], column: Column | undefined): Column | undefined =>
-	rows.some(row => /^\d/.test(String(cellAt(row, column)))) ? column : undefined;
+	rows.some(row => /^\d/.test(cellAt(row, column))) ? column : undefined;
 
 function coresIn(row: Row, column: Column, source: Source): number | undefined {
-	const text = String(cellAt(row, column));
+	const text = cellAt(row, column);
 	const cores = Number(/^(\d*)(?:[.,]00?)? ?(?:v?cpus?|cores?|kerne?)?$/i.exec(text)?.[1]);
 	if (!(cores <= 4096)) {
 		throw mistake(
@@ -135,14 +131,14 @@ async function sizesIn(
 		const cell = cells[index] ?? '';
 		const [mib = cell === '' ? 0 : -1] = readings;
 		if (readings.length > 1 || !isWithin(mib, SIZES[kind].possible)) {
-			throw mistake(source, [rows[index]?.number ?? 0, column], whyNoSize(String(cell), readings));
+			throw mistake(source, [rows[index]?.number ?? 0, column], whyNoSize(cell, readings));
 		}
 		return mib;
 	});
 	return {sizes, label: [`\`${column.heading}\`${unit ? ` in ${unit}` : ''}`]};
 }
 
-function whyNoSize(text: string, readings: readonly number[]): readonly [string, string] {
+function whyNoSize(text: string, readings: readonly number[]): Mistake {
 	if (readings.length > 1) {
 		const whole = text.replace(/[.,]/, '');
 		return [

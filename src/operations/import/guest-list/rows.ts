@@ -2,10 +2,9 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {counted, listed} from '../../../core/text.ts';
 import type {Column, GuestTable} from './columns.ts';
-import type {Cell} from './table.types.ts';
 
 /** `number` counts from 1, as a spreadsheet does. */
-export type Row = {readonly number: number; readonly cells: readonly Cell[]};
+export type Row = {readonly number: number; readonly cells: readonly string[]};
 
 /** The ways to leave a cell empty, and the lines around a table in Markdown. */
 const NOTHING = /^(?:[-–—:?`]*|n\/a|null)$/i;
@@ -18,10 +17,8 @@ const OFF =
 
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|(?:gesamt|zwischen)?summe|gesamt):?$/i;
 
-export function cellAt({cells}: Row, column: Column | undefined): Cell {
-	const cell = cells[column?.index ?? -1] ?? '';
-	return NOTHING.test(String(cell)) ? '' : cell;
-}
+export const cellAt = ({cells}: Row, column: Column | undefined): string =>
+	(cells[column?.index ?? -1] ?? '').replace(NOTHING, '');
 
 /** Returns the rows that say something about a guest. Lists that were pasted together repeat their headings. */
 export function filledRows({rows, headRow, columns}: GuestTable): readonly Row[] {
@@ -50,12 +47,12 @@ export function runningRows(
 	] as const;
 	const byReason = groupBy(
 		rows,
-		row => reasons.find(([, column, words]) => words.test(String(cellAt(row, column))))?.[0],
+		row => reasons.find(([, column, words]) => words.test(cellAt(row, column)))?.[0],
 	);
 	const leftOut = [...byReason].flatMap(([reason, group]) =>
 		reason === undefined
 			? []
-			: `${counted(group.length, reason)} (${listed(group.map(row => String(cellAt(row, name))))})`,
+			: `${counted(group.length, reason)} (${listed(group.map(row => cellAt(row, name)))})`,
 	);
 	return {running: byReason.get(undefined) ?? [], leftOut};
 }

@@ -1,7 +1,6 @@
 /** Reads a column of sizes as spreadsheets write them. Hypervisors count in 1024s, so their GB is a GiB. */
 import {uniq} from 'es-toolkit/array';
 import {median} from 'es-toolkit/math';
-import type {Cell} from './table.types.ts';
 
 /** Matches `M`, `GB`, `MiB`, `GByte`, `bytes` and the French `Go`, in lower case. */
 export const UNIT = '[kmgt](?:i?(?:bytes?|b|o))?|bytes?|b';
@@ -35,10 +34,7 @@ const SPELLINGS = [
 /** A cell's number by each spelling, which is `NaN` where that does not fit. */
 type Figure = {readonly numbers: readonly number[]; readonly unit?: string | undefined};
 
-function figureOf(cell: Cell): Figure {
-	if (typeof cell === 'number') {
-		return {numbers: [cell, cell]};
-	}
+function figureOf(cell: string): Figure {
 	const [, digits = '?', unit] = SIZE.exec(cell) ?? [];
 	const numbers = SPELLINGS.map(spelling => {
 		const [, whole, fraction = ''] = spelling.exec(digits) ?? [];
@@ -49,7 +45,7 @@ function figureOf(cell: Cell): Figure {
 
 /** Returns the readings of each cell in MiB: none if it is no size, and two if its dot or comma stays in doubt. `unit` is for cells without one. */
 export function readSizes(
-	cells: readonly Cell[],
+	cells: readonly string[],
 	kind: SizeKind,
 	unit: string,
 ): readonly (readonly number[])[] {
@@ -75,7 +71,7 @@ export function readSizes(
 }
 
 /** Returns the units in which the plain numbers of a column are usual sizes, or `null` if it has no such number. */
-export function likelyUnits(cells: readonly Cell[], kind: SizeKind): readonly SizeUnit[] | null {
+export function likelyUnits(cells: readonly string[], kind: SizeKind): readonly SizeUnit[] | null {
 	const plain = cells.filter(cell => {
 		const {numbers, unit} = figureOf(cell);
 		return unit === undefined && numbers.some(number => number > 0);

@@ -1,7 +1,7 @@
 /** Turns a file into the tables that it may hold. The one with the columns of a guest list is chosen later. */
 import Papa from 'papaparse';
 import {plainLine, readLines, readText} from '../../../core/input.ts';
-import type {Cell, Table} from './table.types.ts';
+import type {Table} from './table.types.ts';
 
 /** The first bytes of a zip archive, and of Excel's older format, which encrypted workbooks have too. */
 const WORKBOOK_STARTS = ['80,75,3,4', '208,207,17,224'];
@@ -26,9 +26,7 @@ const splitText = (lines: readonly string[]): readonly Table[] =>
 		return {rows: data, brokenRow: errors[0]?.row};
 	});
 
-const tidied = (cell: Cell): Cell =>
-	typeof cell === 'number'
-		? cell
-		: plainLine(cell)
-				.replaceAll(/[\s\p{Cc}]+/gu, ' ')
-				.trim();
+const tidied = (cell: string): string =>
+	plainLine(cell)
+		.replaceAll(/[\s\p{Cc}]+/gu, ' ')
+		.trim();

@@ -21,9 +21,7 @@ export async function readSheets(bytes: Uint8Array, file: string): Promise<reado
 		const sheets = await readXlsxFile(new Blob([zipSync(members, {level: 0})]));
 		return sheets.map(({sheet, data}) => ({
 			sheet,
-			rows: data.map(row =>
-				row.map(cell => (typeof cell === 'number' ? cell : String(cell ?? ''))),
-			),
+			rows: data.map(row => row.map(textOf)),
 		}));
 	} catch {
 		throw invalid(
@@ -33,3 +31,7 @@ export async function readSheets(bytes: Uint8Array, file: string): Promise<reado
 		);
 	}
 }
+
+/** A number with three decimals gets a fourth, so that its point is not taken for a separator of thousands. */
+const textOf = (cell: {toString: () => string} | null): string =>
+	typeof cell === 'number' ? String(cell).replace(/\.\d{3}$/, '$&0') : (cell?.toString() ?? '');

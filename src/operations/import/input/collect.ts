@@ -12,6 +12,7 @@ import {
 	noteMinor,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
+import {namesOf} from '../named.ts';
 import {locator, type Located} from './paths.ts';
 import {followSources, includedPath} from './sources.ts';
 import {splitIntoPieces, type Input, type InputPiece, type Split} from './split.ts';
@@ -69,14 +70,12 @@ export function collect(files: readonly NamedFile[], notes: Notes): Collected {
 		source,
 		pieces: followSources(pieces, notes),
 	}));
-	const machines = active.map(({source, pieces}) => ({source, facts: factsOf(pieces)}));
+	const used = active.flatMap(({pieces}) => pieces);
 	return {
-		machines,
-		unread: active.flatMap(({pieces}) =>
-			pieces.flatMap(({format, excerpt}) => unknownKeys(format, excerpt)),
-		),
+		machines: active.map(({source, pieces}) => ({source, facts: factsOf(pieces)})),
+		unread: used.flatMap(({format, excerpt}) => unknownKeys(format, excerpt)),
 		unknownFiles,
-		usedFiles: uniq(active.flatMap(({pieces}) => pieces.map(({excerpt}) => excerpt.file))),
+		usedFiles: uniq(used.map(({excerpt}) => excerpt.file)),
 	};
 }
 
@@ -94,8 +93,7 @@ function splitOrReport(input: Input, notes: Notes): Split {
 }
 
 function reportSkipped(files: readonly (NamedFile & Located)[], notes: Notes): void {
-	const named = (wanted: Located['use']) =>
-		files.filter(({use}) => use === wanted).map(({name}) => name);
+	const named = (wanted: Located['use']) => namesOf(files.filter(({use}) => use === wanted));
 	const [backups, unsupported] = [named('backup'), named('unsupported')];
 	const others = named('secret').length + named('irrelevant').length;
 	if (backups.length > 0) noteMinor(notes, `Backups, not read: ${listed(backups)}.`);
@@ -163,7 +161,8 @@ const labelOf = ({excerpt: {file, path, what}}: InputPiece): string =>
 		.filter(word => !FILE_WORDS.test(word))
 		.join('-');
 
-const NO_FACTS: MachineFacts = {
+/** The facts of a machine without files. */
+export const NO_FACTS: MachineFacts = {
 	hostname: [],
 	versions: [],
 	configured: [],
@@ -218,8 +217,7 @@ const NO_FACTS: MachineFacts = {
 	cephRules: [],
 	osdMemory: [],
 	listedGuests: [],
-	stoppedGuests: [],
-	runningGuests: [],
+
 	portals: [],
 	dropped: [],
 	defects: [],
@@ -236,13 +234,8 @@ export const joinFacts = (parts: readonly Partial<MachineFacts>[]): MachineFacts
 
 function factsOf(pieces: readonly InputPiece[]): MachineFacts {
 	const readings = pieces.map(({format, excerpt}) => format.read(excerpt));
-	const hostname = pieces
-		.slice(0, 1)
-		.flatMap(({host, excerpt: {what, file, firstLine}}) =>
-			host === null || /^[\d.]+$/.test(host)
-				? []
-				: [{value: host, from: {what, file, line: firstLine}}],
-		);
+	const host = pieces[0]?.host ?? null;
+	const hostname = host === null || /^[\d.]+$/.test(host) ? [] : [host];
 	const formats = uniq(pieces.map(({format}) => format.name));
-	return joinFacts([...readings.map(({facts}) => facts), {hostname, formats}]);
+	return joinFacts([...readings, {hostname, formats}]);
 }

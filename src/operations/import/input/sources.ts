@@ -1,6 +1,6 @@
 /** Of the files below /etc/network, only those count that `interfaces` includes with `source` (interfaces(5)). */
-import type {Sourced} from '../facts.types.ts';
-import {originOf, writtenLines} from '../formats/_lines.ts';
+import type {SourcedText} from '../facts.types.ts';
+import {factsIn, originOf, writtenLines} from '../formats/_lines.ts';
 import {baseName, folderOf} from '../formats/_options.ts';
 import {interfaces} from '../formats/interfaces.ts';
 import {
@@ -54,14 +54,12 @@ export function followSources(pieces: readonly InputPiece[], notes: Notes): read
 }
 
 /** The absolute patterns that a file includes. Those of `source-directory` end with a slash. */
-const patternsIn = (piece: InputPiece): readonly Sourced<string>[] =>
-	writtenLines(piece.excerpt).flatMap(({text, from}) => {
-		const [, directory, written] = /^source(-directory)?\s+(\S+)/.exec(text) ?? [];
-		if (written === undefined) return [];
+const patternsIn = (piece: InputPiece): readonly SourcedText[] =>
+	factsIn(writtenLines(piece.excerpt), /^source(-directory|)\s+(\S+)/, (directory, written) => {
 		const path = written.startsWith('/')
 			? written
 			: `${folderOf(includedPath(piece) ?? MAIN)}/${written.replace(/^\.\//, '')}`;
-		return [{value: directory === undefined ? path : path.replace(/\/?$/, '/'), from}];
+		return {value: directory === '' ? path : path.replace(/\/?$/, '/')};
 	});
 
 function matches(pattern: string, piece: InputPiece): boolean {

@@ -5,12 +5,15 @@
 import {difference, uniq} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
-import type {ImportedNic, Layer2Network} from '../cluster/networks.ts';
+import {endOf, type ImportedNic, type Layer2Network} from '../cluster/networks.ts';
 import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
-import {groupBy} from '../../../core/group-by.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
+import {bondWith, isMember} from '../cluster/stack.ts';
 import type {Neighbour} from '../facts.types.ts';
-import {bridgesIn, directCables, hasGateway, loopingNics} from './direct.ts';
+import {findNamed, hasNamed, namesOf} from '../named.ts';
+import {ask} from '../notes.ts';
+import {unlessEmpty} from '../stated.ts';
+import {bridgesIn, directCables, leadsOutside, loopingNics} from './direct.ts';
 import type {SwitchAnswer} from './switch-answer.ts';
 
 export type Cabling = {
@@ -46,9 +49,10 @@ export function inferCablings(
 		const isHeard = wire.nics.some(nic => heard(nic) !== undefined);
 		const straight = isHeard ? straightPairs(wire, nodes, heard) : directCables(wire, nodes, notes);
 		const notOnSwitch = [...straight.flat(), ...(isHeard ? [] : loopingNics(wire, nodes, notes))];
-		const plugs = difference(wire.nics, notOnSwitch)
-			.map(nic => ({nic, end: farEndOf(nic)}))
-			.map(({nic, end}) => ({nic, to: end?.kind === 'switch' ? nameOf(end) : null}));
+		const plugs = difference(wire.nics, notOnSwitch).map(nic => {
+			const end = farEndOf(nic);
+			return {nic, to: end?.kind === 'switch' ? nameOf(end) : null};
+		});
 		return {wire, straight, plugs};
 	});
 	const [firstOfAll] = perNetwork.flatMap(({plugs}) => plugs.flatMap(({to}) => to ?? []));
@@ -73,8 +77,8 @@ export function inferCablings(
 /** Assumes that a node without files is cabled like the others, if those agree. */
 function withAssumedNodes(heard: FarEndLookup, nodes: readonly ImportedNode[]): FarEndLookup {
 	return nic => {
-		const nicNode = nodes.find(({name}) => name === nic.node);
-		if (nicNode?.isAssumed !== true || nicNode.role !== 'member') return heard(nic);
+		const nicNode = findNamed(nodes, nic.node);
+		if (nicNode?.isAssumed !== true || !isMember(nicNode)) return heard(nic);
 		const [first, ...others] = nodes.flatMap(({name}) => heard({node: name, name: nic.name}) ?? []);
 		return first?.kind === 'switch' &&
 			others.every(end => end.kind === 'switch' && end.id === first.id)
@@ -117,7 +121,7 @@ function withAnswer(heard: FarEndLookup, {switches}: SwitchAnswer, notes: Notes)
 function switchNames(
 	nodes: readonly ImportedNode[],
 ): (device: {readonly id: string; readonly name: string}) => string {
-	const taken = new Set(nodes.map(({name}) => name));
+	const taken = new Set(namesOf(nodes));
 	const names = new Map<string, string>();
 	return ({id, name: wanted}) => {
 		let name = names.get(id) ?? wanted.slice(0, 30).replace(/-+$/, '');
@@ -139,13 +143,10 @@ function askAboutSilent(
 	const isSingle = ({node, name}: ImportedNic): boolean =>
 		nodes.some(
 			other =>
-				other.name === node &&
-				other.role === 'member' &&
-				!other.interfaces.some(({kind, ports}) => kind === 'bond' && ports.includes(name)),
+				other.name === node && isMember(other) && bondWith(name, other.interfaces) === undefined,
 		);
-	notes.questions.push({
+	ask(notes, `Which switch is at ${listed(nics.map(endOf))}? ${first} is assumed.`, {
 		weight: 74,
-		text: `Which switch is at ${listed(nics.map(({node, name}) => `${node}.${name}`))}? ${first} is assumed.`,
 		path: ['cables'],
 		worstCase: true,
 		failures: nics.every(isSingle) ? [] : [`switch:${first}`],
@@ -171,7 +172,7 @@ function straightPairs(
 		return [[nic, other]];
 	});
 	// Two nodes also hear only each other through an unmanaged switch. A gateway or a third machine gives it away.
-	const needsSwitch = hasGateway(wire, nodes) || used.size < nics.length;
+	const needsSwitch = leadsOutside(wire, nodes) || used.size < nics.length;
 	return needsSwitch && bridgesIn(wire, nodes).length === 0 ? [] : pairs;
 }
 
@@ -185,25 +186,22 @@ type FarEnd =
  * because its switch only forwards LLDP.
  */
 function farEnds(nodes: readonly ImportedNode[]): (nic: ImportedNic) => FarEnd | undefined {
-	const all = nodes.flatMap(({name, facts}) =>
-		(facts?.neighbours ?? []).map(({value}) => ({...value, at: `${name}.${value.nic}`})),
-	);
-	const heard = groupBy(all, ({at}) => at);
+	const all = nodes.flatMap(({facts}) => facts.neighbours);
 	const idOf = ({device, chassis}: Neighbour): string =>
 		`${device} ${chassis ?? all.find(other => other.device === device && other.chassis !== null)?.chassis ?? ''}`.toLowerCase();
 	return ({node, name}) => {
-		const nicNeighbours = heard.get(`${node}.${name}`) ?? [];
+		const nicNeighbours =
+			findNamed(nodes, node)?.facts.neighbours.filter(({nic}) => nic === name) ?? [];
 		// A NIC's firmware may send LLDP too, without a name. A switch that also speaks CDP has its name for an id there.
 		const named = nicNeighbours.filter(({device, chassis}) => device !== chassis);
-		const [first, ...others] = named.length > 0 ? named : nicNeighbours;
+		const [first, ...others] = unlessEmpty(named) ?? nicNeighbours;
 		if (
 			first === undefined ||
 			others.some(({device}) => serverNameOfHost(device) !== serverNameOfHost(first.device))
 		)
 			return undefined;
 		const device = serverNameOfHost(first.device);
-		if (nodes.every(other => other.name !== device))
-			return {kind: 'switch', id: idOf(first), name: device};
+		if (!hasNamed(nodes, device)) return {kind: 'switch', id: idOf(first), name: device};
 		return others.length > 0 || device === node
 			? undefined
 			: {kind: 'node', name: device, port: first.port};

@@ -9,6 +9,9 @@ import {
 } from '../../../model/draft/import-notes.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import type {ReportedCephPool, MachineFacts, Sourced} from '../facts.types.ts';
+import {findNamed} from '../named.ts';
+import {ask} from '../notes.ts';
+import {recordOf} from '../stated.ts';
 
 type Copies = Pick<NonNullable<StackSpec['ceph']>, 'size' | 'min_size'>;
 
@@ -18,15 +21,15 @@ export function importCephCopies(cluster: ImportedCluster, notes: Notes): Copies
 	const {facts} = cluster;
 	const pools = distinctPools(facts);
 	const {used, offered} = poolsOfGuests(cluster);
-	const among = (names: ReadonlySet<string>) => pools.filter(({value}) => names.has(value.name));
+	const among = (names: ReadonlySet<string>) => pools.filter(pool => names.has(pool.name));
 	const candidates = [among(used), among(offered), pools].find(some => some.length > 0) ?? [];
 	const [weakest] = candidates
-		.filter(({value}) => value.isErasureCoded !== true)
-		.toSorted(({value: a}, {value: b}) => a.minSize - b.minSize || a.size - b.size);
+		.filter(pool => pool.isErasureCoded !== true)
+		.toSorted((a, b) => a.minSize - b.minSize || a.size - b.size);
 	reportDataPools(cluster, pools, notes);
 	for (const pool of pools) {
-		const mayHoldGuests = candidates.includes(pool) || offered.has(pool.value.name);
-		const text = differenceOf(pool.value, weakest?.value);
+		const mayHoldGuests = candidates.includes(pool) || offered.has(pool.name);
+		const text = differenceOf(pool, weakest);
 		if (text !== null && mayHoldGuests) noteDropped(notes, text, {from: pool.from});
 		else if (text !== null) noteMinor(notes, `${text} No storage keeps guests on it.`, pool.from);
 	}
@@ -34,24 +37,24 @@ export function importCephCopies(cluster: ImportedCluster, notes: Notes): Copies
 	comment(
 		notes,
 		['stack', 'ceph', 'min_size'],
-		`pool ${weakest.value.name}, ${formatOrigin(weakest.from)}`,
+		`pool ${weakest.name}, ${formatOrigin(weakest.from)}`,
 	);
-	return {size: weakest.value.size, min_size: weakest.value.minSize};
+	return {size: weakest.size, min_size: weakest.minSize};
 }
 
 /** Every report lists all pools. A line of `ceph osd pool ls detail` says more than a row of the table. */
 function distinctPools({pools}: MachineFacts): readonly Sourced<ReportedCephPool>[] {
 	const byName = new Map<string, Sourced<ReportedCephPool>>();
 	for (const pool of pools) {
-		const {name, size} = pool.value;
-		const isDetailed = typeof byName.get(name)?.value.isErasureCoded === 'boolean';
+		const {name, size} = pool;
+		const isDetailed = typeof byName.get(name)?.isErasureCoded === 'boolean';
 		if (!isDetailed && size > 0 && !CEPHS_OWN.test(name)) byName.set(name, pool);
 	}
 	return [...byName.values()];
 }
 
 const cephStorages = ({facts, stores}: ImportedCluster) =>
-	facts.storages.filter(({value}) => stores.places.get(value.name) === 'ceph');
+	facts.storages.filter(storage => stores.places.get(storage.name) === 'ceph');
 
 /**
  * Finds the guests' pools. A pool is `offered` if a storage for guests lies on it, and `used` if an imported guest has
@@ -60,7 +63,7 @@ const cephStorages = ({facts, stores}: ImportedCluster) =>
 function poolsOfGuests(
 	cluster: ImportedCluster,
 ): Readonly<Record<'used' | 'offered', ReadonlySet<string>>> {
-	const storages = cephStorages(cluster).map(({value}) => value);
+	const storages = cephStorages(cluster);
 	const inUse = new Set(cluster.facts.guests.flatMap(guest => guest.storages));
 	const poolsOf = (some: typeof storages) =>
 		new Set(some.flatMap(({pool, dataPool}) => [pool, dataPool].filter(name => name !== null)));
@@ -73,12 +76,8 @@ function reportDataPools(
 	pools: readonly Sourced<ReportedCephPool>[],
 	notes: Notes,
 ): void {
-	for (const {
-		value: {name, dataPool},
-		from,
-	} of cephStorages(cluster)) {
-		const isErasureCoded =
-			pools.find(({value}) => value.name === dataPool)?.value.isErasureCoded ?? null;
+	for (const {name, dataPool, from} of cephStorages(cluster)) {
+		const isErasureCoded = findNamed(pools, dataPool)?.isErasureCoded ?? null;
 		if (dataPool !== null && isErasureCoded === null) {
 			noteDropped(
 				notes,
@@ -95,9 +94,9 @@ const ERASURE = 'The design has whole copies, and may show more redundancy than 
 export const unmodelledPools = (
 	facts: MachineFacts,
 ): readonly {readonly name: string; readonly text: string}[] =>
-	distinctPools(facts).flatMap(({value}) => {
-		const text = differenceOf(value, undefined);
-		return text === null ? [] : {name: value.name, text};
+	distinctPools(facts).flatMap(pool => {
+		const text = differenceOf(pool, undefined);
+		return text === null ? [] : {name: pool.name, text};
 	});
 
 /** Describes how a pool differs from the design's. Returns `null` if it survives everything that the design's pool survives. */
@@ -122,15 +121,12 @@ function differenceOf(
 }
 
 function defaultCopies({poolDefaults, pools}: MachineFacts, notes: Notes): Copies {
-	const written = (name: string) =>
-		poolDefaults.find(({value}) => value.name === name)?.value.copies;
-	const [size, minSize] = [written('size'), written('min_size')];
 	if (pools.length === 0) {
-		notes.questions.push({
-			weight: 76,
-			path: ['stack', 'ceph'],
-			text: 'Do Ceph’s pools have the default `size` and `min_size`? That is assumed. Add the output of `ceph osd pool ls detail`.',
-		});
+		ask(
+			notes,
+			'Do Ceph’s pools have the default `size` and `min_size`? That is assumed. Add the output of `ceph osd pool ls detail`.',
+			{weight: 76, path: ['stack', 'ceph']},
+		);
 	}
-	return {...(size !== undefined && {size}), ...(minSize !== undefined && {min_size: minSize})};
+	return recordOf(['size', 'min_size'], name => [name, findNamed(poolDefaults, name)?.copies]);
 }

@@ -21,12 +21,12 @@ const TITLES = new Map([
 
 export function otherCephServicesOf(facts: MachineFacts): readonly OtherCephService[] {
 	const mounted = facts.storages
-		.filter(({value}) => value.type === 'cephfs')
-		.map(({from}): MachineFacts['otherCephServices'][number] => ({value: {name: 'mds'}, from}));
-	const byName = groupBy([...facts.otherCephServices, ...mounted], ({value}) => value.name);
+		.filter(storage => storage.type === 'cephfs')
+		.map(({from}): MachineFacts['otherCephServices'][number] => ({name: 'mds', from}));
+	const byName = groupBy([...facts.otherCephServices, ...mounted], service => service.name);
 	return [...byName].map(([name, mentions]) => {
-		const hosts = uniq(mentions.flatMap(({value}) => value.host ?? []));
-		const spares = mentions.flatMap(({value}) => value.hasSpare ?? []);
+		const hosts = uniq(mentions.flatMap(mention => mention.host ?? []));
+		const spares = mentions.flatMap(mention => mention.hasSpare ?? []);
 		return {
 			title: TITLES.get(name) ?? `Ceph’s ${name} service`,
 			hosts,

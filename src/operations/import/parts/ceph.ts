@@ -1,21 +1,22 @@
 /** Writes the design's Ceph section: the monitors and OSDs of each node, their network, and the number of copies. */
-import {uniq} from 'es-toolkit/array';
+import {difference, maxBy, uniq} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
-import {addressesOfNode, holderOf, interfaceOn} from '../cluster/stack.ts';
+import {holderOf, interfaceOn} from '../cluster/stack.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
-import {cephSubnets, formatOverKey, waysOf} from '../cluster/ways.ts';
+import {cephSubnets, firstAddresses, formatOverKey, settingOf, waysOf} from '../cluster/ways.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import type {CephMonitor, MachineFacts} from '../facts.types.ts';
 import {
 	ANY_FAILURE,
-	comment,
 	noteDropped,
 	ALL_BUT_VOTES,
-	formatOrigin,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
+import {namesOf} from '../named.ts';
+import {ask, cite} from '../notes.ts';
+import {recordOf, stated, unlessEmpty} from '../stated.ts';
 import {importCephCopies} from './ceph-pools.ts';
 import {reportOtherCephServices} from './ceph-services.ts';
 
@@ -24,7 +25,7 @@ type CephSpec = NonNullable<StackSpec['ceph']>;
 const PATH = ['stack', 'ceph'];
 const DEFAULT_OSD_MEMORY_BYTES = 4 * 2 ** 30;
 
-export function importCeph(cluster: ImportedCluster, notes: Notes): {readonly ceph?: CephSpec} {
+export function importCeph(cluster: ImportedCluster, notes: Notes): CephSpec | null {
 	const {facts, nodes, members, stores} = cluster;
 	const from = facts.monitors[0]?.from;
 	if (
@@ -32,18 +33,16 @@ export function importCeph(cluster: ImportedCluster, notes: Notes): {readonly ce
 		facts.osds.length === 0 &&
 		![...stores.places.values()].includes('ceph')
 	)
-		return {};
+		return null;
 	const monitors = monitorsOf(cluster, notes);
-	if (monitors.length === 0) return {};
+	if (monitors.length === 0) return null;
 	const osds = osdsOf(cluster, notes);
 	const hosts = nodes.filter(({name}) => Object.hasOwn(osds, name));
 	const participants = nodes.filter(
 		node => members.includes(node) || monitors.includes(node) || hosts.includes(node),
 	);
 	const ways = publicWays(participants, facts, notes);
-	const lost = uniq([...monitors, ...hosts])
-		.map(({name}) => name)
-		.filter(name => ways[name] === undefined);
+	const lost = namesOf(uniq([...monitors, ...hosts])).filter(name => ways[name] === undefined);
 	if (lost.length > 0) {
 		noteDropped(
 			notes,
@@ -53,28 +52,26 @@ export function importCeph(cluster: ImportedCluster, notes: Notes): {readonly ce
 				...ANY_FAILURE,
 			},
 		);
-		return {};
+		return null;
 	}
 	reportOtherCephServices(facts, notes);
-	if (from !== undefined) comment(notes, [...PATH, 'monitors'], formatOrigin(from));
-	return {
-		ceph: {
-			monitors: monitors.map(({name}) => name),
-			over: formatOverKey(ways),
-			...clusterNetworkOf({hosts, facts, ways}, notes),
-			osds,
-			...importCephCopies(cluster, notes),
-			...osdMemoryOf(facts, notes),
-			...facts.cephRules.reduce((rules, {value}) => ({...rules, ...value}), {}),
-		},
-	};
+	cite(notes, [...PATH, 'monitors'], from);
+	return stated<CephSpec>({
+		monitors: namesOf(monitors),
+		over: formatOverKey(ways),
+		cluster_network: clusterNetworkOf({hosts, facts, ways}, notes),
+		osds,
+		...importCephCopies(cluster, notes),
+		osd_memory_target: osdMemoryOf(facts, notes),
+		...facts.cephRules.reduce((all, rules) => ({...all, ...rules}), {}),
+	});
 }
 
 function monitorsOf(
 	{facts, nodes, members}: ImportedCluster,
 	notes: Notes,
 ): readonly ImportedNode[] {
-	const statedMonitors = facts.monitors.map(({value}) => value);
+	const statedMonitors = facts.monitors;
 	const found = nodes.filter(node => statedMonitors.some(monitor => isOn(node, monitor)));
 	const count = Math.max(
 		new Set(statedMonitors.flatMap(({address}) => address ?? [])).size,
@@ -88,11 +85,11 @@ function monitorsOf(
 		.filter(node => !found.includes(node) && mayHaveMonitor(node))
 		.slice(0, Math.max(0, (count || 3) - found.length));
 	if (guessed.length > 0) {
-		notes.questions.push({
-			weight: 88,
-			path: PATH,
-			text: `Which nodes run a Ceph monitor? ${listed(guessed.map(({name}) => name))} are assumed. Add ceph.conf or \`ceph mon dump\`.`,
-		});
+		ask(
+			notes,
+			`Which nodes run a Ceph monitor? ${listed(namesOf(guessed))} are assumed. Add ceph.conf or \`ceph mon dump\`.`,
+			{weight: 88, path: PATH},
+		);
 	}
 	const missing = count - found.length - guessed.length;
 	if (missing > 0) {
@@ -114,34 +111,26 @@ const waysInto = (
 	nodes: readonly ImportedNode[],
 	subnets: readonly string[],
 ): Record<string, string> =>
-	Object.fromEntries(
-		nodes.flatMap(node =>
-			subnets
-				.flatMap(subnet => interfaceOn(node, subnet) ?? [])
-				.slice(0, 1)
-				.map(iface => [node.name, iface.name]),
-		),
-	);
+	recordOf(nodes, node => [
+		node.name,
+		subnets.flatMap(subnet => interfaceOn(node, subnet) ?? [])[0]?.name,
+	]);
 
 function publicWays(
 	nodes: readonly ImportedNode[],
 	facts: MachineFacts,
 	notes: Notes,
 ): Record<string, string> {
-	const addresses = facts.monitors.flatMap(({value}) => value.address ?? []);
+	const addresses = facts.monitors.flatMap(monitor => monitor.address ?? []);
 	const subnets = cephSubnets(facts, 'public_network');
 	if (addresses.length + subnets.length > 0)
 		return {...waysInto(nodes, subnets), ...waysOf(nodes, addresses)};
-	notes.questions.push({
-		weight: 88,
-		path: PATH,
-		text: 'Which network does Ceph use? Each node’s first is assumed. Add ceph.conf with its addresses.',
-		failures: ['cable:*', 'switch:*'],
-	});
-	return waysOf(
-		nodes,
-		nodes.flatMap(node => addressesOfNode(node).slice(0, 1)),
+	ask(
+		notes,
+		'Which network does Ceph use? Each node’s first is assumed. Add ceph.conf with its addresses.',
+		{weight: 88, path: PATH, failures: ['cable:*', 'switch:*']},
 	);
+	return waysOf(nodes, firstAddresses(nodes));
 }
 
 type Hosts = {
@@ -153,72 +142,67 @@ type Hosts = {
 function clusterNetworkOf(
 	{hosts, facts, ways}: Hosts,
 	notes: Notes,
-): Pick<CephSpec, 'cluster_network'> {
-	const setting = facts.settings.find(({key}) => key === 'cluster_network');
-	if (setting === undefined) return {};
+): CephSpec['cluster_network'] | null {
+	const setting = settingOf(facts, 'cluster_network');
+	if (setting === undefined) return null;
 	const clusterWays = waysInto(hosts, cephSubnets(facts, 'cluster_network'));
-	const lost = hosts.map(({name}) => name).filter(name => clusterWays[name] === undefined);
+	const lost = namesOf(hosts).filter(name => clusterWays[name] === undefined);
 	if (lost.length > 0) {
 		noteDropped(
 			notes,
 			`Ceph’s \`cluster_network\` is left out: ${setting.value} holds no address of ${listed(lost)}.`,
 			{from: setting.from, ...ANY_FAILURE},
 		);
-		return {};
+		return null;
 	}
 	return hosts.every(({name}) => clusterWays[name] === ways[name])
-		? {}
-		: {cluster_network: formatOverKey(clusterWays)};
+		? null
+		: formatOverKey(clusterWays);
 }
 
 function osdsOf({nodes, members, facts}: ImportedCluster, notes: Notes): Record<string, number> {
 	// Each report has the whole tree.
-	const hosts = [
-		...new Map(facts.osds.map(({value}) => [value.id, serverNameOfHost(value.host)])).values(),
-	];
-	const unknown = new Set(hosts.filter(host => nodes.every(({name}) => name !== host)));
-	if (unknown.size > 0)
+	const hosts = [...new Map(facts.osds.map(({id, host}) => [id, serverNameOfHost(host)])).values()];
+	const unknown = uniq(difference(hosts, namesOf(nodes)));
+	if (unknown.length > 0)
 		noteDropped(
 			notes,
-			`The OSDs of ${listed([...unknown])} are left out: no file describes these servers.`,
+			`The OSDs of ${listed(unknown)} are left out: no file describes these servers.`,
 			ALL_BUT_VOTES,
 		);
 	if (hosts.length > 0) {
-		return Object.fromEntries(
-			nodes
-				.filter(({name}) => hosts.includes(name))
-				.map(({name}) => [name, hosts.filter(host => host === name).length]),
-		);
+		return recordOf(nodes, ({name}) => [name, hosts.filter(host => host === name).length || null]);
 	}
-	notes.questions.push({
-		weight: 77,
-		path: PATH,
-		text: 'Which nodes have OSDs? One on each node in Ceph’s network is assumed. Add `ceph osd tree`.',
-	});
-	const inside = Object.keys(waysInto(members, cephSubnets(facts, 'public_network')));
-	return Object.fromEntries(
-		(inside.length > 0 ? inside : members.map(({name}) => name)).map(name => [name, 1]),
+	ask(
+		notes,
+		'Which nodes have OSDs? One on each node in Ceph’s network is assumed. Add `ceph osd tree`.',
+		{weight: 77, path: PATH},
 	);
+	const inside = Object.keys(waysInto(members, cephSubnets(facts, 'public_network')));
+	return recordOf(unlessEmpty(inside) ?? namesOf(members), name => [name, 1]);
 }
 
 /** The design has one figure for all OSDs, so it takes the largest. */
-function osdMemoryOf({osdMemory}: MachineFacts, notes: Notes): Pick<CephSpec, 'osd_memory_target'> {
-	const [largest] = osdMemory.toSorted((a, b) => b.value.bytes - a.value.bytes);
-	if (largest === undefined) return {};
+function osdMemoryOf({osdMemory}: MachineFacts, notes: Notes): string | null {
+	const largest = maxBy(osdMemory, ({bytes}) => bytes);
+	if (largest === undefined) return null;
 	// The OSDs that no value is for have Ceph's default.
-	const floor = osdMemory.some(({value}) => value.isForAll) ? 0 : DEFAULT_OSD_MEMORY_BYTES;
-	const bytes = Math.max(largest.value.bytes, floor);
+	const floor = osdMemory.some(target => target.isForAll) ? 0 : DEFAULT_OSD_MEMORY_BYTES;
+	const bytes = Math.max(largest.bytes, floor);
 	const target =
 		bytes % 2 ** 30 === 0 ? `${bytes / 2 ** 30}GiB` : `${Math.ceil(bytes / 2 ** 20)}MiB`;
-	comment(notes, [...PATH, 'osd_memory_target'], formatOrigin(largest.from));
-	if (osdMemory.some(({value}) => value.bytes !== bytes) || (floor > 0 && bytes > floor)) {
-		notes.questions.push({
-			weight: 60,
-			path: PATH,
-			text: `Does \`osd_memory_target\` let every OSD take ${target}? The OSDs have several values, and the design has the largest.`,
-			worstCase: true,
-			checks: ['guests-fit-in-memory', 'capacity-with-one-node-down'],
-		});
+	cite(notes, [...PATH, 'osd_memory_target'], largest.from);
+	if (osdMemory.some(target => target.bytes !== bytes) || (floor > 0 && bytes > floor)) {
+		ask(
+			notes,
+			`Does \`osd_memory_target\` let every OSD take ${target}? The OSDs have several values, and the design has the largest.`,
+			{
+				weight: 60,
+				path: PATH,
+				worstCase: true,
+				checks: ['guests-fit-in-memory', 'capacity-with-one-node-down'],
+			},
+		);
 	}
-	return {osd_memory_target: target};
+	return target;
 }

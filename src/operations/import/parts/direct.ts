@@ -1,15 +1,16 @@
 /** Finds networks that need no switch, and NICs that cannot all be on one, judged by how their interfaces are set up. */
-import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
-import {prefixOf} from '../addresses.ts';
+import {isPointToPoint} from '../addresses.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {
-	nicNamesBelow,
-	isInLayer2Network,
+	endOf,
 	type ImportedNic,
+	isInLayer2Network,
 	type Layer2Network,
+	nicNamesBelow,
 } from '../cluster/networks.ts';
-import {type Notes} from '../../../model/draft/import-notes.ts';
+import type {Notes} from '../../../model/draft/import-notes.ts';
+import {ask} from '../notes.ts';
 
 type Pair = readonly [ImportedNic, ImportedNic];
 
@@ -33,7 +34,7 @@ export const bridgesIn = ({nics}: Layer2Network, nodes: readonly ImportedNode[])
 	);
 
 /** Whether a network leads outside. One without subnets does, because it is for guests, whose users are outside. */
-export const hasGateway = (wire: Layer2Network, nodes: readonly ImportedNode[]): boolean =>
+export const leadsOutside = (wire: Layer2Network, nodes: readonly ImportedNode[]): boolean =>
 	wire.subnets.length === 0 ||
 	nodes.some(({interfaces}) =>
 		interfaces.some(({gateway}) => gateway !== null && isInLayer2Network(wire)(gateway)),
@@ -49,21 +50,18 @@ export function directCables(
 	notes: Notes,
 ): readonly Pair[] {
 	const [a, b, third] = wire.nics;
-	if (a === undefined || b === undefined || hasGateway(wire, nodes) || wire.nodes.length < 2)
+	if (a === undefined || b === undefined || leadsOutside(wire, nodes) || wire.nodes.length < 2)
 		return [];
-	if (third === undefined)
-		return wire.subnets.every(subnet => addressBits(subnet) - prefixOf(subnet) <= 2)
-			? [[a, b]]
-			: [];
+	if (third === undefined) return wire.subnets.every(isPointToPoint) ? [[a, b]] : [];
 	const ring = bridgesIn(wire, nodes).filter(
 		({bridge, ports}) => bridge.spanningTree !== null && ports.flat().length === 2,
 	);
 	if (ring.length !== wire.nodes.length) return [];
-	notes.questions.push({
-		weight: 72,
-		text: `Is ${listed(wire.subnets)} a ring of direct cables? That is assumed, as each node bridges two NICs with a spanning tree.`,
-		path: ['cables'],
-	});
+	ask(
+		notes,
+		`Is ${listed(wire.subnets)} a ring of direct cables? That is assumed, as each node bridges two NICs with a spanning tree.`,
+		{weight: 72, path: ['cables']},
+	);
 	return ring.flatMap(({ports}, index): Pair[] => {
 		const [from, to] = [ports[1]?.[0], ring[(index + 1) % ring.length]?.ports[0]?.[0]];
 		return from === undefined || to === undefined ? [] : [[from, to]];
@@ -83,14 +81,12 @@ export function loopingNics(
 		.filter(({bridge}) => bridge.spanningTree === null)
 		.flatMap(({ports}) => ports.slice(1).flat());
 	if (nics.length > 0) {
-		notes.questions.push({
-			weight: 84,
-			text:
-				`What is plugged into ${listed(nics.map(({node, name}) => `${node}.${name}`))}? ` +
+		ask(
+			notes,
+			`What is plugged into ${listed(nics.map(endOf))}? ` +
 				'Nothing is assumed: the bridge has no spanning tree, so a second cable to the same network would be a loop.',
-			path: ['cables'],
-			failures: nics.map(({node}) => `cable:${node}-*`),
-		});
+			{weight: 84, path: ['cables'], failures: nics.map(({node}) => `cable:${node}-*`)},
+		);
 	}
 	return nics;
 }

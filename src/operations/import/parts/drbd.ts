@@ -1,42 +1,47 @@
 /** DRBD's resources as the design's. */
-import {difference, uniq, uniqBy} from 'es-toolkit/array';
+import {difference, partition, uniq, uniqBy} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import {canonical} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {plainName} from '../cluster/names.ts';
-import {holderOf, interfaceOn} from '../cluster/stack.ts';
+import {holderOf, interfaceOn, nodeWith} from '../cluster/stack.ts';
 import {formatOverKey} from '../cluster/ways.ts';
-import type {DrbdSection, Sourced} from '../facts.types.ts';
-import {
-	comment,
-	noteDropped,
-	ANY_FAILURE,
-	formatOrigin,
-	type Notes,
-} from '../../../model/draft/import-notes.ts';
+import type {DrbdSection, Sourced, SourcedText} from '../facts.types.ts';
+import {noteDropped, ANY_FAILURE, type Notes} from '../../../model/draft/import-notes.ts';
+import {hasGateway} from '../formats/_interface.ts';
+import {countOf} from '../formats/_options.ts';
+import {cite} from '../notes.ts';
 import {oneValue} from '../one-value.ts';
 import {newestCib} from '../pacemaker.ts';
+import {oneOf, recordOf, stated, unlessEmpty} from '../stated.ts';
 
 type DrbdSpec = NonNullable<StackSpec['drbd']>[string];
 
-export function importDrbd(cluster: ImportedCluster, notes: Notes): Pick<StackSpec, 'drbd'> {
-	const resources = uniqBy(cluster.facts.drbd, ({value}) => value.name)
-		.filter(({value}) => value.name !== null)
-		.flatMap(resource => resourceOf(resource, cluster, notes));
-	return resources.length === 0 ? {} : {drbd: Object.fromEntries(resources)};
+export function importDrbd(
+	cluster: ImportedCluster,
+	notes: Notes,
+): Record<string, DrbdSpec> | null {
+	const resources = uniqBy(cluster.facts.drbd, ({name}) => name).filter(({name}) => name !== null);
+	return unlessEmpty(
+		recordOf(resources, resource => [
+			plainName(resource.name ?? ''),
+			resourceOf(resource, cluster, notes),
+		]),
+	);
 }
 
 function resourceOf(
-	{value, from}: Sourced<DrbdSection>,
+	resource: Sourced<DrbdSection>,
 	cluster: ImportedCluster,
 	notes: Notes,
-): readonly (readonly [string, DrbdSpec])[] {
-	const name = plainName(value.name ?? '');
+): DrbdSpec | null {
+	const {connections, diskless, from} = resource;
+	const name = plainName(resource.name ?? '');
 	const drop = (text: string): void =>
 		noteDropped(notes, `DRBD resource ${name} ${text}`, {from, ...ANY_FAILURE});
-	const ends = [...addressesOf(value)].map(([host, address]) => {
-		const node = cluster.nodes.find(candidate => holderOf(candidate, address) !== undefined);
+	const ends = [...addressesOf(resource)].map(([host, address]) => {
+		const node = nodeWith(cluster.nodes, address);
 		return {host, address, node: node?.name ?? '', way: node && holderOf(node, address)?.name};
 	});
 	const unknown = ends.filter(({way}) => way === undefined).map(({address}) => address);
@@ -44,26 +49,33 @@ function resourceOf(
 		drop(
 			`is left out: no interface in the files has ${unknown.length === 0 ? 'its addresses' : listed(unknown)}. Add each node’s /etc/network/interfaces.`,
 		);
-		return [];
+		return null;
 	}
-	const options = expressible(optionsOf(value, cluster, notes), cluster, drop);
-	const pairs = value.connections.map(hosts => [...hosts.keys()].toSorted().join());
+	const options = expressible(optionsOf(resource, cluster, notes), cluster, drop);
+	const pairs = connections.map(hosts => [...hosts.keys()].toSorted().join());
 	if (uniq(pairs).length < pairs.length)
 		drop('has several paths between two hosts. The design has the first.');
-	for (const host of value.diskless.filter(client =>
-		isReachedByOtherAddress(value, client, cluster),
+	for (const host of diskless.filter(client =>
+		isReachedByOtherAddress(resource, client, cluster),
 	)) {
 		drop(
 			`connects to ${host} from an address on another network than the route to it, which a design cannot express. ` +
 				'Check with `drbdadm status` that it is connected.',
 		);
 	}
-	const named = (isDiskless: boolean): string[] =>
-		ends.filter(({host}) => value.diskless.includes(host) === isDiskless).map(({node}) => node);
-	comment(notes, ['stack', 'drbd', name], formatOrigin(from));
-	const over = formatOverKey(Object.fromEntries(ends.map(({node, way = ''}) => [node, way])));
-	const diskless = named(true).length > 0 && {diskless: named(true)};
-	return [[name, {nodes: named(false), ...diskless, over, ...settingsOf(options)}]];
+	const [clients, copies] = partition(ends, ({host}) => diskless.includes(host));
+	cite(notes, ['stack', 'drbd', name], from);
+	return stated<DrbdSpec>({
+		nodes: copies.map(({node}) => node),
+		diskless: unlessEmpty(clients.map(({node}) => node)),
+		over: formatOverKey(recordOf(ends, ({node, way}) => [node, way])),
+		...recordOf(Object.entries(CHOICES), ([key, choices]) => [
+			key,
+			oneOf(choices, options.get(key)),
+		]),
+		...recordOf(TIMERS, key => [key, countOf(options.get(key))]),
+		'allow-two-primaries': options.get('allow-two-primaries') === 'yes' || null,
+	});
 }
 
 const copiesOf = (resource: DrbdSection): readonly string[] =>
@@ -99,9 +111,8 @@ function isReachedByOtherAddress(
 			addressTowards(resource, copy, host),
 			addressTowards(resource, host, copy),
 		];
-		const node = nodes.find(candidate => holderOf(candidate, localAddress) !== undefined);
-		const way =
-			node && (interfaceOn(node, peer) ?? node.interfaces.find(({gateway}) => gateway !== null));
+		const node = nodeWith(nodes, localAddress);
+		const way = node && (interfaceOn(node, peer) ?? node.interfaces.find(hasGateway));
 		return node !== undefined && way !== undefined && way !== holderOf(node, localAddress);
 	});
 }
@@ -112,13 +123,13 @@ function optionsOf(
 	{facts}: ImportedCluster,
 	notes: Notes,
 ): Map<string, string> {
-	const named = (wanted: string | null) => facts.drbd.filter(({value}) => value.name === wanted);
-	const common = named(null).flatMap(({value}) => value.options);
+	const named = (wanted: string | null) => facts.drbd.filter(section => section.name === wanted);
+	const common = named(null).flatMap(line => line.options);
 	const keys = [...Object.keys(CHOICES), ...TIMERS, 'allow-two-primaries', 'fence-peer'];
 	return new Map(
 		keys.map(key => {
 			const values = named(name).flatMap(
-				({value: {options}, from}): readonly Sourced<string>[] =>
+				({options, from}): readonly SourcedText[] =>
 					[options, common]
 						.map(some => some.filter(option => option.key === key))
 						.find(some => some.length > 0) ?? [{value: 'not set', from}],
@@ -161,16 +172,3 @@ const CHOICES = {
 };
 
 const TIMERS = ['ping-int', 'ping-timeout', 'connect-int'];
-
-function settingsOf(options: ReadonlyMap<string, string>): Partial<DrbdSpec> {
-	const chosen = Object.entries(CHOICES).flatMap(([key, values]) =>
-		values.filter(allowed => allowed === options.get(key)).map(allowed => [key, allowed] as const),
-	);
-	const timers = TIMERS.map(key => [key, Number(options.get(key))] as const).filter(
-		([, count]) => count > 0,
-	);
-	return {
-		...Object.fromEntries<string | number>([...chosen, ...timers]),
-		...(options.get('allow-two-primaries') === 'yes' && {'allow-two-primaries': true}),
-	};
-}

@@ -8,18 +8,17 @@ import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {resolved, serverNameOfHost} from '../cluster/names.ts';
 import {nicNamesBelow} from '../cluster/networks.ts';
 import {interfaceOn} from '../cluster/stack.ts';
+import {formatOverKey} from '../cluster/ways.ts';
 import type {MachineFacts, Sourced} from '../facts.types.ts';
+import {hasGateway} from '../formats/_interface.ts';
 import {parsePacemakerDurationMs, isFalse, isTrue, MANDATORY} from '../formats/cib.ts';
-import {
-	comment,
-	noteDropped,
-	formatOrigin,
-	noteSerious,
-	type Notes,
-} from '../../../model/draft/import-notes.ts';
+import {noteDropped, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {namesOf} from '../named.ts';
+import {ask, cite} from '../notes.ts';
 import {oneValue} from '../one-value.ts';
-import {newestCib} from '../pacemaker.ts';
+import {isOptIn, newestCib, scoresOf} from '../pacemaker.ts';
 import type {Cib, CibFenceDevice} from '../pacemaker.types.ts';
+import {oneOf, recordOf, stated, unlessEmpty} from '../stated.ts';
 import type {Wiring} from './wiring.types.ts';
 
 type Fencing = NonNullable<StackSpec['fencing']>;
@@ -28,50 +27,50 @@ type FencingContext = {readonly cluster: ImportedCluster; readonly wiring: Wirin
 
 const POLICIES = ['freeze', 'demote', 'suicide', 'ignore'] as const;
 
-export function importFencing(context: FencingContext, notes: Notes): Pick<StackSpec, 'fencing'> {
+export function importFencing(context: FencingContext, notes: Notes): Fencing | null {
 	const cib = newestCib(context.cluster.facts);
-	if (cib === undefined || context.cluster.configuration === null) return {};
-	const {properties} = cib.value;
+	if (cib === undefined || context.cluster.configuration === null) return null;
+	const {properties} = cib;
 	const written = properties.get('no-quorum-policy')?.replace(/^fence$/, 'suicide');
-	const policy = POLICIES.find(known => known === written);
-	const timeoutMs = parsePacemakerDurationMs(properties.get('stonith-timeout'));
-	comment(notes, ['stack', 'fencing'], formatOrigin(cib.from));
+
+	cite(notes, ['stack', 'fencing'], cib.from);
 	if (properties.get('stonith-action')?.endsWith('off') === true) {
 		const text =
 			'Pacemaker leaves a fenced node powered off (`stonith-action`). In the design it restarts.';
 		noteDropped(notes, text, {from: cib.from});
 	}
-	return {
-		fencing: {
-			...(isFalse(properties.get('stonith-enabled'))
-				? {'stonith-enabled': false}
-				: agentOf(cib, context, notes)),
-			...(timeoutMs !== null && {'stonith-timeout': timeText(timeoutMs)}),
-			...(policy !== undefined && {'no-quorum-policy': policy}),
-		},
-	};
+	return stated<Fencing>({
+		...((isFalse(properties.get('stonith-enabled')) ? null : agentOf(cib, context, notes)) ?? {
+			'stonith-enabled': false,
+		}),
+		'stonith-timeout': timeText(parsePacemakerDurationMs(properties.get('stonith-timeout'))),
+		'no-quorum-policy': oneOf(POLICIES, written),
+	});
 }
 
-const timeText = (ms: number): string => (ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`);
+const timeText = (ms: number | null): string | null =>
+	ms === null ? null : ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`;
 
-/** Imports how nodes are fenced: by the watchdog, not at all, or by devices. `fence_ipmilan` stands for the agent of any device. */
-function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fencing {
+/** Imports how nodes are fenced: by the watchdog, by devices, or not at all (`null`). `fence_ipmilan` stands for the agent of any device. */
+function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fencing | null {
 	const {members} = context.cluster;
 	// kdump and heuristics agents switch no node off, and the watchdog is handled below.
-	const devices = cib.value.fenceDevices.filter(
+	const devices = cib.fenceDevices.filter(
 		({agent}) => !/kdump|fence_watchdog|heuristics/.test(agent),
 	);
 	const helpersOf = (device: CibFenceDevice, victim: ImportedNode): readonly ImportedNode[] =>
-		members.filter(node => node !== victim && mayUse(node, device, cib.value));
+		members.filter(node => node !== victim && mayUse(node, device, cib));
 	const deviceFor = (victim: ImportedNode) =>
 		devicesFor(victim, devices).find(
 			device => members.length === 1 || helpersOf(device, victim).length > 0,
 		);
-	const watchdogWait = cib.value.properties.get('stonith-watchdog-timeout') ?? '0';
-	if (devices.length === 0 && parsePacemakerDurationMs(watchdogWait) !== 0) {
+	const watchdogWaitMs = parsePacemakerDurationMs(
+		cib.properties.get('stonith-watchdog-timeout') ?? '0',
+	);
+	if (devices.length === 0 && watchdogWaitMs !== 0) {
 		return hasWatchdog(cib, notes)
-			? watchdogOf(parsePacemakerDurationMs(watchdogWait), context.cluster.facts, notes)
-			: {'stonith-enabled': false};
+			? watchdogOf(watchdogWaitMs, context.cluster.facts, notes)
+			: null;
 	}
 	const unfenced = members.filter(member => deviceFor(member) === undefined);
 	reportUnfenced(unfenced, {devices, cib}, notes);
@@ -82,18 +81,19 @@ function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fenc
 		return helpers.size > 0 && helpers.size < members.length - 1;
 	});
 	if (limited.length > 0) {
-		const text = `Location constraints let only some of the other nodes fence ${namesOf(limited)}. In the design, all of them can.`;
+		const text = `Location constraints let only some of the other nodes fence ${listed(namesOf(limited))}. In the design, all of them can.`;
 		noteDropped(notes, text, {from: cib.from});
 	}
-	if (unfenced.length === members.length) return {'stonith-enabled': false};
+	if (unfenced.length === members.length) return null;
 	const agents = uniq(devices.map(({agent}) => agent));
-	const delays = members.flatMap(member => {
-		const delayMs = delayOf(deviceFor(member), member.name);
-		return delayMs > 0 ? [[member.name, timeText(delayMs)] as const] : [];
-	});
-	const at = Object.fromEntries(
-		members.map(member => [member.name, placeOf(deviceFor(member), member, context)]),
-	);
+	const delays = recordOf(members, member => [
+		member.name,
+		timeText(delayOf(deviceFor(member), member.name) || null),
+	]);
+	const at = recordOf(members, member => [
+		member.name,
+		placeOf(deviceFor(member), member, context),
+	]);
 	const places = uniq(Object.values(at));
 	const failures = places.flatMap(name => [`switch:${name}`, `provider:${name}`]);
 	if (agents.some(agent => /sbd|scsi|mpath/.test(agent))) {
@@ -104,23 +104,19 @@ function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fenc
 			{from: cib.from, failures},
 		);
 	} else {
-		notes.questions.push({
-			weight: 88,
-			path: ['stack', 'fencing'],
-			text:
-				`Are the fence devices (${listed(agents)}) reached through ${listed(places)}? ` +
+		ask(
+			notes,
+			`Are the fence devices (${listed(agents)}) reached through ${listed(places)}? ` +
 				`That is assumed. If they have a switch of their own, add it and name it in \`at\`.`,
-			failures,
-		});
+			{weight: 88, path: ['stack', 'fencing'], failures},
+		);
 	}
-	return {
+	return stated<Fencing>({
 		agent: 'fence_ipmilan',
-		at: places.length === 1 ? (places[0] ?? '') : at,
-		...(delays.length > 0 && {pcmk_delay_base: Object.fromEntries(delays)}),
-	};
+		at: formatOverKey(at),
+		pcmk_delay_base: unlessEmpty(delays),
+	});
 }
-
-const namesOf = (nodes: readonly ImportedNode[]): string => listed(nodes.map(({name}) => name));
 
 /** Returns the devices that can fence a node. Those that name it come before those without a host list. */
 const devicesFor = (
@@ -132,17 +128,9 @@ const devicesFor = (
 ];
 
 /** Whether a node may use a fence device. A negative location score forbids it (Pacemaker Explained, Fencing). */
-function mayUse(
-	{name}: ImportedNode,
-	{ids}: CibFenceDevice,
-	{locations, properties}: Cib,
-): boolean {
-	const scores = locations
-		.filter(({resource, node}) => ids.includes(resource) && serverNameOfHost(node) === name)
-		.map(({score}) => score);
-	return scores.length === 0
-		? !isFalse(properties.get('symmetric-cluster'))
-		: !scores.includes(-MANDATORY) && sum(scores) >= 0;
+function mayUse({name}: ImportedNode, device: CibFenceDevice, cib: Cib): boolean {
+	const scores = scoresOf(device, name, cib);
+	return scores.length === 0 ? !isOptIn(cib) : !scores.includes(-MANDATORY) && sum(scores) >= 0;
 }
 
 function reportUnfenced(
@@ -158,14 +146,14 @@ function reportUnfenced(
 	for (const [victims, why] of reasons.filter(([some]) => some.length > 0)) {
 		noteSerious(
 			notes,
-			`Pacemaker has \`stonith-enabled\` on, but ${why} ${namesOf(victims)}. Resources of a node that cannot be fenced are never recovered.`,
+			`Pacemaker has \`stonith-enabled\` on, but ${why} ${listed(namesOf(victims))}. Resources of a node that cannot be fenced are never recovered.`,
 			cib.from,
 		);
 	}
 }
 
 /** Whether sbd runs. Pacemaker sets `have-watchdog` itself when it finds sbd. */
-function hasWatchdog({value: {properties}, from}: Sourced<Cib>, notes: Notes): boolean {
+function hasWatchdog({properties, from}: Sourced<Cib>, notes: Notes): boolean {
 	const isRunning = isTrue(properties.get('have-watchdog'));
 	if (!isRunning) {
 		noteSerious(
@@ -193,18 +181,17 @@ function watchdogOf(assumedMs: number | null, {settings}: MachineFacts, notes: N
 		notes,
 	);
 	if (seconds === undefined) {
-		notes.questions.push({
-			weight: 88,
-			path: ['stack', 'fencing'],
-			text: 'Is `SBD_WATCHDOG_TIMEOUT` 5 s? That is assumed. Add /etc/sysconfig/sbd or /etc/default/sbd.',
-			checks: ['qdevice-vs-sbd'],
-		});
+		ask(
+			notes,
+			'Is `SBD_WATCHDOG_TIMEOUT` 5 s? That is assumed. Add /etc/sysconfig/sbd or /etc/default/sbd.',
+			{weight: 88, path: ['stack', 'fencing'], checks: ['qdevice-vs-sbd']},
+		);
 	}
-	return {
+	return stated({
 		agent: 'fence_watchdog',
-		...(seconds !== undefined && {SBD_WATCHDOG_TIMEOUT: `${seconds}s`}),
-		...(assumedMs !== null && {'stonith-watchdog-timeout': timeText(assumedMs)}),
-	};
+		SBD_WATCHDOG_TIMEOUT: seconds === undefined ? null : `${seconds}s`,
+		'stonith-watchdog-timeout': timeText(assumedMs),
+	});
 }
 
 /** Returns the switch or provider of the device's subnet, else that of the node's default gateway. */
@@ -215,14 +202,14 @@ function placeOf(
 ): string {
 	const ways = [
 		interfaceOn(node, resolved(cluster.facts, device?.address ?? '')),
-		...node.interfaces.filter(({gateway}) => gateway !== null),
+		...node.interfaces.filter(hasGateway),
 		...node.interfaces,
 	];
 	const lines = [
-		...Object.values(wiring.cables ?? {})
+		...Object.values(wiring.cables)
 			.map(({ends}) => ends)
 			.filter(([, to]) => to?.includes('.') === false),
-		...Object.values(wiring.uplinks ?? {}).map(({from, to}) => [from, to]),
+		...Object.values(wiring.uplinks).map(({from, to}) => [from, to]),
 	];
 	const nics = ways.flatMap(iface =>
 		iface === undefined ? [] : nicNamesBelow(iface, node.interfaces),

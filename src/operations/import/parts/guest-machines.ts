@@ -4,10 +4,12 @@ import {listed} from '../../../core/text.ts';
 import {intersects} from '../../../core/lists.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
-import {addressesOfNode} from '../cluster/stack.ts';
+import {addressesOfNode, isMember} from '../cluster/stack.ts';
 import type {GuestConfig} from '../facts.types.ts';
-import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
+import {sectionAt, sectionValueOf} from '../formats/_sections.ts';
 import {noteDropped, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {namesOf} from '../named.ts';
+import {ask} from '../notes.ts';
 
 /** Finds the server of the design that is really this guest, by its address or its name. */
 export function findGuestMachine(
@@ -18,15 +20,12 @@ export function findGuestMachine(
 	const isItsName = (host: string): boolean =>
 		guest.name !== '' &&
 		serverNameOfHost(host).toLowerCase() === serverNameOfHost(guest.name).toLowerCase();
-	const named = facts.hosts.filter(({value}) => value.names.some(isItsName));
-	const addresses = [...guest.addresses, ...named.map(({value}) => value.address)];
-	const [net] = subsectionsOf(
-		subsectionsOf(subsectionsOf(configuration ?? undefined, 'quorum')[0], 'device')[0],
-		'net',
-	);
+	const named = facts.hosts.filter(line => line.names.some(isItsName));
+	const addresses = [...guest.addresses, ...named.map(line => line.address)];
+	const net = sectionAt(configuration, 'quorum.device.net');
 	const machine = nodes.find(
 		node =>
-			node.role !== 'member' &&
+			!isMember(node) &&
 			(intersects(addressesOfNode(node), addresses) ||
 				(node.role === 'arbiter' && isItsName(sectionValueOf(net, 'host') ?? '-'))),
 	);
@@ -63,12 +62,11 @@ export function askAboutQdevice({facts, nodes}: ImportedCluster, notes: Notes): 
 	);
 	const arbiter = nodes.find(({role}) => role === 'arbiter');
 	if (arbiter !== undefined && likely.length > 0) {
-		notes.questions.push({
-			weight: 97,
-			path: ['servers', arbiter.name],
-			text:
-				`Does the QDevice run in the guest ${listed(uniq(likely.map(({name}) => name)))}? ` +
+		ask(
+			notes,
+			`Does the QDevice run in the guest ${listed(uniq(namesOf(likely)))}? ` +
 				`A server of its own is assumed. If it does, write \`machine: ${arbiter.name}\` at that guest.`,
-		});
+			{weight: 97, path: ['servers', arbiter.name]},
+		);
 	}
 }

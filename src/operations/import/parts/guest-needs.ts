@@ -15,6 +15,8 @@ import type {
 	MappedResource,
 	Volume,
 } from '../facts.types.ts';
+import {findNamed, namesOf} from '../named.ts';
+import {recordOf} from '../stated.ts';
 import {storageScope} from '../storage-scope.ts';
 import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
@@ -44,7 +46,7 @@ export function obstaclesOf(
 	service: ServiceSpec,
 	cluster: ImportedCluster,
 ): readonly Obstacle[] {
-	const home = cluster.members.find(({name}) => name === service.server);
+	const home = findNamed(cluster.members, service.server);
 	const allowed = allowedNodes(service, cluster);
 	return cluster.members
 		.filter(node => node !== home && allowed.includes(node.name))
@@ -63,7 +65,7 @@ export function allowedNodes(
 	{group, strict}: ServiceSpec,
 	{members}: ImportedCluster,
 ): readonly string[] {
-	if (group === undefined || strict === false) return members.map(({name}) => name);
+	if (group === undefined || strict === false) return namesOf(members);
 	return Array.isArray(group) ? group : Object.keys(group);
 }
 
@@ -104,7 +106,7 @@ function volumeObstacle(
 	const {key, storage: name, kind} = volume;
 	if (name === null)
 		return {effect: 'may-block', why: `${key} is a device or folder of its own node`};
-	const storage = facts.storages.find(({value}) => value.name === name)?.value;
+	const storage = findNamed(facts.storages, name);
 	if (facts.disabledStorages.includes(name))
 		return {effect: 'blocks', why: `the storage ${name} is disabled`};
 	if (storage?.nodes?.includes(node.name) === false) {
@@ -145,8 +147,7 @@ function serverInCluster(
 	name: string | null,
 	{facts, members}: ImportedCluster,
 ): string | undefined {
-	const {type = '', servers: [host] = []} =
-		facts.storages.find(({value}) => value.name === name)?.value ?? {};
+	const {type = '', servers: [host] = []} = findNamed(facts.storages, name) ?? {};
 	if (host === undefined || /^(rbd|cephfs|glusterfs)$/.test(type)) return undefined;
 	const guest = facts.guests.find(
 		other =>
@@ -156,7 +157,7 @@ function serverInCluster(
 }
 
 const isInactive = (storage: string, {facts}: ImportedNode): boolean =>
-	facts?.inactiveStorages.some(({value}) => value === storage) === true;
+	facts.inactiveStorages.includes(storage);
 
 function localObstacle(volume: Volume, guest: GuestConfig, facts: MachineFacts): Why | null {
 	const {key, storage, kind} = volume;
@@ -164,7 +165,7 @@ function localObstacle(volume: Volume, guest: GuestConfig, facts: MachineFacts):
 		const what = /^(hookscript|cicustom)$/.test(key) ? 'a snippet' : 'an ISO image';
 		return {effect: 'may-block', why: `${key} is ${what} on the local storage ${storage ?? ''}`};
 	}
-	const hasJob = facts.replication.some(({value}) => value.guest === guest.id && value.isActive);
+	const hasJob = facts.replication.some(job => job.guest === guest.id && job.isActive);
 	return hasJob && isLeftBehind(volume, facts)
 		? {effect: 'shown', why: `replication leaves out ${key} on ${storage ?? ''}`}
 		: null;
@@ -179,7 +180,7 @@ export function isLeftBehind(
 	{storages}: MachineFacts,
 ): boolean {
 	if (name === null || kind !== 'disk') return false;
-	const storage = storages.find(({value}) => value.name === name)?.value;
+	const storage = findNamed(storages, name);
 	return storage === undefined
 		? skipsReplication || name === 'local-lvm' || name === 'local'
 		: !storage.isShared && (skipsReplication || storage.type !== 'zfspool');
@@ -214,7 +215,7 @@ function bridgeUplinks(
 	bridge: string,
 	{interfaces}: ImportedNode,
 ): readonly Interface[] | undefined {
-	const ports = interfaces.find(({name}) => name === bridge)?.ports;
+	const ports = findNamed(interfaces, bridge)?.ports;
 	return ports && interfaces.filter(({name, isDown}) => ports.includes(name) && !isDown);
 }
 
@@ -234,10 +235,7 @@ export function withoutBlockedNodes(
 	const ranks = group === undefined || Array.isArray(group) ? null : new Map(Object.entries(group));
 	return {
 		...rest,
-		group:
-			ranks === null
-				? [...left]
-				: Object.fromEntries(left.map(name => [name, (ranks.get(name) ?? -1) + 1])),
+		group: ranks === null ? [...left] : recordOf(left, name => [name, (ranks.get(name) ?? -1) + 1]),
 	};
 }
 
@@ -257,10 +255,8 @@ const SENTENCES: Readonly<
 export function reportObstacles(obstacles: readonly Obstacle[], notes: Notes): void {
 	for (const same of groupBy(obstacles, ({effect, why}) => `${effect} ${why}`).values()) {
 		const [{effect, why, guest}] = same;
-		const guests = new Set(
-			same.map(({guest: {id, name}}) => (name === '' ? id : `${id} (${name})`)),
-		);
-		const names = `${oneOrMany(guests.size, 'The HA guest', 'The HA guests')} ${listed([...guests])}`;
+		const guests = uniq(same.map(({guest: {id, name}}) => (name === '' ? id : `${id} (${name})`)));
+		const names = `The HA ${oneOrMany(guests, 'guest', 'guests')} ${listed(guests)}`;
 		const nodes = listed(uniq(same.map(({node}) => node)));
 		noteSerious(notes, SENTENCES[effect](names, nodes, why), guest.from);
 	}

@@ -4,6 +4,7 @@ import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
 import type {MachineFacts, GuestConfig} from '../facts.types.ts';
+import {findNamed, namesOf} from '../named.ts';
 import {storageScope} from '../storage-scope.ts';
 import {isLeftBehind} from './guest-needs.ts';
 
@@ -75,21 +76,15 @@ const specOf = (storage: string): Found['spec'] => (storage === 'local' ? {} : {
 /** Whether a guest is on ZFS and replication.cfg is missing, as it is from the `pvereport` of Proxmox VE 8. */
 const mayBeReplicated = (guest: GuestConfig, {formats, storages}: MachineFacts): boolean =>
 	!formats.includes('replication.cfg') &&
-	guest.storages.some(name =>
-		(storages.find(({value}) => value.name === name)?.value.type ?? name).includes('zfs'),
-	);
+	guest.storages.some(name => (findNamed(storages, name)?.type ?? name).includes('zfs'));
 
 function replicationOf({number, server}: Placed, {facts, members}: ImportedCluster): Found | null {
-	const jobs = facts.replication
-		.map(({value}) => value)
-		.filter(({guest, isActive}) => guest === number && isActive);
+	const jobs = facts.replication.filter(({guest, isActive}) => guest === number && isActive);
 	// A job reverses its direction when its guest moves to the target.
 	const targets = jobs.map(({target, source}) =>
 		serverNameOfHost(serverNameOfHost(target) === server ? (source ?? target) : target),
 	);
-	const to = members
-		.map(({name}) => name)
-		.filter(name => name !== server && targets.includes(name));
+	const to = namesOf(members).filter(name => name !== server && targets.includes(name));
 	if (to.length === 0) return null;
 	const minutes = maxOf(jobs.map(({everyMinutes}) => everyMinutes ?? 24 * 60));
 	return {

@@ -11,6 +11,8 @@ import {noteDropped, type Notes} from '../../../model/draft/import-notes.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {GuestConfig, GuestNic, Interface} from '../facts.types.ts';
+import {isAddressed} from '../formats/_interface.ts';
+import {findNamed} from '../named.ts';
 import {allowedNodes} from './guest-needs.ts';
 
 export type TagConflict = GuestNic & {
@@ -37,12 +39,12 @@ export function findTagConflicts(
 }
 
 function findVictims({interfaces}: ImportedNode, {bridge, tag}: GuestNic): readonly Interface[] {
-	const {isVlanAware, ports = []} = interfaces.find(({name}) => name === bridge) ?? {};
+	const {isVlanAware, ports = []} = findNamed(interfaces, bridge) ?? {};
 	if (tag === null || isVlanAware !== false) return [];
 	return interfaces.filter(
 		vlan =>
 			vlan.tag === tag &&
-			(vlan.addresses.length > 0 || vlan.unknownAddress !== null) &&
+			(isAddressed(vlan) || vlan.unknownAddress !== null) &&
 			(vlan.of === bridge || ports.some(port => vlan.name === `${port}.${tag}`)),
 	);
 }

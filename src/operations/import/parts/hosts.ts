@@ -1,34 +1,36 @@
 /** What the nodes' names mean, as each node's own hosts file says. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {isLoopback} from '../addresses.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {addressesOfNode} from '../cluster/stack.ts';
+import {byFrequency} from '../named.ts';
+import {recordOf, stated, unlessEmpty} from '../stated.ts';
 
 export function importHosts(
 	nodes: readonly ImportedNode[],
 	notes: Notes,
-): Pick<DesignSpec, 'hosts'> {
-	return {hosts: Object.fromEntries(nodes.flatMap(node => entryOf(node, nodes, notes)))};
+): Record<string, HostSpec> {
+	return recordOf(nodes, node => [node.name, entryOf(node, nodes, notes)]);
 }
 
 type HostSpec = NonNullable<DesignSpec['hosts']>[string];
 
 function entryOf(
-	{name, interfaces}: ImportedNode,
+	node: ImportedNode,
 	nodes: readonly ImportedNode[],
 	notes: Notes,
-): readonly (readonly [string, HostSpec])[] {
+): HostSpec | null {
+	const {name} = node;
 	const entries = nodes.flatMap(({name: at, facts}) => {
-		const line = facts?.hosts.find(({value}) => value.names.includes(name));
-		return line === undefined ? [] : [{at, address: line.value.address, from: line.from}];
+		const line = facts.hosts.find(line => line.names.includes(name));
+		return line === undefined ? [] : [{...line, at}];
 	});
 	// A loopback address is one that only the machine itself can mean: the others find its name elsewhere.
-	const firstAddress = interfaces.find(iface => iface.addresses.length > 0)?.addresses[0];
-	const address =
-		mostCommon(entries.map(entry => entry.address).filter(text => !isLoopback(text))) ??
-		(entries.length === 0 ? undefined : firstAddress?.split('/')[0]);
-	if (address === undefined) {
-		return [];
-	}
+	const [address = addressesOfNode(node)[0]] = byFrequency(
+		entries.map(entry => entry.address).filter(text => !isLoopback(text)),
+	);
+	if (address === undefined || entries.length === 0) return null;
 	const others = entries.filter(entry => entry.address !== address);
 	for (const other of others) {
 		noteSerious(
@@ -39,13 +41,8 @@ function entryOf(
 			other.from,
 		);
 	}
-	const except = Object.fromEntries(others.map(entry => [entry.at, entry.address]));
-	return [[name, {address, ...(others.length > 0 && {except})}]];
-}
-
-const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
-
-function mostCommon(values: readonly string[]): string | undefined {
-	const countOf = (value: string): number => values.filter(other => other === value).length;
-	return values.toSorted((a, b) => countOf(b) - countOf(a))[0];
+	return stated<HostSpec>({
+		address,
+		except: unlessEmpty(recordOf(others, entry => [entry.at, entry.address])),
+	});
 }

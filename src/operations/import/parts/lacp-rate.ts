@@ -8,20 +8,20 @@ import type {InterfaceSpec, ServerSpec} from '../../../model/design/design.types
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {Interface} from '../facts.types.ts';
 import {slowestRate} from '../formats/bonding.ts';
-import {type Notes} from '../../../model/draft/import-notes.ts';
+import type {Notes} from '../../../model/draft/import-notes.ts';
+import {ask} from '../notes.ts';
 
 /** Returns the switch's rate as the running bond shows it. A node without files is assumed to be like the others. */
 export function switchRateOf(
 	bond: Interface,
 	node: ImportedNode,
 	nodes: readonly ImportedNode[],
-): Pick<InterfaceSpec, 'switchLacpRate'> {
-	if (bond.lacpRate !== 'fast') return {};
-	const states = (node.isAssumed ? nodes : [node]).flatMap(({facts}) => facts?.lacp ?? []);
-	const switchLacpRate = slowestRate(
-		states.flatMap(({value}) => (value.bond === bond.name ? (value.switchRate ?? []) : [])),
+): 'slow' | 'fast' | null {
+	if (bond.lacpRate !== 'fast') return null;
+	const states = (node.isAssumed ? nodes : [node]).flatMap(({facts}) => facts.lacp);
+	return slowestRate(
+		states.flatMap(state => (state.bond === bond.name ? (state.switchRate ?? []) : [])),
 	);
-	return switchLacpRate === null ? {} : {switchLacpRate};
 }
 
 export function askAboutSwitchRates(servers: Record<string, ServerSpec>, notes: Notes): void {
@@ -32,14 +32,13 @@ export function askAboutSwitchRates(servers: Record<string, ServerSpec>, notes: 
 	);
 	const [first] = open;
 	if (first !== undefined) {
-		notes.questions.push({
-			weight: 55,
-			path: ['servers', first.server, 'interfaces', first.bond],
-			text:
-				`Are the switch ports of ${listed(uniq(open.map(({bond}) => bond)))} set to the fast LACP rate too? ` +
+		ask(
+			notes,
+			`Are the switch ports of ${listed(uniq(open.map(({bond}) => bond)))} set to the fast LACP rate too? ` +
 				'That is assumed; a slow switch sends into a dead link for 90 s. ' +
 				`Add \`ip -details address\`, or write \`switchLacpRate\`.`,
-		});
+			{weight: 55, path: ['servers', first.server, 'interfaces', first.bond]},
+		);
 	}
 }
 

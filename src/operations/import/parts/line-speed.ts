@@ -2,7 +2,9 @@
 import type {DocumentPath} from '../../../core/places.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {ImportedNic} from '../cluster/networks.ts';
-import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import type {Notes} from '../../../model/draft/import-notes.ts';
+import {findNamed} from '../named.ts';
+import {cite} from '../notes.ts';
 
 export const cableNameOfNic = ({node, name}: ImportedNic): string =>
 	`${node}-${name.replaceAll(/[^A-Za-z0-9_-]/g, '-')}`;
@@ -12,13 +14,12 @@ export function lineSpeed(
 	{node, name}: ImportedNic,
 	{notes, path}: {notes: Notes; path: DocumentPath},
 ): {readonly rate?: string} {
-	const speeds = nodes.find(candidate => candidate.name === node)?.facts?.speeds ?? [];
-	const found = speeds.find(({value}) => value.nic === name);
+	const found = findNamed(nodes, node)?.facts.speeds.find(({nic}) => nic === name);
 	if (found === undefined) {
 		return {};
 	}
-	const {megabits} = found.value;
-	comment(notes, path, formatOrigin(found.from));
+	const {megabits} = found;
+	cite(notes, path, found.from);
 	return {
 		rate: megabits % 1000 === 0 ? `${megabits / 1000}Gbit` : `${megabits}Mbit`,
 	};

@@ -2,10 +2,10 @@
 import {listed} from '../../../core/text.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {isAddressed} from '../formats/_interface.ts';
 
 export function reportLinkState({name: node, facts, interfaces}: ImportedNode, notes: Notes): void {
-	for (const {value, from} of facts?.lacp ?? []) {
-		const {bond, hasPartner, idle} = value;
+	for (const {bond, hasPartner, idle, from} of facts.lacp) {
 		if (!hasPartner) {
 			noteSerious(
 				notes,
@@ -21,28 +21,26 @@ export function reportLinkState({name: node, facts, interfaces}: ImportedNode, n
 			);
 		}
 	}
-	const speeds = facts?.speeds ?? [];
+	const {speeds} = facts;
 	const isUsed = (nic: string): boolean =>
 		interfaces.some(
 			iface =>
-				iface.ports.includes(nic) ||
-				iface.of === nic ||
-				(iface.name === nic && iface.addresses.length > 0),
+				iface.ports.includes(nic) || iface.of === nic || (iface.name === nic && isAddressed(iface)),
 		);
-	for (const {value, from} of speeds.filter(
-		({value: {isHalfDuplex, nic}}) => isHalfDuplex && isUsed(nic),
+	for (const {nic, megabits, from} of speeds.filter(
+		speed => speed.isHalfDuplex && isUsed(speed.nic),
 	)) {
 		noteSerious(
 			notes,
-			`${node}: \`${value.nic}\` runs at ${value.megabits} Mbit/s half duplex. Check its cable, and autonegotiation at both ends.`,
+			`${node}: \`${nic}\` runs at ${megabits} Mbit/s half duplex. Check its cable, and autonegotiation at both ends.`,
 			from,
 		);
 	}
 	// The speed is part of a port's LACP key (Linux, bond_3ad.c).
 	for (const {name, ports} of interfaces.filter(({mode}) => mode === '802.3ad')) {
-		const portSpeeds = speeds.filter(({value}) => ports.includes(value.nic));
-		if (new Set(portSpeeds.map(({value}) => value.megabits)).size > 1) {
-			const speedTexts = portSpeeds.map(({value}) => `${value.nic} at ${value.megabits} Mbit/s`);
+		const portSpeeds = speeds.filter(speed => ports.includes(speed.nic));
+		if (new Set(portSpeeds.map(speed => speed.megabits)).size > 1) {
+			const speedTexts = portSpeeds.map(speed => `${speed.nic} at ${speed.megabits} Mbit/s`);
 			noteSerious(
 				notes,
 				`${node}: \`${name}\` has ${listed(speedTexts)}. LACP aggregates only ports of one speed.`,

@@ -6,8 +6,11 @@ import {intersects} from '../../../core/lists.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {MachineFacts, HaResource, HaRule, Sourced} from '../facts.types.ts';
+import type {MachineFacts, HaRule, Sourced} from '../facts.types.ts';
 import {noteMinor, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {hasNamed} from '../named.ts';
+import {ask} from '../notes.ts';
+import {recordOf, stated} from '../stated.ts';
 
 export type Managed = (
 	id: string,
@@ -23,10 +26,10 @@ export type Managed = (
 export function managedIds({haResources, haServices}: MachineFacts): ReadonlySet<string> {
 	const states = new Map([
 		...haServices.map(
-			({value: {id, state}}) =>
+			({id, state}) =>
 				[id, !/^(ignored|disabled|stopped|stopping|request_stop|deleting)/.test(state)] as const,
 		),
-		...haResources.map(({value: {id, isManaged}}) => [id, isManaged] as const),
+		...haResources.map(({id, isManaged}) => [id, isManaged] as const),
 	]);
 	return new Set([...states].filter(([, isManaged]) => isManaged).map(([id]) => id));
 }
@@ -34,55 +37,50 @@ export function managedIds({haResources, haServices}: MachineFacts): ReadonlySet
 export function managedBy(cluster: ImportedCluster, notes: Notes): Managed {
 	const {facts, members: nodes} = cluster;
 	const managed = managedIds(facts);
-	const groups = new Set(
-		facts.haResources.flatMap(({value: {id, group}}) =>
+	const groups = uniq(
+		facts.haResources.flatMap(({id, group}) =>
 			group !== null && managed.has(id) && nodeRuleOf(id, cluster) === undefined ? [group] : [],
 		),
 	);
-	if (groups.size > 0 || (managed.size > 0 && !facts.formats.includes('HA configuration'))) {
-		notes.questions.push({
-			weight: 76,
-			text:
-				'Do HA groups or rules limit where guests run? ' +
-				`None are assumed${groups.size > 0 ? `, though resources.cfg names ${listed([...groups])}` : ', as `pvereport` does not show them'}. ` +
+	if (groups.length > 0 || (managed.size > 0 && !facts.formats.includes('HA configuration'))) {
+		ask(
+			notes,
+			'Do HA groups or rules limit where guests run? ' +
+				`None are assumed${groups.length > 0 ? `, though resources.cfg names ${listed(groups)}` : ', as `pvereport` does not show them'}. ` +
 				`Add the output of \`tail -vn+1 /etc/pve/ha/*.cfg\`.`,
-			path: ['services'],
-		});
+			{weight: 76, path: ['services']},
+		);
 	}
 	if (managed.size > 0) {
 		noteOldScheduler(facts, notes);
 	}
-	for (const {value, from} of overlappingRules(facts)) {
-		const text = `Proxmox VE ignores the rule ${value.name}, because another node affinity rule names one of its guests. The design leaves it out too.`;
+	for (const {name, from} of overlappingRules(facts)) {
+		const text = `Proxmox VE ignores the rule ${name}, because another node affinity rule names one of its guests. The design leaves it out too.`;
 		noteSerious(notes, text, from);
 	}
 	return (id, server) => {
 		if (!managed.has(id)) return {};
 		const rule = nodeRuleOf(id, cluster);
-		const resource = facts.haResources.find(({value}) => value.id === id)?.value;
-		const failback = resource?.failback !== false && rule?.value.failback !== false;
-		return {
+		const resource = facts.haResources.find(resource => resource.id === id);
+		const failback = resource?.failback !== false && rule?.failback !== false;
+		return stated({
 			highlyAvailable: true,
-			...(rule !== undefined && placeOf({id, server, rule, nodes, failback}, notes)),
-			...(!failback && {failback}),
-			...startLimits(resource),
-		};
+			...(rule && placeOf({id, server, rule, nodes, failback}, notes)),
+			failback: failback ? null : false,
+			maxRestart: resource?.maxRestart,
+			maxRelocate: resource?.maxRelocate,
+		});
 	};
 }
-
-const startLimits = ({maxRestart, maxRelocate}: Partial<HaResource> = {}): ReturnType<Managed> => ({
-	...(maxRestart !== undefined && {maxRestart}),
-	...(maxRelocate !== undefined && {maxRelocate}),
-});
 
 /** Warns of an HA manager before 5.1.2, which unlike the model does not count unmanaged guests as load (debian/changelog). */
 function noteOldScheduler({versions}: MachineFacts, notes: Notes): void {
 	const old = versions.find(
-		({value}) => value.name === 'pve-ha-manager' && /^5\.(0\.|1\.[01]\b)/.test(value.version),
+		entry => entry.name === 'pve-ha-manager' && /^5\.(0\.|1\.[01]\b)/.test(entry.version),
 	);
 	if (old !== undefined) {
 		const text =
-			`pve-ha-manager ${old.value.version} counts only HA guests when it picks a recovery node. ` +
+			`pve-ha-manager ${old.version} counts only HA guests when it picks a recovery node. ` +
 			'The design counts all guests, as 5.1.2 and later do, so it may name another node.';
 		noteMinor(notes, text, old.from);
 	}
@@ -95,34 +93,33 @@ function noteOldScheduler({versions}: MachineFacts, notes: Notes): void {
 const overlappingRules = memoize(({haRules}: MachineFacts): ReadonlySet<Sourced<HaRule>> => {
 	const rules = haRules.filter(isNodeRule);
 	return new Set(
-		rules.filter(({value: {name, resources}}) =>
-			rules.some(({value: other}) => other.name !== name && intersects(other.resources, resources)),
+		rules.filter(({name, resources}) =>
+			rules.some(other => other.name !== name && intersects(other.resources, resources)),
 		),
 	);
 });
 
-const isNodeRule = ({value}: Sourced<HaRule>): boolean =>
-	value.kind === 'nodes' && !value.isDisabled;
+const isNodeRule = ({kind, isDisabled}: HaRule): boolean => kind === 'nodes' && !isDisabled;
 
 /** Returns the rule or group in force for a guest. One that names nodes to avoid is given as a rule for all the others. */
 export function nodeRuleOf(
 	id: string,
 	{facts, members}: ImportedCluster,
 ): Sourced<HaRule> | undefined {
-	const group = facts.haResources.find(({value}) => value.id === id)?.value.group;
+	const group = facts.haResources.find(resource => resource.id === id)?.group;
 	const rule = facts.haRules.find(
 		candidate =>
 			isNodeRule(candidate) &&
 			!overlappingRules(facts).has(candidate) &&
-			(candidate.value.name === group || candidate.value.resources.includes(id)),
+			(candidate.name === group || candidate.resources.includes(id)),
 	);
-	if (rule?.value.avoidsNodes !== true) {
+	if (rule?.avoidsNodes !== true) {
 		return rule;
 	}
 	const nodes = members
-		.filter(({name}) => rule.value.nodes.every(({node}) => node !== name))
+		.filter(({name}) => rule.nodes.every(({node}) => node !== name))
 		.map(({name}) => ({node: name, priority: 0}));
-	return {...rule, value: {...rule.value, nodes, avoidsNodes: false}};
+	return {...rule, nodes, avoidsNodes: false};
 }
 
 type RuledGuest = {
@@ -135,8 +132,8 @@ type RuledGuest = {
 
 function placeOf(ruled: RuledGuest, notes: Notes): ReturnType<Managed> {
 	const {id, server, rule, nodes} = ruled;
-	const {isStrict, name} = rule.value;
-	const known = rule.value.nodes.filter(({node}) => nodes.some(other => other.name === node));
+	const {isStrict, name} = rule;
+	const known = rule.nodes.filter(({node}) => hasNamed(nodes, node));
 	const group = known.map(({node}) => node);
 	if (isStrict && !group.includes(server)) {
 		const allowed = group.length === 0 ? 'no node of the cluster' : `only ${listed(group)}`;
@@ -166,7 +163,7 @@ function preferenceOf(
 	known: HaRule['nodes'],
 	notes: Notes,
 ): ReturnType<Managed> {
-	const group = Object.fromEntries(known.map(({node, priority}) => [node, priority]));
+	const group = recordOf(known, ({node, priority}) => [node, priority]);
 	if (!failback) {
 		return {group};
 	}
@@ -174,7 +171,7 @@ function preferenceOf(
 	const homes = known.filter(({priority}) => priority === best).map(({node}) => node);
 	const [home = server] = homes.includes(server) ? [server] : homes;
 	if (home !== server) {
-		const where = `${id} runs on ${server}, but the rule ${rule.value.name} prefers ${home}.`;
+		const where = `${id} runs on ${server}, but the rule ${rule.name} prefers ${home}.`;
 		noteMinor(notes, where, rule.from);
 	}
 	return {group, server: home};
@@ -189,21 +186,17 @@ export function keepApartOrTogether(
 	{haRules}: MachineFacts,
 	names: ReadonlyMap<string, string>,
 ): void {
-	for (const {value} of haRules.filter(rule => !rule.value.isDisabled)) {
-		const ruled = value.resources
+	for (const {kind, resources} of haRules.filter(
+		rule => !rule.isDisabled && rule.kind !== 'nodes',
+	)) {
+		const ruled = resources
 			.flatMap(id => names.get(id) ?? [])
 			.filter(name => services.get(name)?.highlyAvailable === true);
-		const [first, ...others] = value.kind === 'nodes' ? [] : ruled;
-		const key = value.kind === 'apart' ? 'apartFrom' : 'togetherWith';
-		others.forEach((name, index) => {
+		const key = kind === 'apart' ? 'apartFrom' : 'togetherWith';
+		for (const [index, name] of ruled.entries()) {
 			const service = services.get(name);
-			if (service !== undefined && first !== undefined) {
-				const earlier = [first, ...others.slice(0, index)];
-				services.set(name, {
-					...service,
-					[key]: uniq([...(service[key] ?? []), ...earlier]),
-				});
-			}
-		});
+			if (service !== undefined && index > 0)
+				service[key] = uniq([...(service[key] ?? []), ...ruled.slice(0, index)]);
+		}
 	}
 }

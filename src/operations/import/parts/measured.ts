@@ -7,9 +7,10 @@ import {
 	noteSerious,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
-import {parseAddress} from '../../../model/network/subnet.ts';
 import {COLLECTED_PINGS_MAX, measurementsOf, putPings} from '../../pings/entries.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {holderOf, nodeWith} from '../cluster/stack.ts';
+import type {ReportedPing, Sourced} from '../facts.types.ts';
 import {type Valid, validDesign} from '../valid.ts';
 
 /** Returns the design with an entry of `pings` for each pair of nodes and path. */
@@ -19,7 +20,7 @@ export function withImportedPings(
 	notes: Notes,
 ): Valid {
 	const sent = nodes.flatMap(({name, facts}) =>
-		(facts?.pings ?? []).map(({value: {run}, from}) => ({
+		facts.pings.map(({run, from}) => ({
 			from: name,
 			run,
 			source: formatOrigin(from),
@@ -39,40 +40,40 @@ export function withImportedPings(
 	return 'spec' in pinged ? pinged : valid;
 }
 
+/** The pings to another machine's address in a network that got a reply. */
+export const answeredPings = (
+	nodes: readonly ImportedNode[],
+	isInside: (address: string) => boolean,
+): readonly Sourced<ReportedPing>[] =>
+	nodes.flatMap(node =>
+		node.facts.pings.filter(
+			({to, received}) => received > 0 && isInside(to) && holderOf(node, to) === undefined,
+		),
+	);
+
 /** Returns whether a node got a reply from another. `isInside` selects the addresses of one network. */
 export const hasPingReply = (
 	nodes: readonly ImportedNode[],
 	isInside: (address: string) => boolean,
-): boolean =>
-	nodes.some(({name, facts}) =>
-		(facts?.pings ?? []).some(
-			({value: {to, received}}) =>
-				received > 0 && isInside(to) && (ownerOf(nodes, to) ?? name) !== name,
-		),
-	);
-
-const ownerOf = (nodes: readonly ImportedNode[], address: string): string | null =>
-	nodes.find(({interfaces}) =>
-		interfaces.some(({addresses}) =>
-			addresses.some(text => parseAddress(text)?.address === address),
-		),
-	)?.name ?? null;
+): boolean => answeredPings(nodes, isInside).some(({to}) => nodeWith(nodes, to) !== undefined);
 
 /** Reports paths that pass small packets but lose large ones. The cluster then forms, but storage or large messages hang. */
 export function reportLostSizes(nodes: readonly ImportedNode[], notes: Notes): void {
-	const lost = nodes.flatMap(({name, facts}) =>
-		(facts?.pings ?? [])
-			.filter(({value: {received, to, packetBytes}}) => {
-				const isSilent = !(facts?.pings ?? []).some(
-					({value}) => value.to === to && value.packetBytes < packetBytes && value.received > 0,
-				);
-				return received === 0 && !isSilent;
-			})
-			.map(({value: {to, packetBytes}, from}) => ({name, to, packetBytes, from})),
+	const lost = nodes.flatMap(({name, facts: {pings}}) =>
+		pings
+			.filter(
+				large =>
+					large.received === 0 &&
+					pings.some(
+						({to, packetBytes, received}) =>
+							to === large.to && packetBytes < large.packetBytes && received > 0,
+					),
+			)
+			.map(ping => ({...ping, name})),
 	);
 	const [first] = lost;
 	if (first !== undefined) {
-		const ways = lost.map(({name, to}) => `${name} to ${ownerOf(nodes, to) ?? to} (${to})`);
+		const ways = lost.map(({name, to}) => `${name} to ${nodeWith(nodes, to)?.name ?? to} (${to})`);
 		noteSerious(
 			notes,
 			`Packets of ${first.packetBytes} bytes do not arrive from ${listed(ways)}, ` +

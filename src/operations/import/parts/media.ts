@@ -27,39 +27,29 @@ const MAC_NAME = /^enx[\da-f]{12}$/;
 /** From this speed on, a NIC that is named after its MAC address was given that name by its owner. */
 const FASTER_THAN_USB_MEGABITS = 10_000;
 
-/** Returns the wiring with a `medium` on each cable and uplink that has such a NIC, and notes them. */
-export function withMedia(wiring: Wiring, nodes: readonly ImportedNode[], notes: Notes): Wiring {
+/** Sets the `medium` of each cable and uplink that has such a NIC, and notes them. */
+export function addMedia(wiring: Wiring, nodes: readonly ImportedNode[], notes: Notes): void {
 	const nics = nodes.flatMap(node =>
 		node.interfaces.flatMap(nic => {
 			const medium = mediumOf(nic, node);
 			return medium === null ? [] : [{end: `${node.name}.${nic.name}`, medium, from: nic.from}];
 		}),
 	);
-	const {cables = {}, uplinks = {}} = wiring;
-	const plugged = [
-		...Object.values(cables).flatMap(({ends}) => ends),
-		...Object.values(uplinks).map(({from}) => from),
+	const lines = [
+		...Object.values(wiring.cables).map(line => ({line, ends: line.ends})),
+		...Object.values(wiring.uplinks).map(line => ({line, ends: [line.from]})),
 	];
-	const used = nics.filter(({end}) => plugged.includes(end));
+	const used = nics.filter(({end}) => lines.some(({ends}) => ends.includes(end)));
 	for (const [medium, mediumNics] of groupBy(used, nic => nic.medium)) {
 		const names = listed(mediumNics.map(({end}) => end));
 		const fact = `${names} ${oneOrMany(mediumNics, 'runs', 'run')} over ${WORDS[medium]}`;
 		const text = `${fact}, which can be slower than plain Ethernet. The design has \`medium: ${medium}\` there.`;
 		noteMinor(notes, text, mediumNics[0].from);
 	}
-	const mediumAt = (ends: readonly string[]) => {
+	for (const {line, ends} of lines) {
 		const nic = used.find(({end}) => ends.includes(end));
-		return nic && {medium: nic.medium};
-	};
-	return {
-		...wiring,
-		cables: Object.fromEntries(
-			Object.entries(cables).map(([name, cable]) => [name, {...cable, ...mediumAt(cable.ends)}]),
-		),
-		uplinks: Object.fromEntries(
-			Object.entries(uplinks).map(([name, line]) => [name, {...line, ...mediumAt([line.from])}]),
-		),
-	};
+		if (nic !== undefined) line.medium = nic.medium;
+	}
 }
 
 /** A radio on USB counts as a radio. */
@@ -82,7 +72,7 @@ function mediumOf(nic: Interface, node: ImportedNode): SlowMedium | null {
 }
 
 function hasUsbMacName({name, otherNames}: Interface, {facts}: ImportedNode): boolean {
-	const megabits = facts?.speeds.find(({value}) => value.nic === name)?.value.megabits ?? 0;
+	const megabits = facts.speeds.find(speed => speed.nic === name)?.megabits ?? 0;
 	// An alternative name that is not a USB port's is a place on another bus.
 	return MAC_NAME.test(name) && otherNames.length === 0 && megabits < FASTER_THAN_USB_MEGABITS;
 }

@@ -2,10 +2,7 @@
 import {listed} from '../../../core/text.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {isInLayer2Network, type Layer2Network} from '../cluster/networks.ts';
-import type {Multicast, Origin} from '../facts.types.ts';
 import {noteMinor, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
-
-type Listener = {readonly node: string; readonly heard: Multicast; readonly from: Origin};
 
 /** corosync retransmits from the first lost packet on; a test of some hundred packets shows no less. */
 const LOSS_RATIO_MAX = 0.01;
@@ -18,9 +15,7 @@ export function carriesMulticast(
 ): boolean | null {
 	const isInside = isInLayer2Network(wire);
 	const listeners = nodes.flatMap(({name, facts}) =>
-		(facts?.multicast ?? [])
-			.filter(({value}) => value.at.some(isInside))
-			.map(({value, from}): Listener => ({node: name, heard: value, from})),
+		facts.multicast.filter(({at}) => at.some(isInside)).map(test => ({...test, name})),
 	);
 	const [first] = listeners;
 	if (first === undefined || listeners.length < 2) {
@@ -30,11 +25,9 @@ export function carriesMulticast(
 		listeners
 			.filter(from => from !== to)
 			.map(from => {
-				const packets = to.heard.heard.find(
-					reception => isInside(reception.from) && from.heard.at.includes(reception.from),
-				);
-				const lossRatio = packets === undefined ? 1 : 1 - packets.received / packets.sent;
-				return {way: `${from.node} to ${to.node}`, lossRatio};
+				const {lossRatio = 1} =
+					to.heard.find(({sender}) => isInside(sender) && from.at.includes(sender)) ?? {};
+				return {way: `${from.name} to ${to.name}`, lossRatio};
 			}),
 	);
 	const where = listed(wire.subnets);

@@ -4,7 +4,9 @@ import type {StackSpec} from '../../../model/design/design.types.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
 import type {ClusterSetting, MachineFacts} from '../facts.types.ts';
 import {countOf} from '../formats/_options.ts';
+import {ask} from '../notes.ts';
 import {oneValue} from '../one-value.ts';
+import {recordOf} from '../stated.ts';
 
 /** The first that has a value decides (libmultipath/propsel.c). multipath's built-in table of arrays comes before `defaults`. */
 const SECTIONS = ['multipaths', 'overrides', 'devices', 'defaults', 'features'];
@@ -15,14 +17,11 @@ export function multipathOf(
 	notes: Notes,
 ): NonNullable<NonNullable<StackSpec['iscsi']>[string]['multipath']> {
 	const valuesOf = (wanted: string) => inForce(settings.filter(({key}) => key === wanted));
-	const [polling = null, fail = null] = ['polling_interval', 'fast_io_fail_tmo'].map(key =>
+	const timers = recordOf(['polling_interval', 'fast_io_fail_tmo'], key => [
+		key,
 		countOf(oneValue(`multipath’s \`${key}\``, valuesOf(key), notes)),
-	);
-	return {
-		no_path_retry: retryOf(valuesOf('no_path_retry'), name, notes),
-		...(polling !== null && {polling_interval: polling}),
-		...(fail !== null && {fast_io_fail_tmo: fail}),
-	};
+	]);
+	return {no_path_retry: retryOf(valuesOf('no_path_retry'), name, notes), ...timers};
 }
 
 function retryOf([first, ...others]: readonly ClusterSetting[], name: string, notes: Notes) {
@@ -30,17 +29,19 @@ function retryOf([first, ...others]: readonly ClusterSetting[], name: string, no
 	// No file says which of several arrays or disks is this storage.
 	const hasRival = others.some(({value}) => value !== first?.value);
 	if (hasRival || /^(defaults|features)$/.test(first?.section ?? 'defaults')) {
-		notes.questions.push({
-			weight: 50,
-			path: ['stack', 'iscsi', name, 'multipath'],
-			text:
-				`Is \`no_path_retry\` of ${name} \`${retry}\`? That is assumed. ` +
+		ask(
+			notes,
+			`Is \`no_path_retry\` of ${name} \`${retry}\`? That is assumed. ` +
 				(hasRival
 					? 'The files have several values; '
 					: 'multipath has its own value for most arrays, which overrides `defaults`; ') +
 				'`multipathd show config local` prints the one in force.',
-			checks: ['hung-storage-vs-watchdog'],
-		});
+			{
+				weight: 50,
+				path: ['stack', 'iscsi', name, 'multipath'],
+				checks: ['hung-storage-vs-watchdog'],
+			},
+		);
 	}
 	return retry;
 }

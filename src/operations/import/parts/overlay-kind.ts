@@ -5,7 +5,9 @@ import {DEFAULT_PAUSE_MAX_MS} from '../../../model/overlays/_openvpn-retry.ts';
 import {type VpnEnd, isPeer} from '../cluster/tunnels.ts';
 import {countOf} from '../formats/_options.ts';
 import {noteMinor, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {ask} from '../notes.ts';
 import {oneValue} from '../one-value.ts';
+import {inSeconds, recordOf, stated, unlessEmpty} from '../stated.ts';
 
 type Vpn = {readonly name: string; readonly ends: readonly VpnEnd[]};
 
@@ -30,12 +32,12 @@ export function importOverlayKind(vpn: Vpn, notes: Notes): OverlaySpec {
 		case 'gre':
 			return gre(vpn);
 		case 'vxlan':
-			return {
+			return stated({
 				kind,
 				members: membersOf(vpn),
 				vni: countOf(optionOf(vpn, 'vni')) ?? 1,
-				...portOf(vpn),
-			};
+				port: portOf(vpn.ends),
+			});
 	}
 }
 
@@ -57,15 +59,10 @@ const membersOf = ({ends}: Vpn): string[] => ends.map(({node}) => node.name);
 const optionOf = ({ends}: Vpn, key: string): string | null =>
 	ends.map(({config}) => config?.options.get(key)).find(value => value !== undefined) ?? null;
 
-function portOf({ends}: Vpn): {port?: number} {
-	const port = ends.map(({config}) => config?.port ?? null).find(value => value !== null);
-	return port === undefined ? {} : {port};
-}
+const portOf = (ends: readonly VpnEnd[]): number | undefined =>
+	ends.flatMap(({config}) => config?.port ?? [])[0];
 
-const seconds = (text: string | null | undefined): `${number}s` | null => {
-	const value = countOf(text);
-	return value === null ? null : `${value}s`;
-};
+const seconds = (text: string | null | undefined): `${number}s` | null => inSeconds(countOf(text));
 
 /** Guesses an overlay's kind when only its interfaces are known. */
 function unknownKind(vpn: Vpn, notes: Notes): OverlaySpec {
@@ -83,13 +80,13 @@ function unknownKind(vpn: Vpn, notes: Notes): OverlaySpec {
 	}
 	const [server = '', ...clients] = members;
 	const isTap = deviceType === 'tap';
-	notes.questions.push({
-		weight: 88,
-		text: isTap
+	ask(
+		notes,
+		isTap
 			? `What makes ${name}? OpenVPN with its server on ${server} is assumed. Change \`server\`, or \`kind\` to \`tinc\` with \`members\`.`
 			: `What makes ${name}? A mesh without a server is assumed, such as WireGuard.`,
-		path: ['overlays', name],
-	});
+		{weight: 88, path: ['overlays', name]},
+	);
 	return isTap ? {kind: 'openvpn', server, clients} : {kind: 'wireguard', members};
 }
 
@@ -107,13 +104,12 @@ function wireguard(vpn: Vpn, notes: Notes): OverlaySpec {
 			);
 		}
 	}
-	const keepalive = seconds(optionOf(vpn, 'persistentkeepalive'));
-	return {
+	return stated({
 		kind: 'wireguard',
 		members: membersOf(vpn),
-		...portOf(vpn),
-		...(keepalive !== null && {persistentKeepalive: keepalive}),
-	};
+		port: portOf(ends),
+		persistentKeepalive: seconds(optionOf(vpn, 'persistentkeepalive')),
+	});
 }
 
 const CIPHERS = ['AES-256-GCM', 'AES-128-GCM', 'CHACHA20-POLY1305', 'none'] as const;
@@ -135,17 +131,17 @@ function openvpn(vpn: Vpn, notes: Notes): OverlaySpec {
 	}
 	const server = found === undefined ? 0 : ends.indexOf(found);
 	const names = membersOf(vpn);
-	return {
+	return stated({
 		kind: 'openvpn',
 		server: names[server] ?? '',
-		clients: names.filter((_, index) => index !== server),
-		...portOf({name, ends: ends.slice(server, server + 1)}),
-		...keepaliveOf(vpn),
-		...retryPauseOf(vpn, notes),
-		...(optionOf(vpn, 'client-to-client') !== null && {clientToClient: true}),
-		...(optionOf(vpn, 'multicast-route') !== null && {multicastRoute: true}),
-		...(cipher !== undefined && cipher !== 'AES-256-GCM' && {cipher}),
-	};
+		clients: names.toSpliced(server, 1),
+		port: portOf(ends.slice(server, server + 1)),
+		keepalive: keepaliveOf(vpn),
+		retryPauseMax: retryPauseOf(vpn, notes),
+		clientToClient: optionOf(vpn, 'client-to-client') !== null || null,
+		multicastRoute: optionOf(vpn, 'multicast-route') !== null || null,
+		cipher: cipher === 'AES-256-GCM' ? null : cipher,
+	});
 }
 
 function cipherOf(vpn: Vpn): (typeof CIPHERS)[number] | undefined {
@@ -158,7 +154,7 @@ function keepaliveOf(vpn: Vpn) {
 	const [first, second] = (optionOf(vpn, 'keepalive') ?? '').split(/\s+/);
 	const interval = seconds(first) ?? seconds(optionOf(vpn, 'ping'));
 	const timeout = seconds(second) ?? seconds(optionOf(vpn, 'ping-restart'));
-	return interval === null || timeout === null ? {} : {keepalive: {interval, timeout}};
+	return interval === null || timeout === null ? null : {interval, timeout};
 }
 
 /** Reads `connect-retry FIRST [MAX]` of the ends that connect. The slowest counts, and one without a limit has OpenVPN's default. */
@@ -169,7 +165,7 @@ function retryPauseOf({name, ends}: Vpn, notes: Notes) {
 		}
 		const [first = null, max = null] = (config.options.get('connect-retry') ?? '')
 			.split(/\s+/)
-			.map(word => countOf(word));
+			.map(countOf);
 		if (first !== null && first > 1) {
 			noteMinor(
 				notes,
@@ -181,25 +177,22 @@ function retryPauseOf({name, ends}: Vpn, notes: Notes) {
 		return [max === null ? DEFAULT_PAUSE_MAX_MS / 1000 : Math.max(1, first ?? 1, max)];
 	});
 	const longest = Math.max(...limits);
-	return limits.length === 0 || longest * 1000 === DEFAULT_PAUSE_MAX_MS
-		? {}
-		: {retryPauseMax: `${longest}s` as const};
+	return limits.length === 0 || longest * 1000 === DEFAULT_PAUSE_MAX_MS ? null : inSeconds(longest);
 }
 
 function openvpnP2p(vpn: Vpn, notes: Notes): OverlaySpec {
-	const restarts = vpn.ends.flatMap(({node, config}) => {
-		const restart = seconds(config?.options.get('ping-restart'));
-		return restart === null ? [] : [[node.name, restart] as const];
-	});
-	const ping = seconds(optionOf(vpn, 'ping'));
-	return {
+	const restarts = recordOf(vpn.ends, ({node, config}) => [
+		node.name,
+		seconds(config?.options.get('ping-restart')),
+	]);
+	return stated({
 		kind: 'openvpn-p2p',
 		between: membersOf(vpn),
-		...portOf(vpn),
-		...(ping !== null && {ping}),
-		...(restarts.length > 0 && {pingRestart: Object.fromEntries(restarts)}),
-		...retryPauseOf(vpn, notes),
-	};
+		port: portOf(vpn.ends),
+		ping: seconds(optionOf(vpn, 'ping')),
+		pingRestart: unlessEmpty(restarts),
+		retryPauseMax: retryPauseOf(vpn, notes),
+	});
 }
 
 function tinc(vpn: Vpn, notes: Notes): OverlaySpec {
@@ -220,34 +213,29 @@ function tinc(vpn: Vpn, notes: Notes): OverlaySpec {
 		return [node.name, names] as const;
 	});
 	const isFull = connectTo.every(([, names]) => names.length === ends.length - 1);
-	const [interval, timeout] = [
-		seconds(optionOf(vpn, 'pinginterval')),
-		seconds(optionOf(vpn, 'pingtimeout')),
-	];
-	return {
+	return stated({
 		kind: 'tinc',
 		members: membersOf(vpn),
-		...portOf(vpn),
-		...(!isFull && {connectTo: Object.fromEntries(connectTo)}),
-		...(interval !== null && {pingInterval: interval}),
-		...(timeout !== null && {pingTimeout: timeout}),
-	};
+		port: portOf(ends),
+		connectTo: isFull ? null : Object.fromEntries(connectTo),
+		pingInterval: seconds(optionOf(vpn, 'pinginterval')),
+		pingTimeout: seconds(optionOf(vpn, 'pingtimeout')),
+	});
 }
 
 function gre(vpn: Vpn): OverlaySpec {
 	const key = optionOf(vpn, 'key');
 	const bfd = (name: string): number | null => countOf(optionOf(vpn, `bfd:${name}`));
-	const [minTx, minRx, multiplier] = [bfd('min_tx'), bfd('min_rx'), bfd('mult')];
-	return {
+	const time = (name: string): string | null => (bfd(name) === null ? null : `${bfd(name)}ms`);
+	const timers = stated<{minTx?: string; minRx?: string; multiplier?: number}>({
+		minTx: time('min_tx'),
+		minRx: time('min_rx'),
+		multiplier: bfd('mult'),
+	});
+	return stated({
 		kind: 'gre',
 		between: membersOf(vpn),
-		...(key !== null && {key: Number(key)}),
-		...(optionOf(vpn, 'bfd:enable') === 'true' && {
-			bfd: {
-				...(minTx !== null && {minTx: `${minTx}ms`}),
-				...(minRx !== null && {minRx: `${minRx}ms`}),
-				...(multiplier !== null && {multiplier}),
-			},
-		}),
-	};
+		key: key === null ? null : Number(key),
+		bfd: optionOf(vpn, 'bfd:enable') === 'true' ? timers : null,
+	});
 }

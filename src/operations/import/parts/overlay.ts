@@ -1,13 +1,17 @@
 /** A VPN as the design's overlay: who is in it, what it runs over, and its daemon's own options. */
+import {partition} from 'es-toolkit/array';
 import {isIpv6} from '../../../core/address-family.ts';
 import {intersects} from '../../../core/lists.ts';
 import type {OverlaySpec} from '../../../model/design/design.types.ts';
-import {isInSubnet} from '../../../model/network/subnet.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
-import {withoutPrefixLength, subnetsOf} from '../addresses.ts';
+import {isOnLink, subnetsOf, withoutPrefixLength, withPrefixLength} from '../addresses.ts';
 import {addressesOfNode, holderOf} from '../cluster/stack.ts';
 import {isPeer, type VpnEnd, type ImportedTunnel} from '../cluster/tunnels.ts';
-import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import type {Notes} from '../../../model/draft/import-notes.ts';
+import {formatOverKey} from '../cluster/ways.ts';
+import {findNamed} from '../named.ts';
+import {cite} from '../notes.ts';
+import {recordOf, stated, unlessEmpty} from '../stated.ts';
 import {importOverlayKind} from './overlay-kind.ts';
 
 export function importOverlays(
@@ -25,7 +29,7 @@ function inOrder(
 	const devices = overlays.map(([, {device}]) => device);
 	const isOverTunnel = ([, {underlay}]: (typeof overlays)[number]): boolean =>
 		intersects(typeof underlay === 'string' ? [underlay] : Object.values(underlay ?? {}), devices);
-	return [...overlays.filter(overlay => !isOverTunnel(overlay)), ...overlays.filter(isOverTunnel)];
+	return partition(overlays, overlay => !isOverTunnel(overlay)).flat();
 }
 
 function overlayOf(
@@ -34,33 +38,23 @@ function overlayOf(
 	notes: Notes,
 ): readonly [string, OverlaySpec] {
 	const name = nameOf(ends, device);
-	const [first] = ends;
-	if (first !== undefined) comment(notes, ['overlays', name], formatOrigin(first.iface.from));
-	const inner = ends.flatMap(end => {
-		const address = innerAddress(end, ends);
-		return address === null ? [] : [[end.node.name, address] as const];
-	});
-	const mtu = ends.find(({iface}) => iface.mtu !== null)?.iface.mtu ?? null;
-	const ways = Object.fromEntries(
-		ends.flatMap(end => {
-			const way = underlayOf(end, {ends, nodes});
-			return way === undefined ? [] : [[end.node.name, way] as const];
-		}),
+	cite(notes, ['overlays', name], ends[0]?.iface.from);
+	const inner = recordOf(ends, end => [end.node.name, innerAddress(end, ends)]);
+	const addresses = unlessEmpty(
+		recordOf(Object.entries(inner), ([node, address]) => [node, withoutPrefixLength(address)]),
 	);
-	const [way, ...others] = new Set(Object.values(ways));
-	const isOne = others.length === 0 && Object.keys(ways).length === ends.length;
-	const common = {
-		device,
-		...(inner.length > 0 && {
-			subnet: subnetAround(inner.map(([, address]) => address)),
-			addresses: Object.fromEntries(
-				inner.map(([node, address]) => [node, withoutPrefixLength(address)]),
-			),
+	const ways = recordOf(ends, end => [end.node.name, underlayOf(end, {ends, nodes})]);
+	return [
+		name,
+		stated<OverlaySpec>({
+			...importOverlayKind({name, ends}, notes),
+			device,
+			subnet: addresses && subnetAround(Object.values(inner)),
+			addresses,
+			underlay: Object.keys(ways).length === ends.length ? formatOverKey(ways) : unlessEmpty(ways),
+			mtu: ends.find(({iface}) => iface.mtu !== null)?.iface.mtu,
 		}),
-		...(way !== undefined && {underlay: isOne ? way : ways}),
-		...(mtu !== null && {mtu}),
-	};
-	return [name, {...importOverlayKind({name, ends}, notes), ...common}];
+	];
 }
 
 function nameOf(ends: readonly VpnEnd[], device: string): string {
@@ -88,12 +82,10 @@ function subnetAround(addresses: readonly string[]): string {
 	const lengths = isIpv6(first) ? [64, 48, 32] : [24, 16, 8];
 	const subnets = subnetsOf([
 		...subnetAddresses,
-		...lengths.map(length => `${withoutPrefixLength(first)}/${length}`),
+		...lengths.map(length => withPrefixLength(first, length)),
 	]);
 	return (
-		subnets.find(subnet =>
-			addresses.every(address => isInSubnet(withoutPrefixLength(address), subnet)),
-		) ??
+		subnets.find(subnet => addresses.every(address => isOnLink(address, subnet))) ??
 		subnets[0] ??
 		''
 	);
@@ -104,7 +96,7 @@ function underlayOf(
 	end: VpnEnd,
 	{ends, nodes}: {readonly ends: readonly VpnEnd[]; readonly nodes: readonly ImportedNode[]},
 ): string | undefined {
-	const node = nodes.find(({name}) => name === end.node.name) ?? end.node;
+	const node = findNamed(nodes, end.node.name) ?? end.node;
 	const endpointsFromPeers = ends.flatMap(({config}) =>
 		config !== null && isPeer(config, end)
 			? config.peers.flatMap(({endpoint}) => endpoint ?? [])

@@ -1,6 +1,6 @@
 /** Pacemaker's resources as the design's guests: a group or a primitive is one, and its constraints say where it may run. */
 import {uniq} from 'es-toolkit/array';
-import {sum} from 'es-toolkit/math';
+import {sum, sumBy} from 'es-toolkit/math';
 import {withoutEmpty} from '../../../core/merge-patch.ts';
 import {listed} from '../../../core/text.ts';
 import type {ServiceSpec, StackSpec} from '../../../model/design/design.types.ts';
@@ -8,27 +8,36 @@ import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {plainName, serverNameOfHost} from '../cluster/names.ts';
 import type {Sourced} from '../facts.types.ts';
-import {isFalse, isTrue, MANDATORY} from '../formats/cib.ts';
+import {isTrue, MANDATORY} from '../formats/cib.ts';
 import {
 	noteDropped,
 	noteMinor,
 	noteSerious,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
+import {namesOf} from '../named.ts';
 import type {Cib, CibResource} from '../pacemaker.types.ts';
-import {byId, hasUnknownDisk, newestCib, UNKNOWN_DISK, withNeeded} from '../pacemaker.ts';
+import {
+	byId,
+	hasUnknownDisk,
+	isOptIn,
+	newestCib,
+	scoresOf,
+	UNKNOWN_DISK,
+	withNeeded,
+} from '../pacemaker.ts';
+import {recordOf} from '../stated.ts';
 
 export function importPacemakerResources(
 	{facts, members}: ImportedCluster,
 	{drbd = {}}: StackSpec,
 	notes: Notes,
 ): Record<string, ServiceSpec> {
-	const sourcedCib = newestCib(facts);
-	if (sourcedCib === undefined) return {};
-	const cib = sourcedCib.value;
-	const nodes = members.map(({name}) => name);
-	const isFrozen = reportState(sourcedCib, nodes, notes);
-	const moving = movingResources(sourcedCib, notes);
+	const cib = newestCib(facts);
+	if (cib === undefined) return {};
+	const nodes = namesOf(members);
+	const isFrozen = reportState(cib, nodes, notes);
+	const moving = movingResources(cib, notes);
 	const services = new Map<CibResource, ServiceSpec>();
 	for (const resource of moving) {
 		const needed = withNeeded(resource, cib);
@@ -47,7 +56,7 @@ export function importPacemakerResources(
 			noteSerious(
 				notes,
 				`Pacemaker’s constraints let ${nameOf(resource)} run on no node. The design leaves it out.`,
-				sourcedCib.from,
+				cib.from,
 			);
 			continue;
 		}
@@ -67,22 +76,20 @@ export function importPacemakerResources(
 			storage,
 		});
 	}
-	reportOrders(sourcedCib, {services, nodes}, notes);
+	reportOrders(cib, {services, nodes}, notes);
 	const diskless = [...services.keys()].filter(one => services.get(one)?.storage === 'none');
 	if (diskless.length > 0)
 		noteMinor(
 			notes,
 			`Pacemaker moves no disk with ${listed(diskless.map(nameOf))}. Data that a resource keeps or replicates by itself is not judged.`,
 		);
-	return Object.fromEntries(
-		[...services].map(([resource, service]) => [nameOf(resource), service]),
-	);
+	return recordOf([...services], ([resource, service]) => [nameOf(resource), service]);
 }
 
 const nameOf = ({ids: [id]}: CibResource): string => plainName(id) || 'resource';
 
 /** A clone runs everywhere. Its promoted role moves, and stands for itself where nothing is colocated with it. */
-function movingResources({value: cib, from}: Sourced<Cib>, notes: Notes): readonly CibResource[] {
+function movingResources(cib: Sourced<Cib>, notes: Notes): readonly CibResource[] {
 	const singles = cib.resources.filter(({kind}) => kind === 'single');
 	const most = DESIGN_LIMITS.services;
 	const needed = new Set(singles.slice(0, most).flatMap(single => withNeeded(single, cib)));
@@ -95,7 +102,7 @@ function movingResources({value: cib, from}: Sourced<Cib>, notes: Notes): readon
 		noteMinor(
 			notes,
 			`Clones run on every node and are no guests of the design: ${listed(clones)}.`,
-			from,
+			cib.from,
 		);
 	if (all.length > most)
 		noteDropped(notes, `${all.length - most} resources are left out: a design takes ${most}.`);
@@ -103,11 +110,7 @@ function movingResources({value: cib, from}: Sourced<Cib>, notes: Notes): readon
 }
 
 /** Reports what keeps Pacemaker from recovering resources, and returns whether it moves nothing at all. */
-function reportState(
-	{value: cib, from}: Sourced<Cib>,
-	nodes: readonly string[],
-	notes: Notes,
-): boolean {
+function reportState(cib: Sourced<Cib>, nodes: readonly string[], notes: Notes): boolean {
 	const modes = ['maintenance-mode', 'stop-all-resources'].filter(key =>
 		isTrue(cib.properties.get(key)),
 	);
@@ -122,7 +125,7 @@ function reportState(
 		[uniq(strangers), 'Pacemaker’s constraints name nodes that corosync.conf does not'],
 	] as const;
 	for (const [names, text] of findings)
-		if (names.length > 0) noteSerious(notes, `${text}: ${listed(names)}.`, from);
+		if (names.length > 0) noteSerious(notes, `${text}: ${listed(names)}.`, cib.from);
 	return modes.length > 0;
 }
 
@@ -147,28 +150,19 @@ function placeOf(
 	together: readonly CibResource[],
 	{cib, nodes, at, taken}: Known,
 ): Pick<ServiceSpec, 'server' | 'group' | 'failback'> | null {
-	const isOptIn = isFalse(cib.properties.get('symmetric-cluster'));
-	const scoresOf = ({ids}: CibResource, node: string): readonly number[] =>
-		cib.locations
-			.filter(
-				location => ids.includes(location.resource) && serverNameOfHost(location.node) === node,
-			)
-			.map(({score}) => score);
 	const sumAt = (node: string): number =>
-		sum(together.flatMap(candidate => scoresOf(candidate, node)));
+		sum(together.flatMap(candidate => scoresOf(candidate, node, cib)));
 	const isAllowed = (node: string): boolean =>
 		!cib.standbyNodes.map(serverNameOfHost).includes(node) &&
 		sumAt(node) >= 0 &&
-		together.every(
-			candidate =>
-				scoresOf(candidate, node).every(score => score > -MANDATORY) &&
-				(!isOptIn || scoresOf(candidate, node).length > 0),
-		);
+		together
+			.map(candidate => scoresOf(candidate, node, cib))
+			.every(scores => (scores.length === 0 ? !isOptIn(cib) : !scores.includes(-MANDATORY)));
 	const allowed = nodes.filter(isAllowed).toSorted((a, b) => sumAt(b) - sumAt(a));
 	const [best] = allowed;
 	if (best === undefined) return null;
 	const scoreSpread = sumAt(best) - sumAt(allowed.at(-1) ?? best);
-	const failback = scoreSpread > sum(together.map(({stickiness}) => stickiness));
+	const failback = scoreSpread > sumBy(together, ({stickiness}) => stickiness);
 	const running = together.flatMap(({runsOn, kind}) =>
 		runsOn === null || kind === 'clone' ? [] : serverNameOfHost(runsOn),
 	);
@@ -185,13 +179,13 @@ function placeOf(
 	return {
 		server,
 		failback,
-		group: Object.fromEntries(allowed.map(node => [node, Math.min(MANDATORY, sumAt(node))])),
+		group: recordOf(allowed, node => [node, Math.min(MANDATORY, sumAt(node))]),
 	};
 }
 
 /** A design has no start order. That matters where the first resource cannot follow the next one to another node. */
 function reportOrders(
-	{value: cib, from}: Sourced<Cib>,
+	cib: Sourced<Cib>,
 	{
 		services,
 		nodes,
@@ -219,7 +213,7 @@ function reportOrders(
 			noteDropped(
 				notes,
 				`Pacemaker stops ${nameOf(next)} while ${nameOf(first)} is down, which cannot run on every node. The design has no start order.`,
-				{from},
+				{from: cib.from},
 			);
 		}
 	}

@@ -1,54 +1,47 @@
 /** How the servers route for each other, with FRR's timers. */
-import {uniq} from 'es-toolkit/array';
+import {maxBy, uniq} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import type {ImportedNode, LoopbackRouting} from '../cluster/cluster.types.ts';
 import {findMeshRouters, type MeshRouter} from '../cluster/routing.ts';
+import {ask, cite} from '../notes.ts';
 import type {FrrInterface} from '../routing.types.ts';
-import {comment, formatOrigin, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import {inSeconds, recordOf, stated} from '../stated.ts';
 
 type RoutingSpec = NonNullable<StackSpec['routing']>;
 
-export function importRouting(
-	nodes: readonly ImportedNode[],
-	notes: Notes,
-): Pick<StackSpec, 'routing'> {
+export function importRouting(nodes: readonly ImportedNode[], notes: Notes): RoutingSpec | null {
 	const routers = findMeshRouters(nodes);
 	const first = routers.find(({node}) => node.spoken !== undefined)?.node;
-	if (first?.spoken === undefined) {
-		return {};
-	}
+	if (first?.spoken === undefined) return null;
 	const {protocol} = first.spoken;
-	const from = first.spoken.from ?? first.facts?.frr[0]?.from;
+	const from = first.spoken.from ?? first.facts.frr[0]?.from;
 	if (routers.some(({node}) => node.spoken?.isGuessed === true)) {
-		notes.questions.push({
-			weight: 88,
-			text: `How are the addresses on \`lo\` routed? \`${protocol}\` over the NICs without an address is assumed. Add /etc/frr/frr.conf of each server.`,
-			path: ['stack', 'routing'],
-			failures: ['cable:*'],
-		});
+		ask(
+			notes,
+			`How are the addresses on \`lo\` routed? \`${protocol}\` over the NICs without an address is assumed. Add /etc/frr/frr.conf of each server.`,
+			{weight: 88, path: ['stack', 'routing'], failures: ['cable:*']},
+		);
 	} else if (from !== undefined) {
-		comment(notes, ['stack', 'routing'], formatOrigin(from));
+		cite(notes, ['stack', 'routing'], from);
 		compareTimers(routers, notes);
 	} else if (protocol !== 'static') {
-		notes.questions.push({
-			weight: 60,
-			text: 'How fast does FRR notice a silent neighbour? Its defaults are assumed. Add `/etc/frr/frr.conf` of each server to know.',
-			path: ['stack', 'routing'],
-		});
+		ask(
+			notes,
+			'How fast does FRR notice a silent neighbour? Its defaults are assumed. Add `/etc/frr/frr.conf` of each server to know.',
+			{weight: 60, path: ['stack', 'routing']},
+		);
 	}
+	const slowest = maxBy(
+		routers.flatMap(({node}) => node.spoken?.timers ?? []),
+		silenceSeconds,
+	);
 	return {
-		routing: {
-			protocol,
-			over: uniq(routers.flatMap(({ports}) => ports)),
-			addresses: Object.fromEntries(routers.map(router => [router.node.name, router.address])),
-			...timersOf(
-				protocol,
-				routers
-					.flatMap(({node}) => node.spoken?.timers ?? [])
-					.toSorted((a, b) => silenceSeconds(b) - silenceSeconds(a))[0],
-			),
-		},
+		protocol,
+		over: uniq(routers.flatMap(({ports}) => ports)),
+		addresses: recordOf(routers, ({node, address}) => [node.name, address]),
+		...timersOf(protocol, slowest),
 	};
 }
 
@@ -66,11 +59,11 @@ function timersOf(
 	timers: FrrInterface | undefined,
 ): Partial<RoutingSpec> {
 	const {helloSeconds = null, helloMultiplier = null, deadSeconds = null} = timers ?? {};
-	return {
-		...(helloSeconds !== null && {helloInterval: `${helloSeconds}s` as const}),
-		...(protocol === 'openfabric' && helloMultiplier !== null && {helloMultiplier}),
-		...(protocol === 'ospf' && deadSeconds !== null && {deadInterval: `${deadSeconds}s` as const}),
-	};
+	return stated({
+		helloInterval: inSeconds(helloSeconds),
+		helloMultiplier: protocol === 'openfabric' ? helloMultiplier : null,
+		deadInterval: protocol === 'ospf' ? inSeconds(deadSeconds) : null,
+	});
 }
 
 const timersText = ({helloInterval, helloMultiplier, deadInterval}: Partial<RoutingSpec>): string =>

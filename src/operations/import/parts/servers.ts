@@ -1,20 +1,20 @@
 /** Builds the design's servers: each node with the interfaces that carry an address of the cluster’s networks. */
+import {uniq} from 'es-toolkit/array';
 import {isIpv6} from '../../../core/address-family.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
 import type {InterfaceSpec, ServerSpec} from '../../../model/design/design.types.ts';
 import type {PortVlans} from '../../../model/network/layer2.types.ts';
+import type {ImportedCluster} from '../cluster/cluster.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
-import {nicNamesBelow} from '../cluster/networks.ts';
-import {partsBelow} from '../cluster/stack.ts';
-import type {Interface, NodeResources, Sourced} from '../facts.types.ts';
-import {
-	comment,
-	noteDropped,
-	noteMinor,
-	formatOrigin,
-	type Notes,
-} from '../../../model/draft/import-notes.ts';
+import {hasNic} from '../cluster/networks.ts';
+import {partsBelow, stackOf} from '../cluster/stack.ts';
+import type {Interface, NodeResources} from '../facts.types.ts';
+import {noteDropped, noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import {BOND_MODES, isAddressed, mtuOf, STANDARD_MTU} from '../formats/_interface.ts';
+import {hasNamed, namesOf} from '../named.ts';
+import {cite} from '../notes.ts';
+import {oneOf, recordOf, stated, unlessEmpty} from '../stated.ts';
 import {gatewaysAmong} from './gateways.ts';
 import {askAboutSwitchRates, switchRateOf} from './lacp-rate.ts';
 import {readStrictArp} from './strict-arp.ts';
@@ -22,35 +22,34 @@ import {withoutPrefixLength} from '../addresses.ts';
 
 type Known = {
 	readonly nodes: readonly ImportedNode[];
-	readonly resources: readonly Sourced<NodeResources>[];
 	/** Interfaces that the design has as overlays. */
 	readonly tunnels: ReadonlySet<string>;
 };
 
 export function importServers(
-	{nodes, resources, tunnels}: Known,
+	{nodes, facts, tunnels}: ImportedCluster,
 	notes: Notes,
 ): Record<string, ServerSpec> {
 	const gatewayOf = gatewaysAmong(nodes, notes);
-	const servers = Object.fromEntries(
-		nodes.map(node => {
-			const nodeResources = resources.find(({value}) => serverNameOfHost(value.node) === node.name);
-			const path = ['servers', node.name];
-			if (nodeResources !== undefined)
-				comment(notes, [...path, 'resources'], formatOrigin(nodeResources.from));
-			if (node.from !== null) comment(notes, [...path, 'nodeid'], formatOrigin(node.from));
-			const server: ServerSpec = {
-				...(node.role !== 'member' && {role: node.role}),
-				...(node.nodeid !== null && {nodeid: node.nodeid}),
-				...(node.votes !== null && node.votes !== 1 && {votes: node.votes}),
-				...(nodeResources !== undefined && {resources: resourcesOf(nodeResources.value)}),
-				...(readStrictArp(node) === true && {strictArp: true}),
-				...interfacesOf(node, {nodes, tunnels}, notes),
+	const known = {nodes, tunnels: new Set(tunnels.map(({device}) => device))};
+	const servers = recordOf(nodes, node => {
+		const {name, role, nodeid, votes} = node;
+		const resources = facts.resources.find(entry => serverNameOfHost(entry.node) === name);
+		cite(notes, ['servers', name, 'resources'], resources?.from);
+		cite(notes, ['servers', name, 'nodeid'], node.from);
+		return [
+			name,
+			stated<ServerSpec>({
+				role: role === 'member' ? null : role,
+				nodeid,
+				votes: votes === 1 ? null : votes,
+				resources: resources && resourcesOf(resources),
+				strictArp: readStrictArp(node) === true || null,
+				...interfacesOf(node, known, notes),
 				...gatewayOf(node),
-			};
-			return [node.name, server];
-		}),
-	);
+			}),
+		];
+	});
 	askAboutSwitchRates(servers, notes);
 	return servers;
 }
@@ -69,22 +68,21 @@ const resourcesOf = ({cpuCores, memoryBytes}: NodeResources) => ({
 
 function interfacesOf(
 	node: ImportedNode,
-	{nodes, tunnels}: Pick<Known, 'nodes' | 'tunnels'>,
+	{nodes, tunnels}: Known,
 	notes: Notes,
 ): Pick<ServerSpec, 'interfaces' | 'extraStanzas'> {
 	const {name, interfaces, guestBridges = []} = node;
 	const leadsOut = (iface: Interface): boolean =>
-		nicNamesBelow(iface, interfaces).length > 0 ||
-		partsBelow(iface, interfaces).some(part => tunnels.has(part.name));
+		hasNic(iface, interfaces) || partsBelow(iface, interfaces).some(part => tunnels.has(part.name));
 	// Bridges of guests that a tunnel joins need no address of their own.
 	const used = interfaces.filter(
 		iface =>
-			((iface.addresses.length > 0 || guestBridges.includes(iface.name)) && leadsOut(iface)) ||
+			((isAddressed(iface) || guestBridges.includes(iface.name)) && leadsOut(iface)) ||
 			iface.ports.some(port => tunnels.has(port)),
 	);
 	const kept = new Set(
 		used
-			.flatMap(iface => [...partsBelow(iface, interfaces), iface])
+			.flatMap(iface => stackOf(iface, interfaces))
 			.filter(iface => iface.kind !== 'tunnel' && iface.kind !== 'loopback'),
 	);
 	const others = interfaces.filter(
@@ -93,7 +91,7 @@ function interfacesOf(
 	if (others.length > 0) {
 		noteMinor(
 			notes,
-			`${name}: ${listed(others.map(other => other.name))} ${oneOrMany(others, 'is', 'are')} not modelled: no address that other servers reach.`,
+			`${name}: ${listed(namesOf(others))} ${oneOrMany(others, 'is', 'are')} not modelled: no address that other servers reach.`,
 		);
 	}
 	for (const iface of others.filter(({kind}) => kind === 'tunnel')) {
@@ -114,24 +112,29 @@ function interfacesOf(
 	const extraStanzas = [
 		...others.flatMap(({stanza}) => stanza ?? []),
 		...loopbackStanzas(node, notes),
-		...(node.facts?.otherStanzas ?? []),
+		...node.facts.otherStanzas,
 	];
-	const specs = Object.fromEntries(
-		interfaces
-			.filter(iface => kept.has(iface))
-			.map(iface => {
-				comment(notes, ['servers', name, 'interfaces', iface.name], formatOrigin(iface.from));
-				return [iface.name, {...interfaceSpec(iface, known), ...switchRateOf(iface, node, nodes)}];
-			}),
+	const specs = recordOf(
+		interfaces.filter(iface => kept.has(iface)),
+		iface => {
+			cite(notes, ['servers', name, 'interfaces', iface.name], iface.from);
+			return [
+				iface.name,
+				stated<InterfaceSpec>({
+					...interfaceSpec(iface, known),
+					switchLacpRate: switchRateOf(iface, node, nodes),
+				}),
+			];
+		},
 	);
-	return {interfaces: specs, ...(extraStanzas.length > 0 && {extraStanzas})};
+	return stated({interfaces: specs, extraStanzas: unlessEmpty(extraStanzas)});
 }
 
 /** Keeps further loopback addresses as plain stanzas. A design models only one address on `lo`, and only in a mesh. */
 function loopbackStanzas({name, interfaces, facts}: ImportedNode, notes: Notes): readonly string[] {
 	const [modelled = '', ...further] =
 		interfaces.find(({kind}) => kind === 'loopback')?.addresses ?? [];
-	const written = [...new Set(facts?.loopbacks.map(({value}) => value))];
+	const written = uniq(facts.loopbacks.map(({value}) => value));
 	const ofDummies = further.filter(
 		address => !written.map(withoutPrefixLength).includes(withoutPrefixLength(address)),
 	);
@@ -151,72 +154,55 @@ function interfaceSpec(iface: Interface, all: readonly Interface[]): InterfaceSp
 		...iface.extraLines,
 	];
 	const [address, ...moreAddresses] = iface.addresses;
-	return {
+	return stated({
 		...shapeOf(iface, all),
-		...(address !== undefined && {address, ...(gateway !== null && {gateway})}),
-		...(moreAddresses.length > 0 && {moreAddresses}),
-		...(mtu !== null && (mtu !== 1500 || inheritedMtu(iface, all) !== 1500) && {mtu}),
-		...(extraLines.length > 0 && {extraLines}),
-	};
+		address,
+		gateway: address === undefined ? null : gateway,
+		moreAddresses: unlessEmpty(moreAddresses),
+		mtu: mtu === STANDARD_MTU && inheritedMtu(iface, all) === STANDARD_MTU ? null : mtu,
+		extraLines: unlessEmpty(extraLines),
+	});
 }
 
 /** Returns the MTU that a design gives an interface by default, which is that of the interfaces below it. */
 function inheritedMtu(iface: Interface, all: readonly Interface[]): number {
 	const mtus = partsBelow(iface, all)
 		.filter(({name}) => iface.of === name || iface.ports.includes(name))
-		.map(({mtu}) => mtu ?? 1500);
-	return mtus.length === 0 ? 1500 : Math.min(...mtus);
+		.map(mtuOf);
+	return mtus.length === 0 ? STANDARD_MTU : Math.min(...mtus);
 }
 
 function shapeOf(iface: Interface, all: readonly Interface[]): InterfaceSpec {
 	const {kind, of, tag, lacpRate} = iface;
-	const ports = iface.ports.filter(name => all.some(other => other.name === name));
-	switch (kind) {
-		case 'vlan':
-			return {kind, ...(of !== null && {of}), ...(tag !== null && {tag})};
-		case 'bond':
-			return {kind, ports, mode: modeOf(iface.mode), ...(lacpRate !== null && {lacpRate})};
-		case 'bridge':
-			return bridgeOf(iface, ports, all);
-		case 'card':
-		case 'guest':
-		case 'loopback':
-		case 'tunnel':
-		case null:
-			return {};
-	}
+	const ports = iface.ports.filter(name => hasNamed(all, name));
+	if (kind === 'vlan') return stated({kind, of, tag});
+	if (kind === 'bond') return stated({kind, ports, mode: modeOf(iface.mode), lacpRate});
+	return kind === 'bridge' ? bridgeOf(iface, ports, all) : {};
 }
 
-function bridgeOf(
-	iface: Interface,
-	ports: readonly string[],
-	all: readonly Interface[],
-): InterfaceSpec {
+function bridgeOf(iface: Interface, ports: string[], all: readonly Interface[]): InterfaceSpec {
 	const {implementation, spanningTree, priority, igmpSnooping, igmpQuerier} = iface;
-	const vlans = all.flatMap(({name, vlans: portVlans}) =>
-		portVlans === null || !ports.includes(name) ? [] : [[name, vlansOf(portVlans)] as const],
+	const vlans = recordOf(
+		all.filter(({name}) => ports.includes(name)),
+		port => [port.name, port.vlans && vlansOf(port.vlans)],
 	);
-	return {
+	return stated({
 		kind: 'bridge',
-		ports: [...ports],
-		...(implementation !== null && {implementation}),
-		...(spanningTree !== null && {spanningTree}),
-		...(priority !== null && spanningTree !== null && {priority}),
-		...(igmpSnooping === true && {igmpSnooping}),
-		...(igmpQuerier === true && {igmpQuerier}),
-		...(vlans.length > 0 && {vlans: Object.fromEntries(vlans)}),
-	};
+		ports,
+		implementation,
+		spanningTree,
+		priority: spanningTree && priority,
+		igmpSnooping: igmpSnooping === true || null,
+		igmpQuerier: igmpQuerier === true || null,
+		vlans: unlessEmpty(vlans),
+	});
 }
 
-const vlansOf = ({untagged, tagged}: PortVlans) => ({
-	...(untagged !== null && {untagged}),
-	...(tagged.length > 0 && {tagged: tagged === 'all' ? tagged : [...tagged]}),
-});
+const vlansOf = ({untagged, tagged}: PortVlans): NonNullable<InterfaceSpec['vlans']>[string] =>
+	stated({untagged, tagged: tagged === 'all' ? tagged : unlessEmpty([...tagged])});
 
-const MODES = [
-	...(['active-backup', 'balance-rr', 'balance-xor', '802.3ad', 'balance-tlb'] as const),
-	...(['balance-alb', 'balance-slb', 'balance-tcp', 'broadcast'] as const),
-];
+/** The kernel's, and those of Open vSwitch. */
+const MODES = [...BOND_MODES, 'balance-slb', 'balance-tcp'] as const;
 
 const modeOf = (mode: string | null): (typeof MODES)[number] =>
-	MODES.find(known => known === mode) ?? 'active-backup';
+	oneOf(MODES, mode) ?? 'active-backup';

@@ -2,20 +2,17 @@
  * Imports the guests as the design's services: those with a configuration file, and those that only the HA manager's
  * files name.
  */
+import {uniq} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import type {ServiceSpec, StackSpec} from '../../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {plainName, serverNameOfHost} from '../cluster/names.ts';
 import type {MachineFacts, GuestConfig} from '../facts.types.ts';
-import {
-	comment,
-	noteDropped,
-	EVERYTHING,
-	noteMinor,
-	formatOrigin,
-	type Notes,
-} from '../../../model/draft/import-notes.ts';
+import {noteDropped, EVERYTHING, noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import {hasNamed} from '../named.ts';
+import {ask, cite} from '../notes.ts';
+import {stated, unlessEmpty} from '../stated.ts';
 import {askAboutQdevice, findGuestMachine} from './guest-machines.ts';
 import {
 	allowedNodes,
@@ -102,13 +99,10 @@ export function importServices(
 		const name = freeName(id, guest, services);
 		const service = withSurroundings({...placed, ...spec}, {guest, cluster, obstacles}, notes);
 		if (guest !== undefined) {
-			comment(notes, ['services', name], formatOrigin(guest.from));
+			cite(notes, ['services', name], guest.from);
 			conflicts.push(...findTagConflicts(guest, service, cluster));
 		}
-		services.set(name, {
-			...service,
-			...vmidOf(id, service, name !== guest?.name),
-		});
+		services.set(name, stated({...service, vmid: vmidOf(id, service, name !== guest?.name)}));
 		names.set(id, name);
 		const questions: Question[] =
 			service.highlyAvailable === true ? [...doubts, ...doubtsAbout(guest, facts)] : [];
@@ -121,9 +115,8 @@ export function importServices(
 			({service}) => service.storage === undefined && service.replication === undefined,
 		);
 		if (affected.length > 0) {
-			notes.questions.push({
+			ask(notes, text(listed(affected.map(({id}) => id))), {
 				weight: 89,
-				text: text(listed(affected.map(({id}) => id))),
 				path: ['services'],
 				...(mayFail && cannotMove && IMMOVABLE_GUEST_SCOPE),
 			});
@@ -165,11 +158,7 @@ function withSurroundings(
 	const hasChoice = hosts.some(
 		({interfaces}) => interfaces.filter(({kind}) => kind === 'bridge').length > 1,
 	);
-	return {
-		...service,
-		...(machine !== undefined && {machine}),
-		...(network !== undefined && hasChoice && {network}),
-	};
+	return stated({...service, machine, network: hasChoice ? network : null});
 }
 
 const IMMOVABLE_GUEST_SCOPE = {
@@ -212,20 +201,23 @@ function guestsOf(
 	const managed = managedIds(facts);
 	for (const id of managed) guests.set(id, guests.get(id));
 	const stopped = [...guests.keys()].filter(
-		id => !managed.has(id) && facts.stoppedGuests.includes(id.slice(3)),
+		id =>
+			!managed.has(id) &&
+			facts.listedGuests.some(guest => guest.id === id.slice(3) && guest.status === 'stopped'),
 	);
 	for (const id of stopped) guests.delete(id);
 	if (stopped.length > 0) noteMinor(notes, `Stopped guests: ${listed(stopped)}.`);
-	reportListedOnly(facts, guests, notes);
-	const jobs = new Set(
-		facts.replication
-			.map(({value}) => value.guest)
-			.filter(number => !guests.has(`vm:${number}`) && !guests.has(`ct:${number}`)),
+	const isUnknown = (number: string): boolean =>
+		!guests.has(`vm:${number}`) && !guests.has(`ct:${number}`);
+	reportListedOnly(
+		facts.listedGuests.filter(({id, status}) => status !== 'stopped' && isUnknown(id)),
+		notes,
 	);
-	if (jobs.size > 0)
+	const jobs = uniq(facts.replication.map(({guest}) => guest).filter(isUnknown));
+	if (jobs.length > 0)
 		noteMinor(
 			notes,
-			`replication.cfg has jobs for guests that are not in the design: ${listed([...jobs])}.`,
+			`replication.cfg has jobs for guests that are not in the design: ${listed(jobs)}.`,
 		);
 	const {services: most} = DESIGN_LIMITS;
 	if (guests.size > most)
@@ -234,20 +226,13 @@ function guestsOf(
 }
 
 /** A list of guests shows neither their disks nor their networks, so they cannot be placed in the design. */
-function reportListedOnly(
-	{listedGuests}: MachineFacts,
-	known: ReadonlyMap<string, unknown>,
-	notes: Notes,
-): void {
-	const missing = listedGuests.filter(
-		({value: {id}}) => !known.has(`vm:${id}`) && !known.has(`ct:${id}`),
-	);
-	const names = new Set(missing.map(({value: {id, name}}) => `${id} ${plainName(name)}`.trim()));
-	if (names.size > 0) {
+function reportListedOnly(missing: MachineFacts['listedGuests'], notes: Notes): void {
+	const names = uniq(missing.map(({id, name}) => `${id} ${plainName(name)}`.trim()));
+	if (names.length > 0) {
 		noteDropped(
 			notes,
 			`Running guests are left out, because only \`qm list\` or \`pct list\` names them: ` +
-				`${listed([...names], 12)}. Add /etc/pve/nodes, or the output of \`pvereport\`.`,
+				`${listed(names, 12)}. Add /etc/pve/nodes, or the output of \`pvereport\`.`,
 			{from: missing[0]?.from},
 		);
 	}
@@ -260,21 +245,20 @@ function nodeOf(
 ): string | undefined {
 	return [
 		guest?.node,
-		members.find(member => member.facts?.guests.some(candidate => candidate === guest) === true)
-			?.name,
-		facts.haServices.find(({value}) => value.id === id)?.value.node,
-		facts.replication.find(({value}) => value.guest === id.slice(3))?.value.source,
+		members.find(member => member.facts.guests.some(candidate => candidate === guest))?.name,
+		facts.haServices.find(service => service.id === id)?.node,
+		facts.replication.find(job => job.guest === id.slice(3))?.source,
 	]
 		.flatMap(name => name ?? [])
 		.map(serverNameOfHost)
-		.find(name => members.some(member => member.name === name));
+		.find(name => hasNamed(members, name));
 }
 
 function likelyNode(id: string, index: number, cluster: ImportedCluster): string {
 	const {members} = cluster;
-	const rule = nodeRuleOf(id, cluster)?.value.nodes ?? [];
+	const rule = nodeRuleOf(id, cluster)?.nodes ?? [];
 	const allowed = members.filter(({name}) => rule.some(({node}) => node === name));
-	const nodes = allowed.length > 0 ? allowed : members;
+	const nodes = unlessEmpty(allowed) ?? members;
 	return nodes[index % nodes.length]?.name ?? '';
 }
 
@@ -289,24 +273,20 @@ function freeName(
 }
 
 /** An HA guest's VMID decides where it restarts. Another guest needs it only if its name in the design cannot find it. */
-const vmidOf = (
-	id: string,
-	{highlyAvailable}: ServiceSpec,
-	isRenamed: boolean,
-): Pick<ServiceSpec, 'vmid'> =>
+const vmidOf = (id: string, {highlyAvailable}: ServiceSpec, isRenamed: boolean): number | null =>
 	// VMIDs begin at 100.
 	(highlyAvailable === true || isRenamed) && Number(id.slice(3)) >= 100
-		? {vmid: Number(id.slice(3))}
-		: {};
+		? Number(id.slice(3))
+		: null;
 
 function serviceOf(id: string, guest: GuestConfig | undefined): Omit<ServiceSpec, 'server'> {
-	const {cpuCores = null, memoryMib = null, diskGib = null} = guest ?? {};
+	const {cpuCores = null, memoryMib = null, diskGib = 0} = guest ?? {};
 	const isVm = id.startsWith('vm');
-	return {
+	return stated({
 		title: `${isVm ? 'VM' : 'Container'} ${id.slice(3)}`,
-		...(!isVm && {kind: 'container' as const}),
-		...(cpuCores !== null && {cpuCores}),
-		...(memoryMib !== null && {memory: formatRoundedGib(memoryMib * MIB)}),
-		...(diskGib !== null && diskGib > 0 && {disk: formatRoundedGib(diskGib * GIB)}),
-	};
+		kind: isVm ? null : 'container',
+		cpuCores,
+		memory: memoryMib === null ? null : formatRoundedGib(memoryMib * MIB),
+		disk: diskGib > 0 ? formatRoundedGib(diskGib * GIB) : null,
+	});
 }

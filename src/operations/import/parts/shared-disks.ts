@@ -1,11 +1,16 @@
 /** Imports storage on other servers. NFS and SMB keep their kind, and everything else becomes an iSCSI disk. */
+import {uniqBy} from 'es-toolkit/array';
 import {withoutEmpty} from '../../../core/merge-patch.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import {withoutPrefixLength} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {holderOf, interfaceOn, nextHopTo} from '../cluster/stack.ts';
-import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import type {Notes} from '../../../model/draft/import-notes.ts';
+import {hasGateway, isAddressed} from '../formats/_interface.ts';
+import {namesOf} from '../named.ts';
+import {ask, cite} from '../notes.ts';
+import {recordOf} from '../stated.ts';
 import {multipathOf} from './multipath.ts';
 
 type Disks = Pick<StackSpec, 'iscsi' | 'nfs' | 'smb'>;
@@ -19,9 +24,9 @@ export function importSharedDisks(
 		const servers = nodes.filter(node => hosts.some(host => holderOf(node, host) !== undefined));
 		const users = members.filter(member => clients?.includes(member.name) ?? true);
 		const paths = pathsTo(hosts, servers, users);
-		const [targets, names] = [servers.map(node => node.name), users.map(node => node.name)];
+		const [targets, names] = [namesOf(servers), namesOf(users)];
 		const [[server = ''], [over = {}]] = [targets, paths];
-		comment(notes, ['stack', kind, name], formatOrigin(from));
+		cite(notes, ['stack', kind, name], from);
 		if (kind === 'iscsi') {
 			disks.iscsi[name] = {
 				target: targets.length > 1 ? targets : server,
@@ -45,13 +50,16 @@ export function importSharedDisks(
 			node.interfaces.length === 1 &&
 			stores.remote.some(({hosts}) => hosts.length === 1 && holderOf(node, hosts[0]) !== undefined),
 	)) {
-		notes.questions.push({
-			weight: 55,
-			text: `Does ${name} have a single cable? That is assumed, the worse case. If it has a bond, add it.`,
-			path: ['servers', name],
-			worstCase: true,
-			failures: [`cable:${name}-*`, `uplink:${name}-*`],
-		});
+		ask(
+			notes,
+			`Does ${name} have a single cable? That is assumed, the worse case. If it has a bond, add it.`,
+			{
+				weight: 55,
+				path: ['servers', name],
+				worstCase: true,
+				failures: [`cable:${name}-*`, `uplink:${name}-*`],
+			},
+		);
 	}
 	return withoutEmpty(disks);
 }
@@ -63,22 +71,17 @@ function pathsTo(
 	users: readonly ImportedNode[],
 ): Record<string, string>[] {
 	const paths = hosts.map(host =>
-		Object.fromEntries(
-			[...servers.filter(node => interfaceOn(node, host) !== undefined), ...users].map(node => [
-				node.name,
-				interfaceTowards(host, node),
-			]),
-		),
+		recordOf([...servers.filter(node => interfaceOn(node, host) !== undefined), ...users], node => [
+			node.name,
+			interfaceTowards(host, node),
+		]),
 	);
-	return [...new Map(paths.map(path => [JSON.stringify(path), path])).values()];
+	return uniqBy(paths, path => JSON.stringify(path));
 }
 
 /** Returns the interface in the server's subnet, else that of a route to it, else the one with the default gateway. */
 function interfaceTowards(host: string, node: ImportedNode): string {
 	const via = nextHopTo(node, host) ?? host;
-	const addressed = node.interfaces.filter(({addresses}) => addresses.length > 0);
-	return (
-		(interfaceOn(node, via) ?? addressed.find(({gateway}) => gateway !== null) ?? addressed[0])
-			?.name ?? ''
-	);
+	const addressed = node.interfaces.filter(isAddressed);
+	return (interfaceOn(node, via) ?? addressed.find(hasGateway) ?? addressed[0])?.name ?? '';
 }

@@ -7,6 +7,7 @@ import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {listLongestJobs} from '../../../model/workload/traffic/jobs.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
+import {ask} from '../notes.ts';
 import type {Valid} from '../valid.ts';
 
 export function askAboutSpeeds({spec, network}: Valid, notes: Notes): void {
@@ -26,10 +27,9 @@ export function askAboutSpeeds({spec, network}: Valid, notes: Notes): void {
 		guessed === undefined || checks.length > 0
 			? 'How fast are the cables? No file gives the speed of some, and the assumed one is too slow for storage or its jobs.'
 			: `How fast are corosync’s cables, such as ${guessed.cable ?? ''}? Bulk traffic shares them, and ${formatRateBps(guessed.rateBps ?? 0)} is assumed.`;
-	notes.questions.push({
+	ask(notes, `${question} Add the output of \`ethtool NIC\`, or write \`rate\`.`, {
 		weight: 30,
 		path: [spec.cables === undefined ? 'uplinks' : 'cables'],
-		text: `${question} Add the output of \`ethtool NIC\`, or write \`rate\`.`,
 		worstCase: true,
 		checks: guessed === undefined ? checks : ['ring-under-load', ...checks],
 	});

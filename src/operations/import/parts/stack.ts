@@ -1,23 +1,26 @@
 /** The design's stack: corosync.conf's own keys, as they are written there. */
+import {withoutEmpty} from '../../../core/merge-patch.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import {hasStaticScheduler} from '../../../model/design/presets/stacks.ts';
 import type {RingLink, ImportedNode} from '../cluster/cluster.types.ts';
-import {withoutPrefixLength} from '../addresses.ts';
-import {holderOf} from '../cluster/stack.ts';
+import {isInAny, withoutPrefixLength} from '../addresses.ts';
+import {addressesOfNode, holderOf, nodeWith} from '../cluster/stack.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {ConfigSection, MachineFacts} from '../facts.types.ts';
-import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
+import {formatOverKey} from '../cluster/ways.ts';
+import type {ClusterSetting, ConfigSection, MachineFacts} from '../facts.types.ts';
+import {countOf} from '../formats/_options.ts';
+import {sectionAt, sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
 import {
 	ANY_FAILURE,
-	comment,
 	noteDropped,
 	noteSerious,
-	formatOrigin,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {ABOUT_THE_PATH} from '../../../model/network/delays/open-path.ts';
 import {ABOUT_THE_VERSION} from '../../../model/network/queries/guessed-version.ts';
-import {isInSubnet} from '../../../model/network/subnet.ts';
+import {findNamed, hasNamed} from '../named.ts';
+import {ask, cite} from '../notes.ts';
+import {oneOf, recordOf, stated} from '../stated.ts';
 import {hasPingReply} from './measured.ts';
 import {datacenterCfg} from '../formats/datacenter-cfg.ts';
 import {guestList} from '../formats/guest-list.ts';
@@ -37,49 +40,52 @@ export function importStack(cluster: ImportedCluster, notes: Notes): StackSpec {
 	if (configuration === null) {
 		return {preset: 'none'};
 	}
-	const [totem] = subsectionsOf(configuration, 'totem');
+	const totem = sectionAt(configuration, 'totem');
 	const preset = presetOf(configuration, facts);
-	const policy = POLICIES.find(known =>
-		facts.settings.some(({key, value}) => key === 'shutdown_policy' && value === known),
-	);
-	const isStatic = facts.settings.some(({key, value}) => key === 'crs' && value === 'static');
+	const isStatic = hasSetting(facts, 'crs', 'static') && hasStaticScheduler(preset);
 	if (totem === undefined)
-		notes.questions.push({
-			weight: 90,
-			path: ['stack'],
-			text: 'Which timers and quorum options does corosync have? The file has no `totem` section; the defaults are assumed.',
-			failures: ['*'],
-			checks: ['quorum-through-every-single-failure'],
-		});
+		ask(
+			notes,
+			'Which timers and quorum options does corosync have? The file has no `totem` section; the defaults are assumed.',
+			{
+				weight: 90,
+				path: ['stack'],
+				failures: ['*'],
+				checks: ['quorum-through-every-single-failure'],
+			},
+		);
 	askAboutVersion(preset, facts, notes);
 	const name = sectionValueOf(totem, 'cluster_name');
-	if (totem !== undefined) comment(notes, ['stack', 'corosync', 'totem'], formatOrigin(totem.from));
-	const links = linkSpecs(cluster, totem, notes);
-	const written = totemSpec(totem, {preset, version: versionOf(facts, 'corosync')});
-	return {
+	cite(notes, ['stack', 'corosync', 'totem'], totem?.from);
+	return stated({
 		preset,
-		...(name !== null && /^[A-Za-z0-9][\w-]{0,62}$/.test(name) && {clusterName: name}),
-		...(isStatic && hasStaticScheduler(preset) && {haScheduler: 'static'}),
-		...(policy !== undefined && {haShutdownPolicy: policy}),
-		corosync: {
-			...(Object.keys(written).length > 0 && {totem: written}),
-			...(links.length > 0 && {links}),
-			...quorumSpec(configuration, cluster),
-		},
-	};
+		clusterName: /^[A-Za-z0-9][\w-]{0,62}$/.test(name ?? '') ? name : null,
+		haScheduler: isStatic ? 'static' : null,
+		haShutdownPolicy: POLICIES.find(policy => hasSetting(facts, 'shutdown_policy', policy)),
+		corosync: withoutEmpty({
+			totem: totemSpec(totem, {preset, version: versionOf(facts, 'corosync')}),
+			links: linkSpecs(cluster, totem, notes),
+			quorum: quorumSpec(configuration, cluster),
+		}),
+	});
 }
 
-function versionOf({versions}: MachineFacts, name: string): readonly number[] | null {
-	const found = versions.find(({value}) => value.name === name)?.value.version;
-	return found === undefined ? null : found.split(/[.-]/).map(Number);
-}
+const hasSetting = (
+	{settings}: MachineFacts,
+	wanted: ClusterSetting['key'],
+	text: string,
+): boolean => settings.some(({key, value}) => key === wanted && value === text);
+
+/** The numbers of a package's version, or none if no file has it. */
+const versionOf = ({versions}: MachineFacts, name: string): readonly number[] =>
+	findNamed(versions, name)?.version.split(/[.-]/).map(Number) ?? [];
 
 const PVE_FROM_6 = ['proxmox-ve-6', 'proxmox-ve-7', 'proxmox-ve-8'] as const;
 
 /** Proxmox VE 6 brought corosync 3 and knet. Without a version, the configuration's own keys tell. */
 function presetOf(configuration: ConfigSection, facts: MachineFacts): StackSpec['preset'] {
-	const [totem] = subsectionsOf(configuration, 'totem');
-	const [pve] = versionOf(facts, 'pve-manager') ?? [];
+	const totem = sectionAt(configuration, 'totem');
+	const [pve] = versionOf(facts, 'pve-manager');
 	if (pve !== undefined) {
 		return pve < 6 ? 'proxmox-ve-5' : (PVE_FROM_6[pve - 6] ?? 'proxmox-ve-9');
 	}
@@ -88,13 +94,13 @@ function presetOf(configuration: ConfigSection, facts: MachineFacts): StackSpec[
 		(sectionValueOf(totem, 'config_version') !== null &&
 			sectionValueOf(totem, 'secauth') === 'on') ||
 		showsProxmox(facts);
-	if (!isPve) return isCorosync2(configuration, facts) ? 'corosync-2' : 'corosync-3';
-	return isProxmox5(totem, facts) ? 'proxmox-ve-5' : 'proxmox-ve-9';
+	const [major] = versionOf(facts, 'corosync');
+	const looksOld = isPve ? isProxmox5(totem) : isCorosync2(configuration);
+	if (major === undefined ? looksOld : major < 3) return isPve ? 'proxmox-ve-5' : 'corosync-2';
+	return isPve ? 'proxmox-ve-9' : 'corosync-3';
 }
 
-function isProxmox5(totem: ConfigSection | undefined, facts: MachineFacts): boolean {
-	const [major] = versionOf(facts, 'corosync') ?? [];
-	if (major !== undefined) return major < 3;
+function isProxmox5(totem: ConfigSection | undefined): boolean {
 	return (
 		subsectionsOf(totem, 'interface').some(candidate => candidate.entries.has('ringnumber')) &&
 		sectionValueOf(totem, 'link_mode') === null &&
@@ -104,7 +110,7 @@ function isProxmox5(totem: ConfigSection | undefined, facts: MachineFacts): bool
 
 /** Old keys outlive an upgrade, and corosync 3 ignores them. So they only suggest corosync 2. */
 function askAboutVersion(preset: StackSpec['preset'], facts: MachineFacts, notes: Notes): void {
-	const isStated = ['pve-manager', 'corosync'].some(name => versionOf(facts, name) !== null);
+	const isStated = ['pve-manager', 'corosync'].some(name => hasNamed(facts.versions, name));
 	if (isStated || (preset !== 'corosync-2' && preset !== 'proxmox-ve-5')) {
 		return;
 	}
@@ -112,22 +118,25 @@ function askAboutVersion(preset: StackSpec['preset'], facts: MachineFacts, notes
 		preset === 'corosync-2'
 			? 'If `corosync -v` shows version 3, set `stack.preset` to `corosync-3`.'
 			: 'Add the output of `pveversion --verbose`.';
-	notes.questions.push({
-		weight: 95,
-		path: ['stack', 'preset'],
-		text: `Which version of corosync runs? The keys in corosync.conf suggest version 2, which is assumed, but they may be left over from an upgrade. ${answer}`,
-		failures: ['multicast:*'],
-		// The version decides the transport and the default token.
-		checks: [
-			ABOUT_THE_VERSION,
-			'multicast-where-needed',
-			'multicast-loss',
-			'token-vs-stalls',
-			'token-vs-tunnel-restart',
-			'links-vs-token',
-			'switching-vs-token',
-		],
-	});
+	ask(
+		notes,
+		`Which version of corosync runs? The keys in corosync.conf suggest version 2, which is assumed, but they may be left over from an upgrade. ${answer}`,
+		{
+			weight: 95,
+			path: ['stack', 'preset'],
+			failures: ['multicast:*'],
+			// The version decides the transport and the default token.
+			checks: [
+				ABOUT_THE_VERSION,
+				'multicast-where-needed',
+				'multicast-loss',
+				'token-vs-stalls',
+				'token-vs-tunnel-restart',
+				'links-vs-token',
+				'switching-vs-token',
+			],
+		},
+	);
 }
 
 const PROXMOX_FORMATS = [
@@ -155,12 +164,10 @@ const showsProxmox = ({
 	(cibs.length === 0 && [...configured, ...running].some(({name}) => /^vmbr\d+$/.test(name)));
 
 /** Recognises corosync 2 by what 3 lacks: redundant rings without knet, members outside the nodelist, multicast by default, unnamed nodes. */
-function isCorosync2(configuration: ConfigSection, facts: MachineFacts): boolean {
-	const [totem] = subsectionsOf(configuration, 'totem');
-	const [major] = versionOf(facts, 'corosync') ?? [];
-	if (major !== undefined) return major < 3;
+function isCorosync2(configuration: ConfigSection): boolean {
+	const totem = sectionAt(configuration, 'totem');
 	const transport = sectionValueOf(totem, 'transport');
-	const nodes = subsectionsOf(subsectionsOf(configuration, 'nodelist')[0], 'node');
+	const nodes = subsectionsOf(sectionAt(configuration, 'nodelist'), 'node');
 	const isUnnamed = nodes.length > 0 && nodes.every(({entries}) => !entries.has('name'));
 	const isOldRing = ({entries, sections}: ConfigSection): boolean =>
 		sections.length > 0 ||
@@ -183,35 +190,29 @@ const LINK_MODES = ['active', 'rr'] as const;
 
 function totemSpec(
 	totem: ConfigSection | undefined,
-	{preset, version}: {preset: StackSpec['preset']; version: readonly number[] | null},
+	{preset, version}: {preset: StackSpec['preset']; version: readonly number[]},
 ): NonNullable<Corosync['totem']> {
-	const numbers = TIMERS.flatMap(key => {
-		const value = Number(sectionValueOf(totem, key) ?? Number.NaN);
-		return Number.isInteger(value) ? [[key, value] as const] : [];
+	return stated({
+		...defaultsOf(preset, version),
+		transport: oneOf(TRANSPORTS, sectionValueOf(totem, 'transport')),
+		...recordOf(TIMERS, key => [key, integerIn(totem, key)]),
+		link_mode: oneOf(LINK_MODES, sectionValueOf(totem, 'link_mode')),
+		secauth: secauthOf(totem, preset),
 	});
-	const transport = TRANSPORTS.find(name => name === sectionValueOf(totem, 'transport'));
-	const linkMode = LINK_MODES.find(name => name === sectionValueOf(totem, 'link_mode'));
-	return {
-		...defaultsOf(preset, version ?? []),
-		...(transport !== undefined && {transport}),
-		...Object.fromEntries(numbers),
-		...(linkMode !== undefined && {link_mode: linkMode}),
-		...secauthOf(totem, preset),
-	};
 }
 
-/** Returns the `secauth` key, only if it differs from the preset's default: only plain corosync 3 does not encrypt. */
-function secauthOf(
-	totem: ConfigSection | undefined,
-	preset: StackSpec['preset'],
-): {secauth?: boolean} {
+function integerIn(section: ConfigSection | undefined, key: string): number | null {
+	const value = Number(sectionValueOf(section, key) ?? NaN);
+	return Number.isInteger(value) ? value : null;
+}
+
+/** Returns `secauth` only if it differs from the preset's default: only plain corosync 3 does not encrypt. */
+function secauthOf(totem: ConfigSection | undefined, preset: StackSpec['preset']): boolean | null {
 	const cipher = sectionValueOf(totem, 'crypto_cipher');
 	const written =
 		cipher === null ? sectionValueOf(totem, 'secauth') : cipher === 'none' ? 'off' : 'on';
 	const isOnByDefault = preset !== 'corosync-3';
-	return written === null || (written === 'on') === isOnByDefault
-		? {}
-		: {secauth: written === 'on'};
+	return written === null || (written === 'on') === isOnByDefault ? null : !isOnByDefault;
 }
 
 /** Returns corosync's own defaults where the preset has other values. Any key in the file overrides them. */
@@ -233,26 +234,25 @@ function linkSpecs(
 	notes: Notes,
 ): LinkSpec[] {
 	return links.flatMap(({number, addresses}, index): LinkSpec[] => {
-		const holders = nodes.flatMap(node => {
-			const holder = holderOf(node, addresses.get(node.name));
-			return holder === undefined ? [] : [[node.name, holder.name] as const];
-		});
-		const missing = nodes.filter(({name}) => holders.every(([holder]) => holder !== name));
+		const ways = recordOf(nodes, node => [
+			node.name,
+			holderOf(node, addresses.get(node.name))?.name,
+		]);
+		const missing = nodes.filter(({name}) => !Object.hasOwn(ways, name));
 		reportLeftOut({number, addresses, isFirst: index === 0}, missing, notes);
 		askAboutVpn({number, addresses}, missing.length === 0 ? nodes : [], notes);
-		const names = new Set(holders.map(([, name]) => name));
-		const [only] = names;
+
 		const section = subsectionsOf(totem, 'interface').find(
 			candidate =>
 				Number(
 					sectionValueOf(candidate, 'linknumber') ?? sectionValueOf(candidate, 'ringnumber') ?? 0,
 				) === number,
 		);
-		return only === undefined || missing.length > 0
+		return missing.length > 0
 			? []
 			: [
 					{
-						over: names.size === 1 ? only : Object.fromEntries(holders),
+						over: formatOverKey(ways),
 						...linkOptions(section, {number, transport: sectionValueOf(totem, 'transport')}),
 					},
 				];
@@ -268,17 +268,15 @@ function askAboutVpn(
 	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): void {
-	const isOfVpn = (address = ''): boolean => VPN_RANGES.some(range => isInSubnet(address, range));
+	const isOfVpn = (address = ''): boolean => isInAny(address, VPN_RANGES);
 	const mayBeVpn = nodes.some(({name}) => isOfVpn(addresses.get(name)));
 	if (number === 0 && mayBeVpn && !hasPingReply(nodes, isOfVpn)) {
-		notes.questions.push({
-			weight: 80,
-			text:
-				'Does link 0 run through a VPN? Its addresses suggest one, but a switch is assumed. ' +
+		ask(
+			notes,
+			'Does link 0 run through a VPN? Its addresses suggest one, but a switch is assumed. ' +
 				'Ping from node to node, and give the output to `ringproof ping`.',
-			path: ['stack', 'corosync'],
-			checks: [ABOUT_THE_PATH],
-		});
+			{weight: 80, path: ['stack', 'corosync'], checks: [ABOUT_THE_PATH]},
+		);
 	}
 }
 
@@ -288,7 +286,7 @@ function reportLeftOut(
 	notes: Notes,
 ): void {
 	const isOnLoopback = ({name, facts}: ImportedNode): boolean =>
-		facts?.loopbacks.some(({value}) => withoutPrefixLength(value) === addresses.get(name)) === true;
+		facts.loopbacks.some(({value}) => withoutPrefixLength(value) === addresses.get(name));
 	for (const {name, from} of missing.filter(node => !isOnLoopback(node))) {
 		noteSerious(
 			notes,
@@ -315,13 +313,14 @@ function linkOptions(
 	section: ConfigSection | undefined,
 	{number, transport}: {readonly number: number; readonly transport: string | null},
 ): Omit<LinkSpec, 'over'> {
-	const group = transport === 'udp' ? sectionValueOf(section, 'mcastaddr') : null;
-	const values = LINK_NUMBERS.flatMap(key => {
-		const value = Number(sectionValueOf(section, key) ?? 0);
-		const isDefault = key === 'mcastport' && value === 5405 + number;
-		return Number.isInteger(value) && value > 0 && !isDefault ? [[key, value] as const] : [];
+	const values = recordOf(LINK_NUMBERS, key => {
+		const value = countOf(sectionValueOf(section, key));
+		return [key, key === 'mcastport' && value === 5405 + number ? null : value];
 	});
-	return {...Object.fromEntries(values), ...(group !== null && {mcastaddr: group})};
+	return stated({
+		...values,
+		mcastaddr: transport === 'udp' ? sectionValueOf(section, 'mcastaddr') : null,
+	});
 }
 
 const FLAGS = [
@@ -335,23 +334,16 @@ const FLAGS = [
 function quorumSpec(
 	configuration: ConfigSection,
 	cluster: ImportedCluster,
-): Pick<Corosync, 'quorum'> {
-	const [quorum] = subsectionsOf(configuration, 'quorum');
-	const flags = FLAGS.flatMap(key => {
-		const value = sectionValueOf(quorum, key);
-		return value === null ? [] : [[key, isOn(value)] as const];
+): NonNullable<Corosync['quorum']> {
+	const quorum = sectionAt(configuration, 'quorum');
+	const window = countOf(sectionValueOf(quorum, 'last_man_standing_window'));
+	return stated({
+		expected_votes: integerIn(quorum, 'expected_votes'),
+		...recordOf(FLAGS, key => [key, flagIn(quorum, key)]),
+		auto_tie_breaker_node: nodeChoice(sectionValueOf(quorum, 'auto_tie_breaker_node')),
+		last_man_standing_window: window === 10_000 ? null : window,
+		device: deviceSpec(sectionAt(quorum, 'device'), cluster),
 	});
-	const expected = Number(sectionValueOf(quorum, 'expected_votes') ?? Number.NaN);
-	const window = Number(sectionValueOf(quorum, 'last_man_standing_window') ?? 0);
-	const winner = nodeChoice(sectionValueOf(quorum, 'auto_tie_breaker_node'));
-	const spec = {
-		...(Number.isInteger(expected) && {expected_votes: expected}),
-		...Object.fromEntries(flags),
-		...(winner !== null && {auto_tie_breaker_node: winner}),
-		...(window > 0 && window !== 10_000 && {last_man_standing_window: window}),
-		...deviceSpec(subsectionsOf(quorum, 'device')[0], cluster),
-	};
-	return Object.keys(spec).length === 0 ? {} : {quorum: spec};
 }
 
 /** `lowest`, `highest`, or nodeids; the default is left out. */
@@ -360,53 +352,38 @@ function nodeChoice(text: string | null): 'highest' | number | number[] | null {
 	const [first = 0] = ids;
 	return text === 'highest'
 		? text
-		: ids.every(id => Number.isInteger(id) && id > 0)
+		: ids.every(id => countOf(id) !== null)
 			? ids.length === 1
 				? first
 				: ids
 			: null;
 }
 
-const isOn = (text: string | null): boolean => /^(1|on|yes)$/.test(text ?? '');
+function flagIn(section: ConfigSection | undefined, key: string): boolean | null {
+	const text = sectionValueOf(section, key);
+	return text === null ? null : /^(1|on|yes)$/.test(text);
+}
+
+type DeviceSpec = NonNullable<NonNullable<Corosync['quorum']>['device']>;
 
 function deviceSpec(
 	device: ConfigSection | undefined,
 	{nodes, deviceAddress}: ImportedCluster,
-): Pick<NonNullable<Corosync['quorum']>, 'device'> {
-	const [net] = subsectionsOf(device, 'net');
-	const arbiter = nodes.find(node => holderOf(node, deviceAddress ?? undefined) !== undefined);
-	if (net === undefined || arbiter === undefined) {
-		return {};
-	}
-	const algorithm = (['ffsplit', 'lms'] as const).find(
-		name => name === sectionValueOf(net, 'algorithm'),
-	);
-	const votes = Number(sectionValueOf(device, 'votes') ?? 0);
-	const keepsActive = sectionValueOf(net, 'keep_active_partition_tie_breaker');
+): DeviceSpec | null {
+	const net = sectionAt(device, 'net');
+	const arbiter = nodeWith(nodes, deviceAddress ?? undefined);
+	if (net === undefined || arbiter === undefined) return null;
 	const tls = sectionValueOf(net, 'tls');
 	const winner = nodeChoice(sectionValueOf(net, 'tie_breaker'));
-	return {
-		device: {
-			...(votes > 0 && {votes}),
-			net: {
-				host: arbiter.name,
-				...addressAmong(arbiter, deviceAddress),
-				...(algorithm !== undefined && {algorithm}),
-				...(tls !== null && {tls: tls !== 'off'}),
-				...((winner === 'highest' || typeof winner === 'number') && {tie_breaker: winner}),
-				...(keepsActive !== null && {keep_active_partition_tie_breaker: isOn(keepsActive)}),
-			},
-		},
-	};
-}
-
-/** Returns the address that the nodes use, if the machine has several. */
-function addressAmong(
-	{interfaces}: ImportedNode,
-	host: string | null,
-): {readonly address?: string} {
-	const nodeAddresses = interfaces.flatMap(({addresses}) => addresses.map(withoutPrefixLength));
-	return host !== null && nodeAddresses.length > 1 && nodeAddresses.includes(host)
-		? {address: host}
-		: {};
+	return stated<DeviceSpec>({
+		votes: countOf(sectionValueOf(device, 'votes')),
+		net: stated<DeviceSpec['net']>({
+			host: arbiter.name,
+			address: addressesOfNode(arbiter).length > 1 ? deviceAddress : null,
+			algorithm: oneOf(['ffsplit', 'lms'], sectionValueOf(net, 'algorithm')),
+			tls: tls === null ? null : tls !== 'off',
+			tie_breaker: Array.isArray(winner) ? null : winner,
+			keep_active_partition_tie_breaker: flagIn(net, 'keep_active_partition_tie_breaker'),
+		}),
+	});
 }

@@ -7,10 +7,11 @@ import {routedKernel} from '../../../model/network/queries/routed-hops.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {findMeshRouters} from '../cluster/routing.ts';
 import type {Interface, ClusterSetting} from '../facts.types.ts';
+import {namesOf} from '../named.ts';
 
 /** Returns `null` if no file sets `arp_ignore`. The files apply in the order of their names (sysctl.d(5)). */
 export function readStrictArp({facts}: ImportedNode): boolean | null {
-	const last = facts?.settings
+	const last = facts.settings
 		.filter(({key}) => key === 'arp_ignore')
 		.reduce<ClusterSetting | undefined>(
 			(latest, next) => (latest && fileNameOf(latest) > fileNameOf(next) ? latest : next),
@@ -45,7 +46,7 @@ export function reportSilentMeshNics(
 		if (silent.length > 0)
 			noteSerious(
 				notes,
-				`${node.name}: ${address}/32 is missing on ${listed(silent.map(({name}) => name))}. ` +
+				`${node.name}: ${address}/32 is missing on ${listed(namesOf(silent))}. ` +
 					'With `arp_ignore`, that cuts the mesh. An export adds the address.',
 				silent[0]?.from,
 			);
@@ -55,4 +56,4 @@ export function reportSilentMeshNics(
 /** A neighbour that routes through the NIC's own address never asks for the loopback's. */
 const usesNextHop = ({name, addresses}: Interface, {facts}: ImportedNode): boolean =>
 	addresses.length > 0 &&
-	facts?.hostRoutes.some(({value}) => value.device === name && value.via === null) !== true;
+	!facts.hostRoutes.some(({device, via}) => device === name && via === null);

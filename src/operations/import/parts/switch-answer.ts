@@ -12,8 +12,9 @@ import {suggest} from '../../../core/nearest.ts';
 import {intersects} from '../../../core/lists.ts';
 import type {RingLink, ImportedNode} from '../cluster/cluster.types.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
-import {nicNamesBelow, type ImportedNic} from '../cluster/networks.ts';
-import {holderOf} from '../cluster/stack.ts';
+import {endOf, type ImportedNic, nicNamesBelow} from '../cluster/networks.ts';
+import {bondWith, holderOf} from '../cluster/stack.ts';
+import {findNamed, namesOf} from '../named.ts';
 
 export type SwitchAnswer = {
 	readonly isStack: boolean;
@@ -53,15 +54,11 @@ export function readSwitchAnswer(answer: string, known: Known): SwitchAnswer {
 	});
 	const switchOf = (nic: ImportedNic): number => {
 		// `pve1.eno1` is an exception to `eno1`.
-		const [holders = []] = namesOf(nic, known.nodes)
+		const [holders = []] = spellingsOf(nic, known.nodes)
 			.map(names => groups.filter(({words}) => intersects(words, names)))
 			.filter(found => found.length > 0);
 		if (holders.length > 1)
-			throw usage(
-				'usage',
-				`${nic.node}.${nic.name} is named for two switches.`,
-				'Name each NIC once.',
-			);
+			throw usage('usage', `${endOf(nic)} is named for two switches.`, 'Name each NIC once.');
 		return groups.findIndex(group => group === holders[0]);
 	};
 	const places = known.nics.map(switchOf);
@@ -75,20 +72,20 @@ export function readSwitchAnswer(answer: string, known: Known): SwitchAnswer {
 }
 
 /** What a NIC may be called, the most exact first. A bond or bridge stands for its NICs. */
-function namesOf(
+function spellingsOf(
 	{node, name}: ImportedNic,
 	nodes: readonly ImportedNode[],
 ): readonly (readonly string[])[] {
-	const interfaces = nodes.find(other => other.name === node)?.interfaces ?? [];
-	const above = interfaces
-		.filter(iface => nicNamesBelow(iface, interfaces).includes(name))
-		.map(iface => iface.name);
+	const interfaces = findNamed(nodes, node)?.interfaces ?? [];
+	const above = namesOf(
+		interfaces.filter(iface => nicNamesBelow(iface, interfaces).includes(name)),
+	);
 	return [[`${node}.${name}`], above.map(upper => `${node}.${upper}`), [node], [name], above];
 }
 
 function requireKnown(word: string, {nics, nodes}: Known): void {
-	if (nics.some(nic => namesOf(nic, nodes).flat().includes(word))) return;
-	const names = uniq(nics.map(({name}) => name));
+	if (nics.some(nic => spellingsOf(nic, nodes).flat().includes(word))) return;
+	const names = uniq(namesOf(nics));
 	throw usage(
 		'unknown-name',
 		`\`${word.slice(0, 60)}\` is no NIC of the cluster’s networks.`,
@@ -98,9 +95,9 @@ function requireKnown(word: string, {nics, nodes}: Known): void {
 
 /** Guesses which of two switches a NIC goes to (0 or 1), by its place in its bond or by its corosync link. Returns `null` if it has neither. */
 function sideOf({node, name}: ImportedNic, {nodes, links}: Known): number | null {
-	const nicNode = nodes.find(other => other.name === node);
+	const nicNode = findNamed(nodes, node);
 	if (nicNode === undefined) return null;
-	const bond = nicNode.interfaces.find(({kind, ports}) => kind === 'bond' && ports.includes(name));
+	const bond = bondWith(name, nicNode.interfaces);
 	const index =
 		bond?.ports.indexOf(name) ??
 		links.findIndex(({addresses}) => {

@@ -3,21 +3,24 @@ import {uniq} from 'es-toolkit/array';
 import {listed} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {intersects} from '../../../core/lists.ts';
-import type {CableSpec, SwitchSpec} from '../../../model/design/design.types.ts';
+import type {CableSpec} from '../../../model/design/design.types.ts';
 import {createUnion} from '../../../model/network/compile/union.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {MachineFacts} from '../facts.types.ts';
-import {type Notes} from '../../../model/draft/import-notes.ts';
+import type {Notes} from '../../../model/draft/import-notes.ts';
+import {ask} from '../notes.ts';
+import {stated} from '../stated.ts';
 import type {Cabling, Known} from './cabling.ts';
 import {switchMtu} from './jumbo-frames.ts';
 import {carriesMulticast} from './multicast.ts';
 import type {Wiring} from './wiring.types.ts';
 
-export function importSwitches(
+/** Adds the switches to the wiring, and returns the cables between them. */
+export function addSwitches(
 	cablings: readonly Cabling[],
-	{nodes, answer, facts}: Known & {readonly facts: MachineFacts},
+	{nodes, answer, facts, wiring}: Known & {readonly facts: MachineFacts; readonly wiring: Wiring},
 	notes: Notes,
-): {readonly [Key in 'switches' | 'cables' | 'sharedRisks']: NonNullable<Wiring[Key]>} {
+): Wiring['cables'] {
 	const uses = cablings.flatMap(cabling => {
 		const multicast = carriesMulticast(nodes, cabling.wire, notes);
 		return cabling.switches.map(name => ({name, cabling, multicast}));
@@ -25,23 +28,20 @@ export function importSwitches(
 	const byName = groupBy(uses, ({name}) => name);
 	const pairs = mlagPairs(cablings, nodes);
 	const isStack = answer?.isStack === true && byName.size > 1;
-	const switches = [...byName].map(([name, switchPlugs]): [string, SwitchSpec] => {
+	for (const [name, switchPlugs] of byName) {
 		const subnets = switchPlugs.flatMap(({cabling}) => cabling.wire.subnets);
 		const pair = pairs.find(({names}) => names.includes(name));
-		return [
-			name,
-			{
-				title: `Carries ${subnets.length === 0 ? 'the guests’ network' : listed(subnets)}`,
-				...switchMtu(
-					{name, cablings: switchPlugs.map(({cabling}) => cabling)},
-					{nodes, facts},
-					notes,
-				),
-				...(switchPlugs.some(({multicast}) => multicast === false) && {multicast: false}),
-				...(isStack ? {stack: 'stack1'} : pair !== undefined && {mlag: pair.names.join('-')}),
-			},
-		];
-	});
+		wiring.switches[name] = stated({
+			title: `Carries ${subnets.length === 0 ? 'the guests’ network' : listed(subnets)}`,
+			mtu: switchMtu(
+				{name, cablings: switchPlugs.map(({cabling}) => cabling)},
+				{nodes, facts},
+				notes,
+			),
+			multicast: switchPlugs.some(({multicast}) => multicast === false) ? false : null,
+			...(isStack ? {stack: 'stack1'} : {mlag: pair?.names.join('-')}),
+		});
+	}
 	const guessed = cablings.filter(({isGuessed}) => isGuessed);
 	askAboutGuessed(guessed, byName.size > guessed.length, notes);
 	const unproven = answer === null ? pairs.filter(({isProven}) => !isProven) : [];
@@ -53,20 +53,13 @@ export function importSwitches(
 	const cables = cablesBetween(joined, unproven, notes);
 	askAboutVlans(cablings, Object.values(cables), notes);
 	const devices = guessed.flatMap(({switches: names}) => names);
-	return {
-		switches: Object.fromEntries(switches),
-		cables,
-		sharedRisks:
-			devices.length > 1
-				? {
-						'one-switch': {
-							kind: 'chassis',
-							title: 'The switch that all networks are assumed to share',
-							devices,
-						},
-					}
-				: {},
-	};
+	if (devices.length > 1)
+		wiring.sharedRisks['one-switch'] = {
+			kind: 'chassis',
+			title: 'The switch that all networks are assumed to share',
+			devices,
+		};
+	return cables;
 }
 
 /** A pair of switches. `isProven` is set if a running bond has ports on both in one aggregate. */
@@ -85,7 +78,7 @@ function mlagPairs(cablings: readonly Cabling[], nodes: readonly ImportedNode[])
 			)
 			.map(({name, ports}) => {
 				const bondPlugs = plugs.filter(({nic}) => nic.node === node && ports.includes(nic.name));
-				const state = facts?.lacp.find(({value}) => value.bond === name)?.value;
+				const state = facts.lacp.find(state => state.bond === name);
 				// `undefined` if the bond's state shows nothing: it was not read, or (below) a port is down.
 				const works = state && state.hasPartner && state.idle.length === 0;
 				const isUp = interfaces.every(iface => !ports.includes(iface.name) || !iface.isDown);
@@ -123,20 +116,23 @@ function cablesBetween(
 			const id = `${before}-${name}`;
 			cables[id] = {ends: [before, name]};
 			const isUnproven = unproven.some(pair => pair.names === names);
-			notes.questions.push({
-				weight: 70,
-				text: isUnproven
+			ask(
+				notes,
+				isUnproven
 					? `Are ${before} and ${name} an MLAG pair? That is assumed, with one cable between them, ` +
-						`as LACP bonds span both. If they restart together, write \`stack\` for \`mlag\`.`
+							`as LACP bonds span both. If they restart together, write \`stack\` for \`mlag\`.`
 					: `How are ${before} and ${name} connected? One cable is assumed.`,
-				path: ['cables', id],
-				// With three or more switches, any of them may be the one that the others depend on.
-				worstCase: names.length === 2 && !isUnproven,
-				failures: [
-					`cable:${id}`,
-					...(names.length === 2 ? [] : [`switch:${before}`, `switch:${name}`]),
-				],
-			});
+				{
+					weight: 70,
+					path: ['cables', id],
+					// With three or more switches, any of them may be the one that the others depend on.
+					worstCase: names.length === 2 && !isUnproven,
+					failures: [
+						`cable:${id}`,
+						...(names.length === 2 ? [] : [`switch:${before}`, `switch:${name}`]),
+					],
+				},
+			);
 		}
 	}
 	return cables;
@@ -155,13 +151,11 @@ function askAboutVlans(
 		union.join(a, b);
 	const domains = cablings.flatMap(({switches}) => switches.slice(0, 1).map(union.find));
 	if (new Set(domains).size < domains.length) {
-		notes.questions.push({
-			weight: 60,
-			text: 'Does each network have its own VLAN on the switches? None is assumed, the worse case. If so, add `vlans: {untagged: N}` to its cables.',
-			path: ['cables'],
-			worstCase: true,
-			checks: ['subnets-kept-apart'],
-		});
+		ask(
+			notes,
+			'Does each network have its own VLAN on the switches? None is assumed, the worse case. If so, add `vlans: {untagged: N}` to its cables.',
+			{weight: 60, path: ['cables'], worstCase: true, checks: ['subnets-kept-apart']},
+		);
 	}
 }
 
@@ -181,8 +175,7 @@ function askAboutGuessed(guessed: readonly Cabling[], hasOthers: boolean, notes:
 		: guessed.length > 1
 			? `Do all networks go through one switch? That is assumed, the worse case. ${HOW_TO_ANSWER}`
 			: `Do all NICs lead to one switch? That is assumed${bonded.length > 0 ? ', also for both NICs of a bond' : ''}. ${HOW_TO_ANSWER}`;
-	notes.questions.push({
-		text,
+	ask(notes, text, {
 		failures,
 		worstCase: !hasOthers,
 		weight: guessed.length > 1 ? 100 : 90,

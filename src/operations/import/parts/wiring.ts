@@ -4,22 +4,30 @@
  * is better than the truth. A router joins the subnets of single machines, and a provider's VLAN becomes that
  * provider's network.
  */
-import {uniq} from 'es-toolkit/array';
-import type {CableSpec} from '../../../model/design/design.types.ts';
+import {partition, uniq} from 'es-toolkit/array';
+import {intersects} from '../../../core/lists.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import {findLayer2Networks, type ImportedNic, type Layer2Network} from '../cluster/networks.ts';
+import {
+	endOf,
+	findLayer2Networks,
+	type ImportedNic,
+	type Layer2Network,
+} from '../cluster/networks.ts';
 import {inferMesh, type Mesh} from '../cluster/mesh.ts';
 import {isVlanOf} from '../cluster/rented.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
+import {hasNamed} from '../named.ts';
+import {ask} from '../notes.ts';
+import {recordOf} from '../stated.ts';
 import {inferCablings, type Cabling} from './cabling.ts';
 import {cableNameOfNic, lineSpeed} from './line-speed.ts';
 import {reportLostSizes} from './measured.ts';
-import {withMedia} from './media.ts';
+import {addMedia} from './media.ts';
 import {reportLinkState} from './link-state.ts';
-import {routedWays} from './routed.ts';
+import {addRouter} from './routed.ts';
 import {readSwitchAnswer} from './switch-answer.ts';
-import {importSwitches} from './switches.ts';
-import {rentedNetworks, routedPrivateNetworks} from './rented-networks.ts';
+import {addSwitches} from './switches.ts';
+import {addRentedNetworks, addRoutedPrivateNetworks} from './rented-networks.ts';
 import type {ClusterToWire, Wiring} from './wiring.types.ts';
 import {inferSwitchPortVlans} from './switch-ports.ts';
 
@@ -39,11 +47,12 @@ export function inferWiring(
 ): Wired {
 	const {nodes, vlans, links, members} = cluster;
 	const mesh = inferMesh(nodes);
-	const isDirect = ({node, name}: ImportedNic): boolean =>
-		mesh.cables.some(ends => ends.some(end => end.node === node && end.name === name));
+	const isDirect = (nic: ImportedNic): boolean =>
+		mesh.cables.flat().map(endOf).includes(endOf(nic));
 	const wires = findLayer2Networks(nodes).filter(({nics}) => !nics.every(isDirect));
 	const isRented = (wire: Layer2Network): boolean => wire.nics.every(isVlanOf(vlans));
-	const shared = wires.filter(wire => wire.nics.length > 1 && !isRented(wire));
+	const [rented, own] = partition(wires, isRented);
+	const shared = own.filter(wire => wire.nics.length > 1);
 	const nics = shared.flatMap(wire => wire.nics);
 	const known = {
 		nodes,
@@ -52,41 +61,17 @@ export function inferWiring(
 	const cablings = inferCablings(shared, known, notes);
 	for (const node of nodes) reportLinkState(node, notes);
 	reportLostSizes(nodes, notes);
-	const switches = new Map(
-		cablings.flatMap(({wire, switches: [first]}) =>
-			first === undefined ? [] : [[wire, first] as const],
-		),
-	);
-	const routed = routedWays(
-		cluster,
-		{wires: wires.filter(wire => !isRented(wire)), switches},
-		notes,
-	);
-	const rented = rentedNetworks(cluster, wires.filter(isRented), notes);
-	const cloud = routedPrivateNetworks(cluster, notes);
-	const between = importSwitches(cablings, {...known, facts: cluster.facts}, notes);
-	const portOf = inferSwitchPortVlans(nodes, notes);
-	const down = new Set(
-		nodes.flatMap(node =>
-			node.interfaces.filter(iface => iface.isDown).map(iface => `${node.name}.${iface.name}`),
-		),
-	);
-	askAboutMesh(mesh, notes);
-	const cables = [
-		...cablings.flatMap(cabling => cablesOf(cabling, {nodes, portOf}, notes)),
-		...straightCables(mesh.cables, cluster, notes),
-	].filter(([, {ends}]) => !ends.some(end => down.has(end)));
-	const wordFor = ({node, name}: ImportedNic): string =>
-		members.some(member => member.name === node) ? name : node;
-	const wiring = {
-		switches: between.switches,
-		cables: {...Object.fromEntries(cables), ...between.cables},
-		providers: {...routed.providers, ...rented.providers, ...cloud.providers},
-		uplinks: {...routed.uplinks, ...rented.uplinks, ...cloud.uplinks},
-		sharedRisks: {...rented.sharedRisks, ...between.sharedRisks},
-	};
+	const wiring: Wiring = {switches: {}, cables: {}, providers: {}, uplinks: {}, sharedRisks: {}};
+	addRouter(cluster, {wires: own, cablings, wiring}, notes);
+	addRentedNetworks(cluster, {wires: rented, wiring}, notes);
+	addRoutedPrivateNetworks(cluster, wiring, notes);
+	const between = addSwitches(cablings, {...known, facts: cluster.facts, wiring}, notes);
+	wiring.cables = {...nicCables(cablings, {nodes, mesh}, notes), ...between};
+	addMedia(wiring, nodes, notes);
+	const wordFor = ({node, name}: ImportedNic): string => (hasNamed(members, node) ? name : node);
+
 	return {
-		wiring: withMedia(wiring, nodes, notes),
+		wiring,
 		told: cablings
 			.flatMap(({plugs, straight}) => [
 				...plugs.flatMap(({nic, isKnown}) => (isKnown ? nic : [])),
@@ -102,51 +87,49 @@ export function inferWiring(
 	};
 }
 
-type NamedCable = readonly [string, CableSpec];
-
-const endOf = ({node, name}: ImportedNic): string => `${node}.${name}`;
-
-const straightCables = (
-	pairs: Cabling['straight'],
-	{nodes}: Pick<ClusterToWire, 'nodes'>,
+/** The cables of all NICs that have a carrier. */
+function nicCables(
+	cablings: readonly Cabling[],
+	{nodes, mesh}: Pick<ClusterToWire, 'nodes'> & {readonly mesh: Mesh},
 	notes: Notes,
-): readonly NamedCable[] =>
-	pairs.map(([nic, other]) => [
-		cableNameOfNic(nic),
-		{
-			ends: [endOf(nic), endOf(other)],
-			...lineSpeed(nodes, nic, {notes, path: ['cables', cableNameOfNic(nic)]}),
-		},
-	]);
-
-function cablesOf(
-	{plugs, straight}: Cabling,
-	{
-		nodes,
-		portOf,
-	}: Pick<ClusterToWire, 'nodes'> & {readonly portOf: ReturnType<typeof inferSwitchPortVlans>},
-	notes: Notes,
-): readonly NamedCable[] {
-	const speedOf = (nic: ImportedNic) =>
-		lineSpeed(nodes, nic, {notes, path: ['cables', cableNameOfNic(nic)]});
-	return [
-		...plugs.map(({nic, to}): NamedCable => [
-			cableNameOfNic(nic),
-			{ends: [endOf(nic), to], ...portOf(nic), ...speedOf(nic)},
+): Wiring['cables'] {
+	const portOf = inferSwitchPortVlans(nodes, notes);
+	askAboutMesh(mesh, notes);
+	const down = nodes.flatMap(({name: node, interfaces}) =>
+		interfaces.filter(({isDown}) => isDown).map(({name}) => endOf({node, name})),
+	);
+	const direct = (pairs: Cabling['straight']) =>
+		pairs.map(([nic, other]) => ({nic, to: endOf(other), port: {}}));
+	const all = [
+		...cablings.flatMap(({plugs, straight}) => [
+			...plugs.map(({nic, to}) => ({nic, to, port: portOf(nic)})),
+			...direct(straight),
 		]),
-		...straightCables(straight, {nodes}, notes),
+		...direct(mesh.cables),
 	];
+	return recordOf(all, ({nic, to, port}) => {
+		const [name, ends] = [cableNameOfNic(nic), [endOf(nic), to]];
+		return [
+			name,
+			intersects(ends, down)
+				? null
+				: {ends, ...port, ...lineSpeed(nodes, nic, {notes, path: ['cables', name]})},
+		];
+	});
 }
 
 function askAboutMesh({cables, assumed}: Mesh, notes: Notes): void {
 	const [first] = cables.at(-assumed) ?? [];
 	if (assumed > 0 && first !== undefined) {
-		notes.questions.push({
-			weight: 65,
-			text: 'Which NIC is cabled to which server? The order of the NICs is assumed. `ip route` on each server shows it while all cables work.',
-			path: ['cables', cableNameOfNic(first)],
-			// In a full mesh the order changes nothing but names.
-			worstCase: cables.length <= 3,
-		});
+		ask(
+			notes,
+			'Which NIC is cabled to which server? The order of the NICs is assumed. `ip route` on each server shows it while all cables work.',
+			{
+				weight: 65,
+				path: ['cables', cableNameOfNic(first)],
+				// In a full mesh the order changes nothing but names.
+				worstCase: cables.length <= 3,
+			},
+		);
 	}
 }

@@ -8,7 +8,8 @@ export type ClusterToWire = {
 	readonly vlans: readonly RentedVlan[];
 };
 
-export type Wiring = Pick<
-	DesignSpec,
-	'switches' | 'cables' | 'providers' | 'uplinks' | 'sharedRisks'
->;
+export type Wiring = {
+	-readonly [Key in 'switches' | 'cables' | 'providers' | 'uplinks' | 'sharedRisks']: NonNullable<
+		DesignSpec[Key]
+	>;
+};

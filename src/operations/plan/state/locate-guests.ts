@@ -24,8 +24,9 @@ export function readGuests(
 			.map(({name}) => [name.replaceAll('_', '-'), name]),
 	);
 	// The id of an HA service is `vm:` or `ct:`, and then the VMID.
-	const managed = new Map(facts.haServices.map(({value}) => [value.id.slice(3), value]));
-	const stopped = new Set(facts.stoppedGuests);
+	const managed = new Map(facts.haServices.map(service => [service.id.slice(3), service]));
+	const stopped = new Set(guestIds(facts, 'stopped'));
+	const running = new Set(guestIds(facts, 'running'));
 	const reporters = new Map(
 		[...reports].flatMap(([node, report]) => report.guests.map(guest => [guest, node] as const)),
 	);
@@ -49,9 +50,7 @@ export function readGuests(
 			label: normalizedName === '' ? id : normalizedName,
 			name: byId ?? names.map(name => designed.get(name)).find(Boolean),
 			node: nodeOf(guest),
-			isOff:
-				!facts.runningGuests.includes(id) &&
-				(stopped.has(id) || OFF.test(managed.get(id)?.state ?? '')),
+			isOff: !running.has(id) && (stopped.has(id) || OFF.test(managed.get(id)?.state ?? '')),
 		};
 	});
 	const guests = new Map<string, DeviceId | null>();
@@ -70,8 +69,8 @@ export function readGuests(
 	}
 	// A guest that only `qm list` shows could be any guest of the design that has not been found.
 	const isAllFound = guestsOf(design).every(({name}) => guests.has(name));
-	const listedOnly = [...reports].flatMap(([node, {runningGuests}]) =>
-		runningGuests
+	const listedOnly = [...reports].flatMap(([node, report]) =>
+		guestIds(report, 'running')
 			.filter(id => isAllFound && !found.some(({guest}) => guest.id === id))
 			.map(label => ({label, node})),
 	);
@@ -82,3 +81,6 @@ export function readGuests(
 		otherGuests: new Map(byNode.map(([node, some]) => [node, some.map(({label}) => label)])),
 	};
 }
+
+const guestIds = ({listedGuests}: MachineFacts, wanted: string): readonly string[] =>
+	listedGuests.flatMap(({id, status}) => (status === wanted ? id : []));

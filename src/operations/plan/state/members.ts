@@ -3,7 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import {configuredNodes, newestConfiguration} from '../../import/cluster/corosync.ts';
 import {serverNameOfHost} from '../../import/cluster/names.ts';
-import type {MachineFacts} from '../../import/facts.types.ts';
+import type {MachineFacts, Sourced} from '../../import/facts.types.ts';
 import {createNotes} from '../../../model/draft/import-notes.ts';
 import type {ReportedState, VotesState} from '../../import/state.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -15,8 +15,8 @@ export function statesOf<Kind extends ReportedState['kind']>(
 	{state}: MachineFacts,
 	kind: Kind,
 ): readonly Extract<ReportedState, {kind: Kind}>[] {
-	return valuesOf(state).filter(
-		(value): value is Extract<ReportedState, {kind: Kind}> => value.kind === kind,
+	return state.filter(
+		(view): view is Sourced<Extract<ReportedState, {kind: Kind}>> => view.kind === kind,
 	);
 }
 
@@ -105,7 +105,3 @@ function decisiveView(views: readonly VotesState[]): VotesState | undefined {
 	const sorted = views.toSorted((a, b) => a.total - b.total);
 	return sorted.find(({isQuorate}) => isQuorate) ?? sorted.at(-1);
 }
-
-/** The facts without the lines that they were read from. */
-export const valuesOf = <Value>(facts: readonly {readonly value: Value}[]): Value[] =>
-	facts.map(({value}) => value);

@@ -4,9 +4,9 @@
  * too.
  */
 import type {MachineFacts, GuestConfig, GuestTie, HeldVolume} from '../../import/facts.types.ts';
+import {findNamed} from '../../import/named.ts';
 import {isLeftBehind} from '../../import/parts/guest-needs.ts';
 import {storageScope} from '../../import/storage-scope.ts';
-import {valuesOf} from './members.ts';
 
 export type VolumeContext = {
 	readonly guest: GuestConfig;
@@ -25,7 +25,7 @@ export const blocks = (why: string): GuestTie => ({effect: 'blocks', why});
 export const unsure = (why: string): GuestTie => ({effect: 'unsure', why});
 
 export const storageNamed = (name: string | null, {storages}: MachineFacts) =>
-	valuesOf(storages).find(storage => storage.name === name);
+	findNamed(storages, name);
 
 const typeOf = (name: string | null, facts: MachineFacts): string | undefined =>
 	storageNamed(name, facts)?.type;

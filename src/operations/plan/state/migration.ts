@@ -79,8 +79,8 @@ function replicasOf(
 	const designed = guestNamed(design, name);
 	const ends = facts.formats.includes('replication.cfg')
 		? facts.replication
-				.filter(({value}) => value.guest === guest.id)
-				.flatMap(({value: {source, target}}) => [source ?? target, target])
+				.filter(job => job.guest === guest.id)
+				.flatMap(({source, target}) => [source ?? target, target])
 				.flatMap(node => serverAt(design, node) ?? [])
 		: replicaHoldersOf(designed);
 	return ends.filter(node => node !== home);
@@ -88,7 +88,7 @@ function replicasOf(
 
 function inactiveJobTies({guest, facts}: Context): readonly GuestTie[] {
 	const why = 'one of its replication jobs is disabled or marked for removal';
-	return facts.replication.some(({value}) => value.guest === guest.id && !value.isActive)
+	return facts.replication.some(job => job.guest === guest.id && !job.isActive)
 		? [unsure(why)]
 		: [];
 }
@@ -130,7 +130,7 @@ function storageTie(
 	if (nodes !== null && !nodes.some(node => (serverAt(design, node) ?? node) === target)) {
 		return blocks(`${where}, which storage.cfg limits to ${listed(nodes)}`);
 	}
-	return reports.get(target)?.inactiveStorages.some(({value}) => value === name) === true
+	return reports.get(target)?.inactiveStorages.includes(name) === true
 		? blocks(`${where}, which is inactive there`)
 		: null;
 }
@@ -146,7 +146,7 @@ function needsReplica(target: DeviceId, context: Context): boolean {
 
 /** qemu-server starts no VM that has more virtual CPUs than its node has threads. */
 function coresTie(target: DeviceId, {guest, design, facts}: Context): GuestTie | null {
-	const node = facts.resources.find(({value}) => serverAt(design, value.node) === target)?.value;
+	const node = facts.resources.find(entry => serverAt(design, entry.node) === target);
 	return guest.kind === 'vm' && node !== undefined && (guest.cpuCores ?? 0) > node.cpuCores
 		? blocks(`it has ${guest.cpuCores ?? 0} CPUs, and that node has ${node.cpuCores}`)
 		: null;
@@ -189,7 +189,7 @@ const PACKAGES: Readonly<Record<GuestConfig['kind'], readonly string[]>> = {
 function versionTie({kind}: GuestConfig, reports: Reports): GuestTie | null {
 	const differences = PACKAGES[kind].flatMap(name => {
 		const [sourceVersion, targetVersion] = reports.map(
-			report => report?.versions.find(({value}) => value.name === name)?.value.version,
+			report => report?.versions.find(entry => entry.name === name)?.version,
 		);
 		return sourceVersion === undefined ||
 			targetVersion === undefined ||

@@ -16,7 +16,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {readGuests} from './locate-guests.ts';
 import type {Live} from './live.types.ts';
 import {lostParts} from './lost-parts.ts';
-import {readCorosync, serverAt, statesOf, valuesOf, byServer, serversAt} from './members.ts';
+import {readCorosync, serverAt, statesOf, byServer, serversAt} from './members.ts';
 import {readReportTimes} from './report-age.ts';
 import {readWarnings} from './warnings.ts';
 import {namesOf} from '../../procedures/servers.ts';
@@ -83,7 +83,7 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 /** The command that disarms HA came with pve-ha-manager 5.1.3, which every Proxmox VE 9.2 has. */
 function lacksDisarmCommand({versions}: MachineFacts): boolean {
 	const installed = (name: string): readonly string[] =>
-		versions.filter(({value}) => value.name === name).map(({value}) => value.version);
+		versions.filter(entry => entry.name === name).map(entry => entry.version);
 	const haManagerVersions = installed('pve-ha-manager');
 	const [found, first] =
 		haManagerVersions.length > 0 ? [haManagerVersions, '5.1.3'] : [installed('pve-manager'), '9.2'];
@@ -102,7 +102,7 @@ const readMemory = (design: Network, facts: MachineFacts): Live['freeMemoryBytes
 function serverOf(design: Network, {facts, source}: MachineFiles): DeviceId | undefined {
 	const hosts =
 		facts.hostname.length > 0
-			? valuesOf(facts.hostname)
+			? facts.hostname
 			: [
 					...ownAddresses(facts),
 					baseName(source),
@@ -118,8 +118,8 @@ function nicsOf(
 	facts: MachineFacts,
 ): readonly (readonly [string, boolean])[] {
 	const ports = design.devices.find(({id}) => id === device)?.ports ?? [];
-	const members = facts.bonds.flatMap(({value}) => value.members);
-	const unusedByBond = facts.lacp.flatMap(({value}) => value.idle);
+	const members = facts.bonds.flatMap(bond => bond.members);
+	const unusedByBond = facts.lacp.flatMap(state => state.idle);
 	return ports.flatMap(({name}): readonly (readonly [string, boolean])[] => {
 		const running = facts.running.find(
 			iface => iface.name === name || iface.otherNames.includes(name),
@@ -145,14 +145,14 @@ function nicsOf(
 
 function hasLacpPartner(facts: MachineFacts, nicOfBond: string): boolean {
 	const bond =
-		facts.bonds.find(({value}) => value.members.some(({nic}) => nic === nicOfBond))?.value.bond ??
+		facts.bonds.find(bond => bond.members.some(({nic}) => nic === nicOfBond))?.bond ??
 		facts.running.find(iface => iface.ports.includes(nicOfBond))?.name;
-	return facts.lacp.some(({value}) => value.bond === bond && value.hasPartner);
+	return facts.lacp.some(state => state.bond === bond && state.hasPartner);
 }
 
 const inactiveGuestStorages = (report: MachineFacts, {storages}: MachineFacts): readonly string[] =>
-	valuesOf(report.inactiveStorages).filter(name =>
-		storages.some(({value}) => value.name === name && value.holdsGuests),
+	report.inactiveStorages.filter(name =>
+		storages.some(storage => storage.name === name && storage.holdsGuests),
 	);
 
 /** Matches the placement group states with reduced redundancy. Scrubbing and moving complete copies are not among them. */
@@ -170,7 +170,7 @@ function readCeph(
 	const sorted = statesOf(facts, 'osd').toSorted((a, b) => Number(b.isUp) - Number(a.isUp));
 	const osds = [...new Map(sorted.map(osd => [osd.id, osd])).values()];
 	const byHost = [...groupBy(osds, ({host}) => host)];
-	const [pool = null] = valuesOf(facts.pools)
+	const [pool = null] = facts.pools
 		.filter(({name}) => !/^(\.mgr|device_health_metrics)$/.test(name))
 		.sort((a, b) => a.size - a.minSize - (b.size - b.minSize));
 	const monitorsOut = statesOf(facts, 'ceph').flatMap(view => view.monitorsOut);
@@ -201,7 +201,7 @@ function readHa(design: Network, facts: MachineFacts): Live['ha'] {
 	const views = statesOf(facts, 'ha');
 	const nodes = (names: readonly string[]): ReadonlySet<DeviceId> =>
 		new Set(serversAt(design, names));
-	const services = valuesOf(facts.haServices);
+	const services = facts.haServices;
 	const states = views.map(({armedState}) => armedState);
 	const state =
 		(['disarming', 'disarmed'] as const).find(candidate => states.includes(candidate)) ?? 'armed';
@@ -209,7 +209,7 @@ function readHa(design: Network, facts: MachineFacts): Live['ha'] {
 	const isBusy = (serviceState: string): boolean =>
 		/^(fence|recovery|migrate|relocate)$/.test(serviceState) ||
 		(serviceState === 'freeze' && state === 'armed');
-	const standby = facts.cibs.flatMap(({value}) => value.standbyNodes);
+	const standby = facts.cibs.flatMap(cib => cib.standbyNodes);
 	return views.length + facts.cibs.length === 0
 		? null
 		: {

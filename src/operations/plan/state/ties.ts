@@ -37,7 +37,7 @@ export function tiesOf(
 		);
 	const isHaRead = statesOf(facts, 'ha').length > 0 || facts.haResources.length > 0;
 	const managed = managedIds(facts);
-	const haStates = new Map(facts.haServices.map(({value}) => [value.id, value.state]));
+	const haStates = new Map(facts.haServices.map(service => [service.id, service.state]));
 	// A manager that is disarmed in the mode `ignore` shows that in its status alone.
 	const isManaged = (guest: GuestConfig): boolean =>
 		managed.has(haId(guest)) && haStates.get(haId(guest)) !== 'ignored';

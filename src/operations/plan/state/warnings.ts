@@ -71,9 +71,7 @@ const CALM_GUEST = /^(started|stopped|disabled|ignored|freeze)$/;
 
 function haWarnings(facts: MachineFacts): readonly Warning[] {
 	const guests = new Set(
-		facts.haServices.flatMap(({value: {id, state}}) =>
-			CALM_GUEST.test(state) ? [] : `${id} (${state})`,
-		),
+		facts.haServices.flatMap(({id, state}) => (CALM_GUEST.test(state) ? [] : `${id} (${state})`)),
 	);
 	const master = {
 		onlyIf: 'the HA master works',
