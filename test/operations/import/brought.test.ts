@@ -53,6 +53,21 @@ test('a guest’s tag is named where it takes the VLAN of its node’s address',
 	}
 });
 
+test('a guest’s tag is named if the files also show the running interfaces', t => {
+	const running = (host: number) =>
+		'2: eno1: <UP> mtu 1500 master vmbr0 state UP\n3: vmbr0: <UP> mtu 1500 state UP\n' +
+		`4: vmbr0.40@vmbr0: <UP> mtu 1500 state UP\n    inet 10.40.0.1${host}/24 scope global vmbr0.40\n`;
+	const {record} = judged([
+		...cluster('10.40.0', host => bridge() + addressOn('vmbr0.40', '10.40.0', host)),
+		...NAMES.map((name, index) => ({name: `${name}/ip.txt`, text: running(index + 1)})),
+		{
+			name: 'nodes/birch/qemu-server/100.conf',
+			text: 'name: web\nnet0: virtio,bridge=vmbr0,tag=40\n',
+		},
+	]);
+	t.true(record.includes('cuts off the address on vmbr0.40 of birch'), record);
+});
+
 test('nodes keep their names where `pvecm status` shows another network than the hosts files', t => {
 	const status = [
 		'Votequorum information',

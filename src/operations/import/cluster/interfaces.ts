@@ -271,7 +271,7 @@ function merged(written?: Interface, runs?: Interface): Interface | undefined {
 		tunnel: runs.tunnel,
 		isDown: runs.isDown,
 		otherNames: runs.otherNames,
-		isVlanAware: runs.isVlanAware,
+
 		extraLines: withRunningLines(written.extraLines, runs.extraLines),
 		ports: unlessEmpty(written.ports) ?? runs.ports,
 	};
