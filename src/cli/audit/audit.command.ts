@@ -2,7 +2,7 @@
 import type {AuditFlags} from './flags.types.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
-import {withApiOptions} from '../collect/api-options.ts';
+import {FILES_TO_READ, withApiOptions} from '../collect/api-options.ts';
 
 const EXAMPLES = `
 Compares everything that \`import\` reads: interfaces, corosync, routing, tunnels, storage and guests.
@@ -24,7 +24,7 @@ export const auditCommand: CliCommand = (program, terminal) => {
 	withApiOptions(program.command('audit'))
 		.description('compare a running cluster with the design that was proven')
 		.addArgument(designArgument())
-		.argument('[file...]', '`pvereport` output, configuration files, or folders of them')
+		.argument('[file...]', FILES_TO_READ)
 		.option('--ssh <host...>', 'read from running nodes, such as root@pve1')
 		.option('--ssh-config <file>', 'an ssh_config to use instead of your own')
 		.option('--measure', 'with --ssh: test the hardware and the network against the design')

@@ -20,3 +20,5 @@ export const withApiOptions = (command: Program): Program =>
 		.option('--fingerprint <sha256>', 'with --api: trust the certificate with this fingerprint');
 
 export const NAME_A_SOURCE = 'Name a file, a folder, or a node with `--api` or `--ssh`.';
+
+export const FILES_TO_READ = '`pvereport` output, configuration files, or folders of them';

@@ -3,7 +3,7 @@ import {Option} from 'commander';
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {CliCommand} from '../command.types.ts';
 import type {ImportFlags} from './import-files.ts';
-import {withApiOptions} from '../collect/api-options.ts';
+import {FILES_TO_READ, withApiOptions} from '../collect/api-options.ts';
 
 const EXAMPLES = `
 Run \`(pvereport; tail -vn+1 /etc/pve/ha/*.cfg) > NODE.txt\` on every Proxmox VE node and import all of them together.
@@ -28,7 +28,7 @@ Exit codes: 0 a design was written · 64 usage · 65 no cluster in the files · 
 export const importCommand: CliCommand = (program, terminal) => {
 	withApiOptions(program.command('import'))
 		.description('create a design from a running cluster’s reports and configuration files')
-		.argument('[file...]', '`pvereport` output, configuration files, or folders of them')
+		.argument('[file...]', FILES_TO_READ)
 		.option('-o, --output <file>', 'write the design to this file')
 		.option(
 			'--switches <answer>',

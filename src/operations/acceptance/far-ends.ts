@@ -23,7 +23,7 @@ export function farEndFinder(network: Network, nodes: readonly Node[]) {
 		...nodes.flatMap(({server, machine}) => (machine ? [[machine.hostname, server] as const] : [])),
 	]);
 	const all = nodes.flatMap(({machine}) => machine?.facts.neighbours ?? []);
-	const byName = groupBy(all, fact => shortHostName(fact.device));
+	const byName = groupBy(all, ({device}) => shortHostName(device));
 
 	const farEndOf = ({device, chassis, port}: Neighbour, isStack: boolean): FarEnd => {
 		const name = shortHostName(device);
@@ -32,7 +32,7 @@ export function farEndFinder(network: Network, nodes: readonly Node[]) {
 			return {peer: known.id, isToSwitch: false, port: null, isAnyOfStack: false};
 		}
 		// New switches all have their maker's default name.
-		const isShared = byName.get(name)?.some(fact => fact.chassis !== chassis) === true;
+		const isShared = byName.get(name)?.some(other => other.chassis !== chassis) === true;
 		const member = isStack ? STACK_MEMBER.exec(port ?? '')?.[1] : undefined;
 		const parts = [
 			known?.id ?? name,

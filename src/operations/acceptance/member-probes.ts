@@ -83,7 +83,7 @@ export function memberResultIn(
 		: {received: Number(found[1]), sent: Number(found[2]), large: Number(found[3])};
 }
 
-export const designedBondsOf = ({server}: MatchedNode): readonly Port[] =>
+const designedBondsOf = ({server}: MatchedNode): readonly Port[] =>
 	server.ports.filter(({over}) => over?.kind === 'bond');
 
 export const bondStateOf = (machine: Machine, nics: readonly MatchedNic[]): BondState | undefined =>

@@ -6,6 +6,7 @@ import {type Markup, markup} from '../../report/markup.ts';
 import {LIGHT_COLOURS} from '../../report/page/colours.ts';
 import {prose} from '../../report/document/html.ts';
 import type {Acceptance, AcceptanceCheck, AcceptanceFinding} from './acceptance.types.ts';
+import {worstItemStatus} from './checks/_check.ts';
 import {HOW_TO_READ} from './checks/networks.ts';
 import {MARKS, resultText, formatUtcMinute} from './words.ts';
 
@@ -37,9 +38,7 @@ export function acceptancePage(acceptance: Acceptance): string {
 	const {design, verdict, headline, checks, findings, measuredAt} = acceptance;
 	const shown = findings.slice(0, findingsThatFit(acceptance));
 	const more = findings.slice(shown.length);
-	const status = ({accepted: 'pass', 'not-accepted': 'fail', incomplete: 'unmeasured'} as const)[
-		verdict
-	];
+	const status = worstItemStatus(checks);
 	const nodes = listed(nameRanges(acceptance.nodes.map(({name}) => name)), 8);
 	return markup`<!doctype html>
 <html lang="en">

@@ -5,7 +5,7 @@ import type {BondPort} from '../../../model/network/layer2.types.ts';
 import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
 import {answersOf, type MatchedNic, nicsBelow} from '../match.ts';
 import type {Measured} from '../measure.ts';
-import {designedBondsOf, bondStateOf, type MemberProbe, memberResultIn} from '../member-probes.ts';
+import {bondStateOf, type MemberProbe, memberResultIn} from '../member-probes.ts';
 import type {Machine} from '../read/machine.ts';
 import {gapOf} from '../../collect/script.ts';
 import {
@@ -22,7 +22,7 @@ import {judgeLoss} from './networks.ts';
 
 export function bondChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const bonds = measured.nodes.flatMap(node =>
-		designedBondsOf(node).flatMap((port): readonly AcceptanceItem[] => {
+		node.server.ports.flatMap((port): readonly AcceptanceItem[] => {
 			const {over, name} = port;
 			if (over?.kind !== 'bond') return [];
 			const nics = nicsBelow(measured, node, port);
@@ -32,12 +32,16 @@ export function bondChecks(measured: Measured): readonly AcceptanceCheck[] {
 		}),
 	);
 	const members = measured.memberProbes.map(probe => memberItem(measured, probe));
-	const head = {id: 'bond-members', title: 'Each bond member alone'};
-	const designed = 'delivers, also at the full MTU';
+
 	return [
 		...buildAcceptanceCheck({id: 'bonds', title: 'Bonds and LACP partners'}, bonds),
 		...buildAcceptanceCheck(
-			{...head, designed, measured: `${countPassing(members)} of ${members.length} deliver`},
+			{
+				id: 'bond-members',
+				title: 'Each bond member alone',
+				designed: 'delivers, also at the full MTU',
+				measured: `${countPassing(members)} of ${members.length} deliver`,
+			},
 			members,
 		),
 	];

@@ -1,6 +1,7 @@
 /** Whether the nodes' clocks agree, and are kept that way. */
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {groupIn} from '../../import/formats/_lines.ts';
 import type {AcceptanceCheck} from '../acceptance.types.ts';
 import {answersOf, type MatchedNode} from '../match.ts';
 import {clockPairs, type Measured} from '../measure.ts';
@@ -89,12 +90,12 @@ function judgeOffset(offsetMs: number | undefined, all: readonly number[]): Item
 
 function judgeService(machine: Machine): ItemMeasurement {
 	const tracking = trackingOf(machine);
-	const byKernel = /^NTPSynchronized=(yes|no)$/m.exec(
+	const byKernel = groupIn(
 		outputOf(machine.answers, READ.timedatectl) ?? '',
-	)?.[1];
+		/^NTPSynchronized=(yes|no)$/m,
+	);
 	const hasChrony = tracking.includes('Leap status');
-	if (!hasChrony && byKernel === undefined)
-		return unmeasuredItem(gapOf(machine.answers, READ.chrony));
+	if (!hasChrony && byKernel === null) return unmeasuredItem(gapOf(machine.answers, READ.chrony));
 	return (hasChrony ? isChronySynchronised(tracking) : byKernel === 'yes')
 		? passedItem('synchronised')
 		: failedItem('not synchronised', REMEDY);

@@ -9,7 +9,7 @@ import {answersOf, nodeNamed} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {answeringMac, NO_ANSWER, NOT_READ, type PingPair} from '../pairs.ts';
 import {LINKS, NEIGHBOURS} from '../read/links.ts';
-import {holdersOf, type Machine, stackFrom} from '../read/machine.ts';
+import {holdersOf, stackFrom} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
 import {
 	buildAcceptanceCheck,
@@ -48,16 +48,7 @@ function judge(measured: Measured, pair: PingPair): ItemMeasurement {
 	if (outputOf(answers, NEIGHBOURS) === null) return unmeasuredItem(gapOf(answers, NEIGHBOURS));
 	const mac = answeringMac(pair, answers);
 	if (mac === undefined) return unmeasuredItem(NO_ANSWER);
-	return judgeAnswer(measured, pair, {peer, mac});
-}
-
-type ArpReply = {readonly peer: Machine; readonly mac: string};
-
-function judgeAnswer(
-	{network}: Measured,
-	{to, address}: PingPair,
-	{peer, mac}: ArpReply,
-): ItemMeasurement {
+	const {to, address} = pair;
 	const owners = [...peer.links].filter(([, link]) => link.mac === mac).map(([name]) => name);
 	const holderStack = holdersOf(peer, address).flatMap(({name}) => stackFrom(peer, name));
 	const right = holderStack.find(name => owners.includes(name));
@@ -70,6 +61,6 @@ function judgeAnswer(
 	}
 	return failedItem(
 		`${owners[0]} of ${to} answers`,
-		serversWithStrictArp(network).has(to) ? SHARED : SWAPPED,
+		serversWithStrictArp(measured.network).has(to) ? SHARED : SWAPPED,
 	);
 }

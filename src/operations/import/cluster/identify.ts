@@ -52,7 +52,7 @@ export function identify(
 	});
 	for (const machine of nameless
 		.filter(({facts}) => hasInterfaces(facts))
-		.toSorted((a, b) => Number(isNamedLikeHost(b)) - Number(isNamedLikeHost(a)))) {
+		.toSorted((a, b) => Number(isNamedLikeHost(b.source)) - Number(isNamedLikeHost(a.source)))) {
 		add(guessName(machine, {configured, named, isAlone: machines.length === 1}, notes), machine);
 	}
 	const [only, ...others] = [...named]
@@ -68,8 +68,7 @@ export function identify(
 }
 
 /** Whether the source's name looks like a host name, such as `pve2`. */
-const isNamedLikeHost = ({source}: Pick<MachineFiles, 'source'>): boolean =>
-	/^[A-Za-z][\w-]*\d$/.test(baseName(source));
+const isNamedLikeHost = (source: string): boolean => /^[A-Za-z][\w-]*\d$/.test(baseName(source));
 
 const hasInterfaces = ({configured, running}: MachineFacts): boolean =>
 	configured.length + running.length > 0;
@@ -136,7 +135,7 @@ function guessName(
 	const label = baseName(source);
 	const numbered = range(named.size + configured.length + 1).map(index => `node${index + 1}`);
 	const names = [
-		...(!isAlone && isNamedLikeHost({source}) ? [serverNameOfHost(label)] : []),
+		...(!isAlone && isNamedLikeHost(source) ? [serverNameOfHost(label)] : []),
 		...numbered,
 	];
 	return names.find(name => !named.has(name) && !hasNamed(configured, name)) ?? 'node';

@@ -109,11 +109,9 @@ function isMesh(
 	// Joining n routers takes n - 1 cables with two ports each. Ports with addresses of their own may share a switch instead.
 	const portCount = routers.flatMap(({ports}) => ports).length;
 	const hasLinkAddress = ({node, ports, address}: RoutingNode): boolean =>
-		node.interfaces.some(
-			iface =>
-				ports.includes(iface.name) &&
-				iface.addresses.some(held => withoutPrefixLength(held) !== address),
-		);
+		addressesAt(node, ports)
+			.flat()
+			.some(held => held !== address);
 	return (
 		routers.every(({spoken}) => spoken.protocol === first.spoken.protocol) &&
 		new Set(routers.map(({address}) => address)).size === routers.length &&
@@ -220,7 +218,7 @@ function routerFromFiles(
 	{nodes, asked: clusterAddresses}: ClusterContext,
 ): RoutingNode | null {
 	const loopbacks = loopbackAddresses(node);
-	const known = new Set([...clusterAddresses, ...nodes.flatMap(addressesOf)]);
+	const known = [...clusterAddresses, ...nodes.flatMap(addressesOf)];
 	const {spoken, ports: all} = protocolAndPorts(node, {known, nodes});
 	const ports = all.filter(name => leadsToNode(node, name, nodes));
 	const borrowed =
@@ -238,7 +236,7 @@ const addressesOf = (node: ImportedNode): readonly string[] => [
 /** Finds a node's routing protocol and its ports, from frr.conf, fabrics.cfg or else from the kernel's routes. */
 function protocolAndPorts(
 	node: ImportedNode,
-	{known, nodes}: {readonly known: ReadonlySet<string>; readonly nodes: readonly ImportedNode[]},
+	{known, nodes}: {readonly known: readonly string[]; readonly nodes: readonly ImportedNode[]},
 ): Pick<RoutingNode, 'spoken' | 'ports'> {
 	const {facts, interfaces} = node;
 	const networks = facts.frr[0]?.ospfNetworks ?? [];
@@ -264,7 +262,7 @@ function protocolAndPorts(
 	// A static route counts only if it leads directly to one of the nodes' addresses, which are in `known`.
 	const routes = [
 		...facts.hostRoutes.filter(
-			({to, protocol, via}) => protocol !== 'static' || (via === null && known.has(to)),
+			({to, protocol, via}) => protocol !== 'static' || (via === null && known.includes(to)),
 		),
 		...routesToLoopbacks(node, nodes),
 	];
@@ -324,10 +322,8 @@ function leadsToNode(node: ImportedNode, port: string, nodes: readonly ImportedN
 }
 
 /** Returns the address that all these NICs share, as in the simple mesh of Proxmox’s page “Full Mesh Network for Ceph Server”. */
-function sharedAddress({interfaces}: ImportedNode, ports: readonly string[]): string | null {
-	const [first, ...others] = interfaces
-		.filter(({name}) => ports.includes(name))
-		.map(({addresses}) => addresses.map(withoutPrefixLength));
+function sharedAddress(node: ImportedNode, ports: readonly string[]): string | null {
+	const [first, ...others] = addressesAt(node, ports);
 	return others.length === 0
 		? null
 		: (first?.find(address => others.every(otherAddresses => otherAddresses.includes(address))) ??
@@ -343,3 +339,12 @@ export const findMeshRouters = (nodes: readonly ImportedNode[]): readonly MeshRo
 			? []
 			: [{node, address: withoutPrefixLength(address), ports: loopback.ports}];
 	});
+
+/** The addresses of each of these interfaces, without their prefix lengths. */
+const addressesAt = (
+	{interfaces}: ImportedNode,
+	ports: readonly string[],
+): readonly (readonly string[])[] =>
+	interfaces
+		.filter(({name}) => ports.includes(name))
+		.map(({addresses}) => addresses.map(withoutPrefixLength));

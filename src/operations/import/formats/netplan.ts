@@ -38,7 +38,7 @@ export const netplan: Format = {
 					via: textOf(via) ?? '',
 					from: placeOf('routes', excerpt),
 				}))
-				.filter(fact => /\/[1-9]/.test(fact.subnet)),
+				.filter(({subnet}) => /\/[1-9]/.test(subnet)),
 			configured: KINDS.flatMap(kind =>
 				Object.keys(treeIn(network, kind)).map(name =>
 					interfaceOf({name, kind, options: treeIn(treeIn(network, kind), name)}, excerpt),

@@ -1,37 +1,34 @@
 /** What OpenVPN's `up` and tinc's `tinc-up` run: the commands that give the tunnel's interface its place. */
 import {sum} from 'es-toolkit/math';
 import type {Format} from '../facts.types.ts';
-import {
-	hasLines,
-	optionOfLine,
-	originOf,
-	type SourceLine,
-	sourceLinesOf,
-	writtenLines,
-} from './_lines.ts';
+import {groupIn, hasLines, optionOfLine, originOf, writtenLines} from './_lines.ts';
 import {countOf} from './_options.ts';
 import {subnetRoutesIn} from './routes.ts';
 
 /** The interface, as both programs hand it to the script. */
-const DEVICE = String.raw`["']?\$\{?(?:INTERFACE|dev|1)\}?["']?`;
+const DEVICE = /["']?\$\{?(?:INTERFACE|dev|1)\}?["']?/g;
 
-const ADDRESS = new RegExp(
-	String.raw`^\s*ip (?:-\S+ )*a(?:ddr|ddress)? (?:add|replace) (\S+/\d+).* dev ${DEVICE}`,
-);
-const IFCONFIG = new RegExp(String.raw`^\s*ifconfig ${DEVICE} (?:inet )?([\d.]+) netmask ([\d.]+)`);
-const MTU = new RegExp(String.raw`${DEVICE}.* mtu (\d+)`);
+/** The patterns are for lines that have `$dev` in every such place. */
+const ADDRESS = /^\s*ip (?:-\S+ )*a(?:ddr|ddress)? (?:add|replace) (\S+\/\d+).* dev \$dev/;
+const IFCONFIG = /^\s*ifconfig \$dev (?:inet )?([\d.]+) netmask ([\d.]+)/;
+const MTU = /\$dev.* mtu (\d+)/;
 const BRIDGES = [
-	new RegExp(String.raw`^\s*ip link set (?:dev )?${DEVICE}.* master (\S+)`),
-	new RegExp(String.raw`^\s*brctl addif (\S+) ${DEVICE}`),
-	new RegExp(String.raw`^\s*ovs-vsctl .*\badd-port (\S+) ${DEVICE}`),
+	/^\s*ip link set (?:dev )?\$dev.* master (\S+)/,
+	/^\s*brctl addif (\S+) \$dev/,
+	/^\s*ovs-vsctl .*\badd-port (\S+) \$dev/,
 ];
+
+const commandsIn = (lines: readonly string[]): readonly string[] =>
+	lines.map(line => line.replaceAll(DEVICE, '$$dev'));
 const MULTICAST = /\b224\.0\.0\.0\/4\b/;
 
 export const tunnelScript: Format = {
 	name: 'tunnel script',
 	command: /^cat \S*\/(tinc-up|\S*up\S*\.sh)$/,
 	isLike: lines =>
-		lines.some(line => [ADDRESS, IFCONFIG, MTU, ...BRIDGES].some(pattern => pattern.test(line))) ||
+		commandsIn(lines).some(line =>
+			[ADDRESS, IFCONFIG, MTU, ...BRIDGES].some(pattern => pattern.test(line)),
+		) ||
 		(lines[0]?.startsWith('#!') === true &&
 			lines.some(line => MULTICAST.test(line) || /^ip route .* via /.test(line))),
 	keys: {
@@ -45,8 +42,8 @@ export const tunnelScript: Format = {
 			'set if then else fi test exit true sleep echo logger modprobe sysctl ethtool ip6?tables=(?!.+(DROP|REJECT)).+',
 	},
 	read: excerpt => {
-		const lines = sourceLinesOf(excerpt);
-		const found = (pattern: RegExp) => lines.flatMap(({text}) => pattern.exec(text)?.[1] ?? []);
+		const lines = commandsIn(excerpt.lines);
+		const found = (pattern: RegExp) => lines.flatMap(line => groupIn(line, pattern) ?? []);
 		const script = {
 			from: originOf(excerpt),
 			path: excerpt.path,
@@ -60,7 +57,7 @@ export const tunnelScript: Format = {
 	},
 };
 
-function ifconfigAddress({text}: SourceLine): readonly string[] {
+function ifconfigAddress(text: string): readonly string[] {
 	const [, address, mask] = IFCONFIG.exec(text) ?? [];
 	return address === undefined || mask === undefined ? [] : [`${address}/${maskBits(mask)}`];
 }

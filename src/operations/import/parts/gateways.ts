@@ -1,9 +1,10 @@
 /** Machines that route for others, such as firewalls with a tunnel between them, where their files are among those read. */
+import {isSubset} from 'es-toolkit/array';
 import type {ServerSpec} from '../../../model/design/design.types.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {cite} from '../notes.ts';
 import type {SubnetRoute} from '../routing.types.ts';
-import {withoutPrefixLength, withPrefixLength} from '../addresses.ts';
+import {isSingle, withoutPrefixLength} from '../addresses.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
 import {addressesOfNode} from '../cluster/stack.ts';
 import {recordOf, stated, unlessEmpty} from '../stated.ts';
@@ -23,10 +24,8 @@ export function gatewaysAmong(
 			({via, subnet}) => known.has(via) && !meshed.has(withoutPrefixLength(subnet)),
 		);
 	const isToNextHop = ({subnet, via}: SubnetRoute): boolean =>
-		nodes.some(node => {
-			const own = addressesOfNode(node);
-			return own.includes(via) && own.some(held => subnet === withPrefixLength(held));
-		});
+		isSingle(subnet) &&
+		nodes.some(node => isSubset(addressesOfNode(node), [via, withoutPrefixLength(subnet)]));
 	const nextHops = new Set(
 		nodes.flatMap(node => [
 			...node.interfaces.map(({gateway}) => gateway),

@@ -78,7 +78,7 @@ function mlagPairs(cablings: readonly Cabling[], nodes: readonly ImportedNode[])
 			)
 			.map(({name, ports}) => {
 				const bondPlugs = plugs.filter(({nic}) => nic.node === node && ports.includes(nic.name));
-				const state = facts.lacp.find(state => state.bond === name);
+				const state = facts.lacp.find(other => other.bond === name);
 				// `undefined` if the bond's state shows nothing: it was not read, or (below) a port is down.
 				const works = state && state.hasPartner && state.idle.length === 0;
 				const isUp = interfaces.every(iface => !ports.includes(iface.name) || !iface.isDown);

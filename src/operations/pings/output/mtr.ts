@@ -61,10 +61,8 @@ function runOf(line: OutputLine, words: readonly string[], {columns, host}: Tabl
 	if (names.length === 0 || !figures.every(figure => FIGURE.test(figure))) return null;
 	const figureOf = (column: string): string | undefined =>
 		figures[columns.indexOf(column)]?.replace('%', '');
-	const [sent, lossPercent] = [
-		parseLocalizedNumber(figureOf('Snt')),
-		parseLocalizedNumber(figureOf('Loss%')),
-	];
+	const numberOf = (column: string): number => parseLocalizedNumber(figureOf(column));
+	const [sent, lossPercent] = [numberOf('Snt'), numberOf('Loss%')];
 	const times = ['Best', 'Avg', 'Wrst'].map(figureOf);
 	if (Number.isNaN(sent + lossPercent) || times.includes(undefined)) return null;
 	const hop = names.toReversed().map(name => name.replaceAll(/[()]/g, ''));
@@ -75,11 +73,7 @@ function runOf(line: OutputLine, words: readonly string[], {columns, host}: Tabl
 		missed === null ? hop.filter(name => name !== '???') : [missed],
 	);
 	// One decimal of a percentage hides a single loss among thousands.
-	const [answered, dropped] = [
-		parseLocalizedNumber(figureOf('Rcv')),
-		parseLocalizedNumber(figureOf('Drop')),
-	];
-	const counted = [answered, sent - dropped].find(count => !Number.isNaN(count));
+	const counted = [numberOf('Rcv'), sent - numberOf('Drop')].find(count => !Number.isNaN(count));
 	const received = missed === null ? (counted ?? Math.round(sent * (1 - lossPercent / 100))) : 0;
 	return {
 		...run,
