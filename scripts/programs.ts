@@ -15,6 +15,7 @@ const BENCHMARKS: readonly Program[] = [
 	['install', 'build/test/bench/install.js', 'the first npm start, and an installation from git'],
 	['lab', 'build/test/bench/lab.js', 'the time and memory of live labs'],
 	['latency', 'build/test/bench/latency.js', 'live latency verdicts on drawn designs'],
+	['live', 'build/test/bench/live.js', 'the time of whole live proofs'],
 	['logs', 'build/test/bench/explain-logs.js', 'how often explain is right on recorded logs'],
 	['panel', 'build/test/bench/panel.js', 'the precision and speed of the patch panel'],
 	['shipped', 'build/test/bench/shipped.js', 'the time of check for each shipped design'],
@@ -35,7 +36,11 @@ const RECORDERS: readonly Program[] = [
 ];
 
 const TASKS: readonly Program[] = [
-	['accuracy', 'build/test/reality/write.js', 'writes docs/accuracy.md from the known cases'],
+	[
+		'accuracy',
+		'build/test/reality/write.js',
+		'renews the list of known cases that Ringproof gets wrong',
+	],
 	['agreement', 'build/test/judge/impact/agreement.js', 'compares forecast and simulator'],
 	['bare-debian', 'build/test/bare-debian/run.js', 'runs the README’s commands without tools'],
 	['differences', 'build/test/differences/run.js', 'compares the output of two builds'],

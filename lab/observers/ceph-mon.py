@@ -1,4 +1,4 @@
-"""Asks a ceph-mon for its status over its admin socket, five times a second, and prints what has changed.
+"""Asks a ceph-mon for its status over its admin socket, and prints what has changed.
 
 The socket's protocol: the command as JSON and a zero byte; the answer's length in four bytes, and the answer.
 """
@@ -10,7 +10,9 @@ import sys
 import time
 
 COMMAND = json.dumps({"prefix": "mon_status", "format": "json"}).encode() + b"\0"
+# Answering is most of what an idle monitor does, so one that is in a quorum is asked less often.
 INTERVAL_S = 0.2
+IN_QUORUM_INTERVAL_S = 0.5
 PATIENCE_S = 2
 
 
@@ -44,4 +46,4 @@ while True:
     if now != last:
         print(json.dumps(now), flush=True)
         last = now
-    time.sleep(INTERVAL_S)
+    time.sleep(IN_QUORUM_INTERVAL_S if now["state"] in ("leader", "peon") else INTERVAL_S)

@@ -1,6 +1,14 @@
 /** The progress events of a long-running use case. */
 import type {ScenarioRun} from '../engines/interface/run.types.ts';
 
+type RunningLab = {
+	/** The title of the lab's present run. */
+	readonly title: string;
+	readonly waitingFor: string;
+	/** The expected time to the end of that run, or 0. */
+	readonly leftMs: number;
+};
+
 export type Progress =
 	/** Announces the number of scenarios, including those that will be skipped. */
 	| {readonly kind: 'plan'; readonly scenarios: number}
@@ -10,6 +18,13 @@ export type Progress =
 	| {readonly kind: 'waiting'; readonly text: string}
 	/** The progress of the step, or of all scenarios after a `plan` event. */
 	| {readonly kind: 'share'; readonly done: number; readonly total: number}
+	/** The state of the live labs. `leftMs` is the expected time to the end of all runs, if it is known. */
+	| {
+			readonly kind: 'labs';
+			readonly running: readonly RunningLab[];
+			readonly openCount: number;
+			readonly leftMs: number | null;
+	  }
 	/** A message about the whole run. */
 	| {readonly kind: 'note'; readonly text: string}
 	| {

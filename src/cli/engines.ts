@@ -126,10 +126,10 @@ export function engineOf(kind: EngineKind, guard: Guard): MakeEngine {
 		const engine = (await import('../engines/docker/engine.ts')).createDockerEngine(options);
 		return {
 			...engine,
-			up: async () => {
+			up: async onWaiting => {
 				guard.onInterrupt(engine.down);
 				try {
-					await engine.up();
+					await engine.up(onWaiting);
 					hasStartedLab = true;
 				} catch (error) {
 					if (isFailure(error, EXIT.unavailable) && !hasStartedLab) {

@@ -13,8 +13,8 @@ export function memoryTerminal(options: Partial<Terminal> = {}): {
 		err: text => {
 			written.err += `${text}\n`;
 		},
-		status: text => {
-			written.status.push(text);
+		status: (text, details = []) => {
+			written.status.push([text, ...details].join('\n'));
 		},
 		columns: 80,
 		interactive: false,

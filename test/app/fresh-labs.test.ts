@@ -1,6 +1,6 @@
 /** A lab is used again only if its last run left it as it was. */
 import test from 'ava';
-import {runPlanned} from '../../src/app/prove/run-planned.ts';
+import {runInLabs} from '../../src/app/prove/labs.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import {runTimeline} from '../../src/engines/interface/timeline.ts';
 import {describeRunStory} from '../../src/report/failures/story.ts';
@@ -35,13 +35,13 @@ async function beforePartition(body: string, rest = '') {
 		parseScenario(`schemaVersion: 2\nname: run${index}\n${text}`),
 	);
 	let labs = 1;
-	const nextEngine = (): Promise<Engine> => {
+	const freshEngine = (): Promise<Engine> => {
 		labs += 1;
 		return Promise.resolve(labOf(network));
 	};
 	const plans = planRuns(scenarios, {network, seed: 1});
-	const work = {network, plans, nextEngine, onProgress: () => undefined};
-	const [first, second] = (await runPlanned(labOf(network), work)).runs;
+	const work = {network, plans, onProgress: () => undefined};
+	const [first, second] = (await runInLabs(labOf(network), {work, labs: 1, freshEngine})).runs;
 	if (first === undefined || second?.status !== 'completed') {
 		throw new Error(`The partition did not run: ${second?.reason}`);
 	}

@@ -1,196 +1,194 @@
+/** Live labs run side by side, longest run first, and round trips are timed alone. */
+import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
-import {runInLabs} from '../../src/app/prove/labs.ts';
-import {runInLabsThatFit} from '../../src/app/prove/labs-that-fit.ts';
+import {type LabsRequest, runInLabs} from '../../src/app/prove/labs.ts';
+import {estimateLive} from '../../src/app/prove/live-estimate.ts';
 import type {PlannedWork} from '../../src/app/prove/run-planned.ts';
+import {distinctPlans, runsOfAll} from '../../src/app/prove/same-effects.ts';
 import {leavesItToSimulator} from '../../src/cli/engines.ts';
 import {RingproofError, unavailable} from '../../src/core/errors.ts';
 import {ENGINES_DISAGREE, LAB_TOO_LARGE} from '../../src/engines/docker/self-check/codes.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
-import {measuresRoundTrips} from '../../src/engines/scenario/measuring.ts';
+import {planNamed} from '../../src/engines/scenario/plan-tests.ts';
 import {loadDefaultSuite} from '../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {shippedNetwork} from '../_support/networks.ts';
 
 const network = shippedNetwork('openvpn-two-node');
 const plans = planRuns(loadDefaultSuite(), {network, seed: 1});
+const ids = plans.map(({id}) => id);
+const work: PlannedWork = {plans, network, onProgress: () => undefined};
 
-/** Simulators that write down which scenarios each of them has run, and whether it was taken down. */
-function labs() {
-	const order: string[] = [];
-	const ran: string[][] = [];
-	const down: number[] = [];
+/** Runs simulators as labs, and writes down what each ran and how many were up meanwhile. `errorOf` fails a lab's start, by its number from 1. */
+function inLabs(
+	{stallMs = 0, ...request}: Partial<LabsRequest> & {stallMs?: number},
+	errorOf: (number: number) => Error | null = () => null,
+) {
+	const begun: {id: string; lab: number; labsUp: number}[] = [];
+	const up = new Set<number>();
+	let count = 0;
 	const make = (): Engine => {
 		const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
-		const number = ran.push([]) - 1;
+		const lab = ++count;
 		return {
 			...engine,
+			evidence: 'measured',
+			up: async () => {
+				up.add(lab);
+				await setImmediate();
+				const error = errorOf(lab);
+				await (error === null ? engine.up() : Promise.reject(error));
+			},
 			record: happening => {
 				if (happening.kind === 'scenario' && happening.state === 'begin') {
-					order.push(happening.scenario);
-					ran[number]?.push(happening.scenario);
+					begun.push({id: happening.scenario, lab, labsUp: up.size});
+				} else if (happening.kind === 'scenario') {
+					engine.record({kind: 'note', topic: 'machine-load', text: '', values: {stallMs}});
 				}
 				engine.record(happening);
 			},
 			down: async () => {
-				down.push(number);
+				up.delete(lab);
 				await engine.down();
 			},
 		};
 	};
-	return {ran, order, down, make};
+	const freshEngine = () => Promise.resolve(make());
+	return {begun, up, done: runInLabs(make(), {work, labs: 3, freshEngine, ...request})};
 }
 
-const work: PlannedWork = {plans, network, onProgress: () => undefined};
+const mostLabs = (begun: readonly {labsUp: number}[]) => Math.max(...begun.map(run => run.labsUp));
 
-test('labs share the scenarios, round trips are measured first and alone, and the runs keep the order of the plans', async t => {
-	const {ran, order, down, make} = labs();
-	const freshEngine = (): Promise<Engine> => Promise.resolve(make());
-	const {runs} = await runInLabs(make(), {work, labs: 3, freshEngine});
-	t.deepEqual(
-		runs.map(({id}) => id),
-		plans.map(({id}) => id),
-	);
-	t.is(ran.length, 3);
-	const measuring = plans.filter(plan => plan.refusal === null && measuresRoundTrips(plan));
-	t.true(measuring.length >= 3);
-	t.deepEqual(
-		order.filter(id => id !== 'vpn-daemon-restarts').slice(0, measuring.length),
-		measuring.map(({id}) => id),
-	);
-	t.deepEqual(
-		ran[0]?.slice(0, measuring.length),
-		measuring.map(({id}) => id),
-	);
-	t.is(ran[1]?.[0], 'vpn-daemon-restarts', 'two minutes of waiting begin before it');
-	const once = ran.flat();
-	t.is(new Set(once).size, once.length);
-	t.is(once.length, runs.filter(({status}) => status !== 'not-applicable').length);
-	t.true(ran.every(scenarios => scenarios.length > 0));
-	t.deepEqual(
-		down.toSorted((a, b) => a - b),
-		[0, 1, 2],
-	);
-});
-
-test('a lab that fails ends the others; all are taken down, and what was found is handed over', async t => {
-	const {ran, down, make} = labs();
-	// The one that only waits stands before steady state is measured; the next one is one too many.
-	const freshEngine = (): Promise<Engine> => {
-		const engine = make();
-		return Promise.resolve(
-			ran.length === 3
-				? {...engine, up: () => Promise.reject(new Error('no more memory'))}
-				: engine,
-		);
-	};
-	const kept: string[] = [];
-	const error = await t.throwsAsync(
-		runInLabs(make(), {
-			work: {
-				...work,
-				onBroken: ({runs, why}) => {
-					kept.push(why, ...runs.map(({id}) => id));
-					return Promise.resolve();
-				},
-			},
-			labs: 3,
-			freshEngine,
-		}),
-	);
-	t.is(error.message, 'no more memory');
-	t.is(kept[0], 'no more memory');
-	t.true(kept.includes('steady-state'));
-	t.deepEqual(
-		down.toSorted((a, b) => a - b),
-		[0, 1, 2],
-	);
-});
-
-const many = plans
-	.filter(({tags}) => !tags.includes('idle'))
-	.flatMap(plan => [1, 2, 3].map(copy => ({...plan, id: `${plan.id} ${copy}`})));
-
-for (const [answers, expected] of [
-	[[true], 3],
-	[[false, true], 3],
-	[[], 2],
-] as const) {
-	test(`with the answers [${answers.join(', ')}] and then no room, ${expected} labs run everything`, async t => {
-		const {ran, down, make} = labs();
-		const left = [...answers];
-		const asked = new Set<number>();
-		const {runs} = await runInLabs(make(), {
-			work: {...work, plans: many},
-			labs: 3,
-			freshEngine: () => Promise.resolve(make()),
-			hasRoom: running => {
-				asked.add(running);
-				return Promise.resolve(left.shift() ?? false);
-			},
-		});
-		t.is(ran.length, expected);
-		t.is(down.length, expected);
-		t.deepEqual([...asked], [2]);
-		t.is(runs.length, many.length);
-	});
-}
-
-test('two nodes lose each other before a second lab starts', async t => {
-	const three = shippedNetwork('reference-three-node');
-	const events: string[] = [];
-	const make = (): Engine =>
-		createSimulator({network: three, seed: 1, onProgress: () => undefined});
-	await runInLabs(make(), {
-		work: {
-			network: three,
-			plans: planRuns(loadDefaultSuite(), {network: three, seed: 1}),
-			onProgress: () => undefined,
-			onRun: ({id, status}) => events.push(`${id} ${status}`),
-		},
-		labs: 2,
-		freshEngine: () => {
-			events.push('second lab');
-			return Promise.resolve(make());
-		},
-	});
-	t.true(events.slice(0, events.indexOf('second lab')).includes('one-pair-apart completed'));
-	t.true(events.includes('second lab'));
-});
-
-/** Runs the suite in labs of which some, by their number from 1, are too large. */
-function withTooLarge(isTooLarge: (number: number) => boolean) {
-	const {ran, order, make} = labs();
-	const next = (): Engine => {
-		const engine = make();
-		const up = () => Promise.reject(unavailable(LAB_TOO_LARGE, 'It is too large.'));
-		return isTooLarge(ran.length) ? {...engine, up} : engine;
-	};
-	return {
-		order,
-		done: runInLabsThatFit(next(), {work, labs: 3, freshEngine: () => Promise.resolve(next())}),
-	};
-}
-
-test('after a further lab that is too large, the finished runs stay and the rest is run', async t => {
-	const {order, done} = withTooLarge(number => number === 3);
+test('each run is made once, in at most so many labs, and the runs keep the order of the plans', async t => {
+	const {begun, up, done} = inLabs({});
 	const {runs} = await done;
 	t.deepEqual(
 		runs.map(({id}) => id),
-		plans.map(({id}) => id),
+		ids,
 	);
-	t.true(runs.every(({status}) => status !== 'failed'));
-	t.is(order.filter(id => id === 'steady-state').length, 1);
+	t.deepEqual(
+		begun.map(({id}) => id).sort(),
+		runs.flatMap(({id, status}) => (status === 'not-applicable' ? [] : id)).sort(),
+	);
+	t.is(mostLabs(begun), 3);
+	t.is(up.size, 0);
 });
+
+test('only round trips are timed alone, at the end and in a fresh lab', async t => {
+	const {begun, done} = inLabs({});
+	await done;
+	const steady = begun.at(-1);
+	t.like(steady, {id: 'steady-state', labsUp: 1});
+	t.is(begun.filter(({lab}) => lab === steady?.lab).length, 1);
+	t.true((begun.find(({id}) => id === 'latency-ramp')?.labsUp ?? 0) > 1);
+});
+
+test('the run that the rehearsal found longest starts first', async t => {
+	const expected = await estimateLive({network, plans, seed: 1});
+	const {begun, done} = inLabs({expected});
+	await done;
+	t.like(begun[0], {id: 'vpn-daemon-restarts', lab: 1});
+	const short = new Map(expected).set('vpn-daemon-restarts', {
+		startMs: 0,
+		runMs: 1,
+		spendsLab: false,
+	});
+	const other = inLabs({expected: short});
+	await other.done;
+	t.true(other.begun.slice(-4).some(({id}) => id === 'vpn-daemon-restarts'));
+});
+
+test('a single lab takes the plans in their order', async t => {
+	const {begun, done} = inLabs({labs: 1});
+	await done;
+	const order = begun.map(({id}) => id);
+	t.deepEqual(
+		order,
+		ids.filter(id => order.includes(id)),
+	);
+	t.is(mostLabs(begun), 1);
+});
+
+test('the targets of one test run side by side', async t => {
+	const text = `schemaVersion: 2
+steps: [{fault: node-kill, target: 'each:node'}, {expect: {splitBrain: none}}]`;
+	const ofTest = planNamed([parseScenario(text)], {network, seed: 1});
+	const {begun, done} = inLabs({work: {...work, plans: ofTest}});
+	await done;
+	t.deepEqual(
+		begun.map(({lab}) => lab),
+		[1, 2],
+	);
+	t.is(mostLabs(begun), 2);
+});
+
+test('no further lab starts while the host has no room', async t => {
+	const hasRoom = async ({running}: {running: number}) => setImmediate(running < 2);
+	const {begun, done} = inLabs({labs: 8, hasRoom});
+	t.is((await done).runs.length, plans.length);
+	t.true(mostLabs(begun) <= 2);
+});
+
+test('after runs in which the host stalled, the rest runs in fewer labs', async t => {
+	const later = async (stallMs: number) => {
+		const {begun, done} = inLabs({labs: 4, stallMs});
+		await done;
+		return mostLabs(begun.slice(-5));
+	};
+	t.deepEqual([await later(0), await later(2000)], [4, 2]);
+});
+
+test('a lab that fails ends the others; all are taken down, and what was found is handed over once', async t => {
+	const broken: string[][] = [];
+	const onBroken: PlannedWork['onBroken'] = ({runs, why}) => {
+		broken.push([why, ...runs.map(({status}) => status)]);
+		return Promise.resolve();
+	};
+	const {up, done} = inLabs({work: {...work, onBroken}}, lab =>
+		lab >= 4 ? new Error('no more memory') : null,
+	);
+	await t.throwsAsync(done, {message: 'no more memory'});
+	t.is(broken.length, 1);
+	t.is(broken[0]?.[0], 'no more memory');
+	t.true(broken[0]?.includes('completed'));
+	t.is(up.size, 0);
+});
+
+test('after an interruption no lab starts, and none is left', async t => {
+	const interruption = new AbortController();
+	const onRun: PlannedWork['onRun'] = ({status}) => {
+		if (status === 'completed') interruption.abort(new Error('interrupted'));
+	};
+	const {begun, up, done} = inLabs({work: {...work, onRun, signal: interruption.signal}});
+	await t.throwsAsync(done, {message: 'interrupted'});
+	t.true(begun.every(({lab}) => lab <= 3));
+	t.is(up.size, 0);
+});
+
+const tooLarge = () => unavailable(LAB_TOO_LARGE, 'It is too large.');
+
+for (const crowded of [1, 3]) {
+	test(`if lab ${crowded} is too large beside others, its plans run later`, async t => {
+		const {begun, done} = inLabs({}, lab => (lab === crowded ? tooLarge() : null));
+		const {runs} = await done;
+		t.deepEqual(
+			runs.map(({id}) => id),
+			ids,
+		);
+		t.true(runs.every(({status}) => status !== 'failed'));
+		t.is(mostLabs(begun.slice(-2)), 1);
+	});
+}
 
 test('the simulator answers for a lab that is too large only if no live scenario has finished', async t => {
 	for (const [from, mayAnswer] of [
 		[1, true],
 		[3, false],
 	] as const) {
-		const error = await t.throwsAsync(withTooLarge(number => number >= from).done, {
-			instanceOf: RingproofError,
-		});
+		const {done} = inLabs({}, lab => (lab >= from ? tooLarge() : null));
+		const error = await t.throwsAsync(done, {instanceOf: RingproofError});
 		t.is(leavesItToSimulator(error, false), mayAnswer);
 	}
 });
@@ -199,4 +197,19 @@ test('the simulator answers for a lab that did not start, unless that lab contra
 	t.true(leavesItToSimulator(unavailable('daemon', 'It has exited.'), true));
 	t.false(leavesItToSimulator(unavailable('daemon', 'It has exited.'), false));
 	t.false(leavesItToSimulator(unavailable(ENGINES_DISAGREE, 'A path is silent.'), true));
+});
+
+test('a run that is made once for several plans is the run that each would have had', async t => {
+	const distant = shippedNetwork('openvpn-two-node-distant');
+	const all = planRuns(loadDefaultSuite(), {network: distant, seed: 1}).filter(({id}) =>
+		/^(node-crash|site-down|vpn-server-dies)/.test(id),
+	);
+	const freshEngine = () =>
+		Promise.resolve(createSimulator({network: distant, seed: 1, onProgress: () => undefined}));
+	const run = async (some: typeof plans) => {
+		const request = {work: {...work, network: distant, plans: some}, labs: 1, freshEngine};
+		return (await runInLabs(await freshEngine(), request)).runs;
+	};
+	t.deepEqual([all.length, distinctPlans(all).length], [5, 2]);
+	t.deepEqual(runsOfAll(all, await run(distinctPlans(all))), await run(all));
 });

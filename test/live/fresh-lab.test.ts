@@ -1,6 +1,6 @@
 /** A scenario that follows one which reset every node begins in a healthy cluster. */
 import test from 'ava';
-import {runPlanned} from '../../src/app/prove/run-planned.ts';
+import {runInLabs} from '../../src/app/prove/labs.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import {followBeliefs, isClusterHealthy} from '../../src/engines/interface/beliefs.ts';
 import {aroundPhase} from '../../src/engines/interface/timeline.ts';
@@ -32,10 +32,10 @@ steps:
 test('a partition after the reset of every node runs in a fresh lab', async t => {
 	const scenarios = [parseScenario(LATE_REPAIR), findShippedScenario('servers-apart')];
 	const options = {network, seed: 1, onProgress: () => undefined, resetsNodes: true};
-	const {runs} = await runPlanned(createDockerEngine(options), {
-		...options,
-		plans: planRuns(scenarios, options),
-		nextEngine: () => Promise.resolve(createDockerEngine(options)),
+	const {runs} = await runInLabs(createDockerEngine(options), {
+		work: {...options, plans: planRuns(scenarios, options)},
+		labs: 1,
+		freshEngine: () => Promise.resolve(createDockerEngine(options)),
 	});
 	const [reset = '', partition = ''] = runs.map(run => describeRunStory(network, run) ?? '');
 	t.regex(reset, /all 3 nodes reset by watchdog; the boot not waited for/);

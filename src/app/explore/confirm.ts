@@ -9,7 +9,7 @@ import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {planRuns} from '../../engines/scenario/plan.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {runPlanned} from '../prove/run-planned.ts';
+import {runInLabs} from '../prove/labs.ts';
 import type {Explored} from './conclude-search.ts';
 import {requireAble} from '../unsupported-features.ts';
 import type {OnProgress} from '../progress.types.ts';
@@ -43,26 +43,22 @@ export async function confirm(
 	if (random === null) {
 		return exploration;
 	}
-	const nextEngine = async () =>
+	const freshEngine = async () =>
 		makeEngine({network, seed, onProgress: text => onProgress({kind: 'waiting', text})});
 	const violations: FoundViolation[] = [];
 	for (const [index, violation] of random.violations.entries()) {
 		const {text = '', fileName = ''} = scenarios[index] ?? {};
 		const scenario = parseScenario(text, fileName);
-		const engine = await nextEngine();
+		const engine = await freshEngine();
 		await requireAble(engine);
-		const {runs} = await runPlanned(engine, {
-			plans: Array.from({length: LIVE_RUNS}, (_, run) =>
-				planRuns([scenario], {network, seed: seed + run}).map(plan => ({
-					...plan,
-					id: `${plan.id}-${run + 1}`,
-				})),
-			).flat(),
-			network,
-			nextEngine,
-			onProgress,
-			signal,
-		});
+		const plans = Array.from({length: LIVE_RUNS}, (_, run) =>
+			planRuns([scenario], {network, seed: seed + run}).map(plan => ({
+				...plan,
+				id: `${plan.id}-${run + 1}`,
+			})),
+		).flat();
+		const work = {plans, network, onProgress, signal};
+		const {runs} = await runInLabs(engine, {work, labs: 1, freshEngine});
 		violations.push({...violation, live: answerOf({network, violation, runs})});
 	}
 	return {...exploration, random: {...random, violations}};

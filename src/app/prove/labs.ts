@@ -1,239 +1,218 @@
 /**
- * Live scenarios wait for timers most of their time, so that several labs fit on one machine:
+ * Runs planned scenarios in live labs. They wait for timers most of the time, so several labs fit on one machine:
  *
- *   lab 1        every scenario that runs alone,                then whatever is open
- *   lab 2        a scenario that only waits, if there is one,   then whatever is open
- *   labs 3 … n   one after the other, where the machine has room:    whatever is open
+ *   lab 1   longest run ───────────────────────────────┐
+ *   lab 2   next longest ──── reset   lab 4  next ─────┤
+ *   lab 3   next ───── next ───── next ──   lab 5 ·····┴ round trips, alone
+ *
+ * A lab takes runs until one does not leave it as it was. Round trips are timed last, because their lab can then start while the others finish.
  */
+import {partition, sortBy} from 'es-toolkit/array';
+import {hasProblem, RingproofError} from '../../core/errors.ts';
+import {counted, listed} from '../../core/text.ts';
+import {LAB_HAS_RUNS, LAB_TOO_LARGE} from '../../engines/docker/self-check/codes.ts';
+import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {whyEngineCannotRun} from '../../engines/scenario/beyond-engine.ts';
+import {runsAlone} from '../../engines/scenario/measuring.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
-import {measuresRoundTrips} from '../../engines/scenario/measuring.ts';
-import {CUT_SCENARIOS} from '../../judge/scoring/in-lab/runs.ts';
-import {explainDistrust} from '../../judge/scoring/trust.ts';
-import {type ExpectedTimes, sharingOneLine, withShareDone} from './lab-progress.ts';
+import {hasCertainFailure} from './certain-failure.ts';
+import {joinedCaptures} from './joined-captures.ts';
+import {followLabs, type LabBoard} from './lab-progress.ts';
+import {type ExpectedTimes, freshRunMs} from './live-estimate.ts';
 import {type PlannedWork, type Ran, runPlanned} from './run-planned.ts';
+
+/** Watches the host for a moment, and says whether one more lab fits. `starting` counts those of the running labs that are not up yet. */
+export type HasRoom = (labs: {
+	readonly running: number;
+	readonly starting: number;
+}) => Promise<boolean>;
 
 export type LabsRequest = {
 	readonly work: PlannedWork;
-	/** How many labs may run side by side. */
+	/** The most labs that run side by side. A single one takes the plans in their order. */
 	readonly labs: number;
 	readonly freshEngine: () => Promise<Engine>;
-	/** How long each step is expected to take, for the progress bar. Without it, most scenarios count the same. */
+	/** How long each run is expected to take. Without it, the last plans count as the longest. */
 	readonly expected?: ExpectedTimes | null;
-	/** Whether one more lab fits beside those running, which may take seconds to find out. By default it always fits. */
-	readonly hasRoom?: ((runningLabs: number) => Promise<boolean>) | undefined;
+	/** By default there is always room. */
+	readonly hasRoom?: HasRoom | undefined;
+	/** Whether the plans that have not begun are to be left out. */
+	readonly isOver?: () => boolean;
 };
 
-export type RanInLabs = Ran & {
-	/** Whether the host was quiet apart from the parallel labs, so that measuring again alone would help. */
-	readonly isWorthAgain: boolean;
-};
-
-/** How many scenarios must be waiting before another lab starts. With fewer, the running labs finish before it is up. */
-const OPEN_SCENARIOS_MIN = 4;
-
-/** Whether a run only waits, for minutes, until a keepalive times out. */
-const isIdle = ({tags, refusal}: PlannedRun): boolean => refusal === null && tags.includes('idle');
-
-/**
- * Whether a run needs the host to itself. Measured round trips would be skewed by other labs. And while two nodes lose only each other, corosync can
- * keep every processor busy for many seconds, which slows a lab beside it.
- */
-export const runsAlone = (plan: PlannedRun): boolean =>
-	measuresRoundTrips(plan) || plan.scenario === 'one-pair-apart';
-
-const runnableCount = (plans: readonly PlannedRun[]): number =>
-	plans.filter(({refusal}) => refusal === null).length;
-
-/** Returns how many labs to use, which may be 0. A lab is worth its start only if it gets at least two scenarios, or a partition, which takes as long. */
-export function labCountFor(plans: readonly PlannedRun[], labsMax: number): number {
-	const shared = plans.filter(plan => !runsAlone(plan));
-	const partitions = shared.filter(({tags}) => tags.includes('partition'));
-	return Math.min(labsMax, Math.floor((runnableCount(shared) + runnableCount(partitions)) / 2));
-}
-
-/** Most cut cables change nothing that would have to be waited for. */
-const cutsOneCable = ({scenario}: PlannedRun): boolean => scenario === 'cable-cut';
-
-/** Puts the longest runs first, so that the labs end together. The suite lists them last. A cut that leads the plans keeps its place. */
-function longestFirst(plans: readonly PlannedRun[]): PlannedRun[] {
-	const leading = plans.slice(0, 1).filter(({scenario}) => CUT_SCENARIOS.includes(scenario));
-	const others = plans.slice(leading.length).toReversed();
-	return [...leading, ...others.sort((a, b) => Number(cutsOneCable(a)) - Number(cutsOneCable(b)))];
-}
-
-/** Runs the plans in parallel labs, and returns the runs in the plans' order. A lab that fails ends the others. */
-export async function runInLabs(
-	first: Engine,
-	{work: planned, labs, freshEngine, hasRoom, expected}: LabsRequest,
-): Promise<RanInLabs> {
-	const {plans, network} = planned;
-	const open = longestFirst(plans.filter(plan => !runsAlone(plan)));
-	const count = labCountFor(plans, labs);
-	const work = withShareDone(planned, Math.max(1, count), expected);
-	if (count < 2) {
-		return {...(await runPlanned(first, work)), isWorthAgain: false};
-	}
-	const runs: ScenarioRun[] = [];
-	const failure = new AbortController();
-	const shared = collectingIn(runs, work, failure.signal);
-	const others: Promise<Ran>[] = [];
-	let isMeasuring = true;
-	const runLab = async (engine: Engine, queue: AsyncIterable<PlannedRun>): Promise<Ran> => {
-		const onProgress = sharingOneLine(work, {
-			runs,
-			isMeasuring: () => isMeasuring,
-			isFirst: engine === first,
-		});
-		try {
-			return await runPlanned(engine, {...shared, queue, onProgress});
-		} catch (error) {
-			failure.abort(error);
-			throw error;
-		}
-	};
-	const startLab = (queue: AsyncIterable<PlannedRun>): void => {
-		others.push(freshEngine().then(engine => runLab(engine, queue)));
-	};
-	const fits = async (otherCount: number): Promise<boolean> =>
-		runnableCount(open) >= OPEN_SCENARIOS_MIN && (await hasRoom?.(otherCount + 1)) === true;
-	const {queueOf, added} = createGrowingQueues({open, others, count, failure, fits, startLab});
-	const measured = createLatch();
-	const queues = queuesOf(plans, {open, measured, second: queueOf(1)});
-	if (queues.idle !== null) {
-		startLab(queues.idle.queue);
-		// A lab that fails to start must not keep the first one waiting.
-		others[0]?.catch(queues.idle.begun.release);
-	}
-	const firstQueue = queues.first(() => {
-		isMeasuring = false;
-		while (others.length < (hasRoom === undefined ? count - 1 : 1)) {
-			startLab(queueOf(others.length + 1));
-		}
-	});
-	const [ran] = await Promise.allSettled([runLab(first, firstQueue).finally(measured.release)]);
-	await added();
-	const ended = [ran, ...(await Promise.allSettled(others))];
-	if (ran.status === 'rejected' || ended.some(({status}) => status === 'rejected')) {
-		throw failure.signal.reason;
-	}
-	// Only a run that had the host to itself shows whether the host was quiet.
-	const steady = runs.filter(({tags}) => tags.includes('steady'));
-	return {
-		...ran.value,
-		runs: plans.flatMap(({id}) => runs.find(run => run.id === id) ?? []),
-		isWorthAgain: steady.length > 0 && steady.every(run => explainDistrust(network, run) === null),
-	};
-}
-
-type Growth = {
+type Schedule = LabsRequest & {
+	/** The plans that no lab has taken. */
 	readonly open: PlannedRun[];
-	/** The labs beside the first. */
-	readonly others: readonly unknown[];
-	/** The largest number of labs in total. */
-	readonly count: number;
+	readonly runs: ScenarioRun[];
+	/** The end of each lab that is starting, running or being removed. */
+	readonly active: Set<Promise<void>>;
+	/** What the labs that have ended gave. */
+	readonly ended: Ran[];
 	readonly failure: AbortController;
-	readonly fits: (otherCount: number) => Promise<boolean>;
-	readonly startLab: (queue: AsyncIterable<PlannedRun>) => void;
+	readonly board: LabBoard;
+	readonly isAlone: (plan: PlannedRun | undefined) => boolean;
+	startedCount: number;
+	/** The most labs from now on. */
+	limit: number;
 };
 
-/** Gives the queues of the other labs by their number, from 1. Whenever the newest takes a scenario, one more lab may join. */
-function createGrowingQueues({open, others, count, failure, fits, startLab}: Growth) {
-	let adding = Promise.resolve();
-	const addAfter = async (number: number): Promise<void> => {
-		const isNewest = (): boolean => others.length === number && !failure.signal.aborted;
-		if (isNewest() && (await fits(number)) && isNewest()) {
-			startLab(queueOf(number + 1));
+/** Returns the runs in the plans' order. A lab that fails ends the others, and all are removed before the error is thrown. */
+export async function runInLabs(first: Engine, request: LabsRequest): Promise<Ran> {
+	const {plans, network} = request.work;
+	const [runnable, refused] = partition(
+		plans,
+		plan => (plan.refusal ?? whyEngineCannotRun(plan, {engine: first, network})) === null,
+	);
+	const schedule = openSchedule(request, runnable);
+	const {open, runs, active, ended, failure} = schedule;
+	startLab(schedule, Promise.resolve(first), refused);
+	while (active.size > 0 || hasOpen(schedule)) {
+		if (!hasOpen(schedule) || active.size >= schedule.limit) {
+			await Promise.race(active);
+		} else if ((await fits(schedule)) && open.length > 0) {
+			startLab(schedule, request.freshEngine());
 		}
+	}
+	if (failure.signal.aborted) {
+		throw withFinishedRuns(failure.signal.reason, schedule);
+	}
+	request.work.signal?.throwIfAborted();
+	return {
+		runs: plans.flatMap(({id}) => runs.find(run => run.id === id) ?? []),
+		versions: ended[0]?.versions ?? {},
+		captures: joinedCaptures(ended.flatMap(({captures}) => captures)),
 	};
-	const queueOf = (number: number): AsyncIterable<PlannedRun> =>
-		takenFrom(open, () => {
-			if (number < count - 1) {
-				adding = adding
-					.then(() => addAfter(number))
-					.catch((error: unknown) => failure.abort(error));
+}
+
+function openSchedule(request: LabsRequest, plans: PlannedRun[]): Schedule {
+	const {labs, work, expected} = request;
+	const isAlone: Schedule['isAlone'] = plan => labs > 1 && plan !== undefined && runsAlone(plan);
+	const [alone, shared] = partition(plans, isAlone);
+	const longestFirst = sortBy(shared.toReversed(), [plan => -freshRunMs(expected, plan)]);
+	const open = labs > 1 ? [...longestFirst, ...alone] : plans;
+	const failure = new AbortController();
+	const signal = AbortSignal.any([failure.signal, ...(work.signal ? [work.signal] : [])]);
+	return {
+		...request,
+		work: {...work, signal},
+		open,
+		runs: [],
+		active: new Set(),
+		ended: [],
+		failure,
+		board: followLabs(request, open),
+		isAlone,
+		startedCount: 0,
+		limit: labs,
+	};
+}
+
+const hasOpen = ({open, work, isOver}: Schedule): boolean =>
+	open.length > 0 && work.signal?.aborted !== true && isOver?.() !== true;
+
+async function fits(schedule: Schedule): Promise<boolean> {
+	const {active, board, hasRoom} = schedule;
+	const labs = {running: active.size, starting: board.countStarting()};
+	const isRoomy = active.size === 0 || ((await hasRoom?.(labs)) ?? true);
+	return isRoomy && hasOpen(schedule);
+}
+
+/** Starts a lab for the next plan. It also answers the plans that it cannot run, which takes no time. */
+function startLab(
+	schedule: Schedule,
+	engine: Promise<Engine>,
+	refused: readonly PlannedRun[] = [],
+): void {
+	const {open, runs, active, failure} = schedule;
+	const plans = [...refused, ...open.splice(0, 1)];
+	const others = [...active];
+	const mayBeCrowded = schedule.limit > 1;
+	const isCrowdedOut = (error: unknown): boolean =>
+		hasProblem(error, LAB_TOO_LARGE) && mayBeCrowded && schedule.startedCount > 1;
+	schedule.startedCount += 1;
+	schedule.limit = schedule.isAlone(plans.at(-1)) ? 1 : schedule.limit;
+	const end = runLab(schedule, engine, {plans, others, isCrowdedOut})
+		.catch((error: unknown) => {
+			if (isCrowdedOut(error)) {
+				schedule.limit = 1;
+				open.unshift(...plans.filter(plan => runs.every(({id}) => id !== plan.id)));
+				const text = 'A further lab is too large for this host. The rest runs in one.';
+				schedule.work.onProgress({kind: 'note', text});
+			} else {
+				failure.abort(error);
 			}
+		})
+		.finally(() => active.delete(end));
+	active.add(end);
+}
+
+type LabStart = {
+	/** The plans that the lab was started for. */
+	readonly plans: readonly PlannedRun[];
+	/** The ends of the labs that were there before it. */
+	readonly others: readonly Promise<void>[];
+	/** Whether an error only says that the lab did not fit beside others. */
+	readonly isCrowdedOut: (error: unknown) => boolean;
+};
+
+async function runLab(
+	schedule: Schedule,
+	engine: Promise<Engine>,
+	{plans, others, isCrowdedOut}: LabStart,
+): Promise<void> {
+	const {work, open, runs, active, failure, isAlone} = schedule;
+	const row = schedule.board.addLab(plans.at(-1));
+	const isTiming = isAlone(plans.at(-1));
+	const mayShare = (): boolean => !isAlone(open[0]) && active.size <= schedule.limit;
+	let isSpent = false;
+	async function* queue(): AsyncGenerator<PlannedRun> {
+		if (isTiming) {
+			row.onProgress({kind: 'waiting', text: 'waiting for the other labs to end'});
+			await Promise.all(others);
+		}
+		yield* plans;
+		while (!isSpent && hasOpen(schedule) && (isTiming || mayShare())) {
+			yield* open.splice(0, 1).map(row.take);
+		}
+	}
+	try {
+		const ran = await runPlanned(await engine, {
+			...work,
+			queue: queue(),
+			onProgress: row.onProgress,
+			onSpent: () => (isSpent = true),
+			onRun: run => {
+				runs.push(run);
+				work.onRun?.(run);
+				if (stallOf(work.network, run) !== null) {
+					// The labs may have stalled the host themselves, so the rest runs in fewer.
+					schedule.limit = Math.min(schedule.limit, Math.max(2, active.size - 1));
+				}
+			},
+			onBroken: async ({runs: here, why}, error) => {
+				if (!isCrowdedOut(error)) {
+					failure.abort(error);
+					await work.onBroken?.({runs: [...new Set([...runs, ...here])], why});
+				}
+			},
 		});
-	return {queueOf, added: (): Promise<void> => adding};
-}
-
-/** The work as each lab gets it: its runs join those of all labs, and it ends when another lab fails. */
-function collectingIn(runs: ScenarioRun[], work: PlannedWork, failed: AbortSignal): PlannedWork {
-	const {signal, onRun, onBroken} = work;
-	return {
-		...work,
-		signal: AbortSignal.any([failed, ...(signal ? [signal] : [])]),
-		onRun: run => {
-			runs.push(run);
-			onRun?.(run);
-		},
-		onBroken: async ({runs: here, why}) => {
-			const known = new Set(runs.map(({id}) => id));
-			await onBroken?.({runs: [...runs, ...here.filter(({id}) => !known.has(id))], why});
-		},
-	};
-}
-
-type Queues = {
-	readonly first: (startOthers: () => void) => AsyncGenerator<PlannedRun>;
-	readonly idle: {readonly queue: AsyncGenerator<PlannedRun>; readonly begun: Latch} | null;
-};
-
-type SharedPlans = {
-	readonly open: PlannedRun[];
-	readonly measured: Latch;
-	/** The open plans that the second lab takes. */
-	readonly second: AsyncIterable<PlannedRun>;
-};
-
-/** Builds the labs' queues. While round trips are measured, no other lab starts or runs, except one that only waits. */
-function queuesOf(plans: readonly PlannedRun[], {open, measured, second}: SharedPlans): Queues {
-	const index = open.findIndex(isIdle);
-	const [idle] = index === -1 ? [] : open.splice(index, 1);
-	const begun = createLatch();
-	return {
-		first: async function* (startOthers) {
-			if (idle !== undefined) {
-				await begun.released;
-			}
-			yield* plans.filter(runsAlone);
-			measured.release();
-			startOthers();
-			yield* takenFrom(open);
-		},
-		idle:
-			idle === undefined
-				? null
-				: {
-						begun,
-						queue: (async function* () {
-							begun.release();
-							yield idle;
-							await measured.released;
-							yield* second;
-						})(),
-					},
-	};
-}
-
-/** Takes plans from a list that other labs also take from. */
-async function* takenFrom(open: PlannedRun[], onTaken?: () => void): AsyncGenerator<PlannedRun> {
-	for (let plan = open.shift(); plan !== undefined; plan = open.shift()) {
-		if (plan.refusal === null) {
-			onTaken?.();
-		}
-		yield await Promise.resolve(plan);
+		schedule.ended.push(ran);
+	} finally {
+		row.remove();
 	}
 }
 
-/** A promise, `released`, that another part of the code resolves by calling `release`. */
-type Latch = {readonly released: Promise<void>; readonly release: () => void};
-
-function createLatch(): Latch {
-	let release = (): void => undefined;
-	const released = new Promise<void>(resolve => {
-		release = resolve;
-	});
-	return {released, release};
+/** Once a scenario has finished, the simulator may not answer in place of a lab that is too large: the lab may have found a flaw. */
+function withFinishedRuns(error: unknown, {runs, work: {network}}: Schedule): unknown {
+	const failed = runs.filter(run => hasCertainFailure(network, run));
+	const finished = runs.filter(run => run.status === 'completed' || failed.includes(run));
+	if (!hasProblem(error, LAB_TOO_LARGE) || finished.length === 0) {
+		return error;
+	}
+	const failures =
+		failed.length === 0 ? '' : `, and ${listed(failed.map(({id}) => id))} had failed`;
+	const message = `${counted(finished.length, 'live scenario')} had finished by then${failures}.`;
+	return new RingproofError(error.exitCode, [...error.problems, {code: LAB_HAS_RUNS, message}]);
 }

@@ -1,13 +1,16 @@
 /**
  * Estimates how long a live proof takes. A lab spends its time waiting for the daemons' timers, and the simulator has the
- * same timers. So the scenarios are rehearsed in the simulator, one after the other and without the parts that no lab runs.
+ * same timers. So the scenarios are rehearsed in the simulator, without the parts that no lab runs.
  */
+import {partition} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {ifRefused} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {labNetwork} from '../../engines/docker/lab-network.ts';
 import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
+import {aroundPhase} from '../../engines/interface/timeline.ts';
+import {runsAlone} from '../../engines/scenario/measuring.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {runScenarios} from '../../engines/scenario/runner.ts';
 import {createSimulator, type Simulator} from '../../engines/simulator/simulator.ts';
@@ -15,71 +18,86 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import type {ExpectedTimes} from './lab-progress.ts';
-import {labTurns} from './lab-turns.ts';
-import {labCountFor, runsAlone} from './labs.ts';
 
 /** The time that a lab needs on two cores besides the timers: to start containers and daemons, and to ask the nodes in each scenario. */
 const START_MS = {lab: 4000, device: 600, store: 15_000};
 const SCENARIO_OVERHEAD_MS = 1500;
 
-export type LiveEstimate = ExpectedTimes & {
-	/** The time from the start of the first lab to the end of the last scenario. */
-	readonly totalMs: number;
+type ExpectedRun = {
+	/** From the start of a fresh lab to the run's first step. */
+	readonly startMs: number;
+	readonly runMs: number;
+	/** Whether the next run needs a fresh lab. */
+	readonly spendsLab: boolean;
 };
+
+/** By the id of the plan. */
+export type ExpectedTimes = ReadonlyMap<string, ExpectedRun>;
 
 type Request = {
 	readonly network: Network;
 	readonly plans: readonly PlannedRun[];
 	readonly seed: number;
-	/** How many labs may run side by side. */
-	readonly labs: number;
 };
 
 /** Returns `null` where the simulator cannot run the design, or the user's services. */
-export async function estimateLive(request: Request): Promise<LiveEstimate | null> {
-	const {network, plans, labs} = request;
-	if (plans.some(({compose}) => compose !== undefined)) {
-		return null;
-	}
-	const scenarioMs = await rehearse(request).catch(ifRefused(null));
-	if (scenarioMs === null) {
-		return null;
-	}
-	const durationsOf = (some: readonly PlannedRun[]): readonly number[] =>
-		some.map(({id}) => scenarioMs.get(id) ?? 0);
-	const aloneMs = sum(durationsOf(plans.filter(runsAlone)));
-	const shared = durationsOf(plans.filter(plan => !runsAlone(plan)));
-	const labCount = Math.max(1, labCountFor(plans, labs));
-	const startMs = labStartMs(network);
-	// The other labs start while the first one already runs scenarios.
-	const sharedMs = Math.max(maxOf(shared, 0), (sum(shared) + (labCount - 1) * startMs) / labCount);
-	return {totalMs: startMs + aloneMs + sharedMs, startMs, scenarioMs};
+export async function estimateLive(request: Request): Promise<ExpectedTimes | null> {
+	return request.plans.some(({compose}) => compose !== undefined)
+		? null
+		: rehearse(request).catch(ifRefused(null));
 }
 
-const labStartMs = (network: Network): number =>
-	START_MS.lab +
-	START_MS.device * network.devices.length +
-	START_MS.store * sharedStores(labNetwork(network)).length;
+export function freshRunMs(
+	expected: ExpectedTimes | null | undefined,
+	plan: PlannedRun | undefined,
+): number {
+	const {startMs = 0, runMs = 0} = expected?.get(plan?.id ?? '') ?? {};
+	return startMs + runMs;
+}
 
-/** Returns the time of each run, with the start of its lab if it needs a fresh one. */
-async function rehearse({network, plans, seed}: Request): Promise<ReadonlyMap<string, number>> {
+type Remaining = {
+	/** The runs that have a lab. */
+	readonly running: readonly {readonly leftMs: number; readonly isAlone: boolean}[];
+	readonly open: readonly PlannedRun[];
+	/** How many labs run side by side. */
+	readonly labs: number;
+};
+
+/** The labs share the work evenly, unless one run is longer than a share. The runs that need the host to themselves follow. */
+export function timeLeftMs(expected: ExpectedTimes, {running, open, labs}: Remaining): number {
+	const waiting = open.map((plan, index) => {
+		const {startMs = 0, runMs = 0, spendsLab = false} = expected.get(plan.id) ?? {};
+		const isFresh = spendsLab || index < labs - running.length;
+		return {leftMs: runMs + (isFresh ? startMs : 0), isAlone: runsAlone(plan)};
+	});
+	const [aloneMs = [], sharedMs = []] = partition([...running, ...waiting], run => run.isAlone).map(
+		runs => runs.map(({leftMs}) => leftMs),
+	);
+	return Math.max(maxOf(sharedMs, 0), sum(sharedMs) / labs) + sum(aloneMs);
+}
+
+async function rehearse({network, plans, seed}: Request): Promise<ExpectedTimes> {
 	const inLab = labNetwork(network);
-	const scenarioMs = new Map<string, number>();
-	const newLab = (): Engine =>
-		posingAsLab(createSimulator({network: inLab, seed, onProgress: () => undefined}), inLab);
-	const turns = labTurns(plans, {engine: newLab(), network: inLab});
-	do {
-		const engine = newLab();
+	const labStartMs =
+		START_MS.lab +
+		START_MS.device * network.devices.length +
+		START_MS.store * sharedStores(inLab).length;
+	const expected = new Map<string, ExpectedRun>();
+	for (const plan of plans.filter(({refusal}) => refusal === null)) {
+		const simulator = createSimulator({network: inLab, seed, onProgress: () => undefined});
+		const engine = posingAsLab(simulator, inLab);
 		await engine.up();
-		const runs = await runScenarios(turns.next(), {engine, network: inLab, onSpent: turns.end});
-		const freshLabMs = scenarioMs.size === 0 ? 0 : labStartMs(network);
-		for (const [index, {id, durationMs, events}] of runs.entries()) {
-			const runMs = events.length === 0 ? 0 : durationMs + SCENARIO_OVERHEAD_MS;
-			scenarioMs.set(id, runMs + (index === 0 ? freshLabMs : 0));
+		let spendsLab = false;
+		const onSpent = (): boolean => (spendsLab = true);
+		const [run] = await runScenarios([plan], {engine, network: inLab, onSpent});
+		if (run !== undefined && run.events.length > 0) {
+			const {before} = aroundPhase(run.events, 'faults');
+			const bringUpMs = (before.at(-1)?.atMs ?? 0) - (before[0]?.atMs ?? 0);
+			const runMs = run.durationMs - bringUpMs + SCENARIO_OVERHEAD_MS;
+			expected.set(plan.id, {startMs: labStartMs + bringUpMs, runMs, spendsLab});
 		}
-	} while (turns.hasMore());
-	return scenarioMs;
+	}
+	return expected;
 }
 
 /**

@@ -1,11 +1,10 @@
 /** Measures the scenarios that host load skewed once more, alone in a fresh lab. */
 import {difference} from 'es-toolkit/array';
 import {EXIT, isFailure} from '../../core/errors.ts';
-import {listed} from '../../core/text.ts';
+import {counted, listed} from '../../core/text.ts';
 import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {readCheckFigures} from '../../judge/checks/_figures.ts';
 import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
@@ -13,7 +12,8 @@ import {isTest} from '../../judge/scoring/tests/assess-run.ts';
 import {explainDistrust} from '../../judge/scoring/trust.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {listMissesExcusedByLoad, hasCertainFailure, takesFailureBack} from './certain-failure.ts';
-import {formatErrorMessages, type PlannedWork, type Ran, runPlanned} from './run-planned.ts';
+import {runInLabs} from './labs.ts';
+import {formatErrorMessages, type PlannedWork, type Ran} from './run-planned.ts';
 
 export type MeasuredAgain = Ran & {
 	/** What a reader of the result must know about it. */
@@ -50,24 +50,17 @@ export async function measureAgain(
 	const skewedIds = stalled.map(({id}) => id);
 	onProgress({
 		kind: 'note',
-		text: `Running ${skewedIds.join(', ')} once more, alone: the host was busy.`,
+		text: `Repeating ${counted(skewedIds.length, 'run')} alone, because the host was busy: ${skewedIds.join(', ')}.`,
 	});
 	// A lab whose cluster did not form skips its other scenarios.
 	const skipped = first.runs.filter(({skippedAsNotUp}) => skippedAsNotUp).map(({id}) => id);
 	const again = plans.filter(({id}) => skewedIds.includes(id) || skipped.includes(id));
 	const second: ScenarioRun[] = [];
-	function* queue(): Generator<PlannedRun> {
-		for (const plan of again) {
-			if (second.filter(hasStalled).length < STALLED_AGAIN_MAX) {
-				yield plan;
-			}
-		}
-	}
-	const secondLabNotes = await runPlanned(await freshEngine(), {
-		...work,
-		plans: again,
-		queue: queue(),
-		onRun: run => second.push(run),
+	const secondLabNotes = await runInLabs(await freshEngine(), {
+		work: {...work, plans: again, onRun: run => second.push(run)},
+		labs: 1,
+		freshEngine,
+		isOver: () => second.filter(hasStalled).length >= STALLED_AGAIN_MAX,
 	}).then(() => [], brokenLabNotes);
 	const mayReplace = (run: ScenarioRun): boolean =>
 		run.events.length > 0 &&

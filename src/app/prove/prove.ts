@@ -12,6 +12,7 @@ import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {loadDefaultSuite} from '../../engines/scenario/suite.ts';
 import {predictedHarm} from '../../judge/scoring/predicted-harm.ts';
+import {explainDistrust} from '../../judge/scoring/trust.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {type Clock, platformClock} from '../clock.ts';
 import {composeNotes} from './compose-notes.ts';
@@ -21,14 +22,14 @@ import {fillInTests, shareWork} from './fill-in.ts';
 import {keepingFinished} from './interrupted.ts';
 import {type LabFile, separateLabFiles} from './lab-files.ts';
 import {labResults, withDisagreements} from './lab-results.ts';
-import type {LabsRequest} from './labs.ts';
-import {runInLabsThatFit} from './labs-that-fit.ts';
-import {estimateLive} from './live-estimate.ts';
+import {type LabsRequest, runInLabs} from './labs.ts';
+import {estimateLive, timeLeftMs} from './live-estimate.ts';
 import {measureAgain, type MeasuredAgain} from './measure-again.ts';
 import {namedScenarios, type ScenarioSource} from './named-scenarios.ts';
 import {designFor} from './patched-design.ts';
 import {realDaemons} from './real-daemons.ts';
 import type {Broken, PlannedWork} from './run-planned.ts';
+import {distinctPlans, runsOfAll} from './same-effects.ts';
 import {shellLine} from '../shell-line.ts';
 import {simulate} from './simulate.ts';
 import {stepSimulator} from './simulate-steps.ts';
@@ -69,7 +70,7 @@ export type ProveOptions = LibraryProveOptions & {
 	readonly versions?: Readonly<Record<string, string>>;
 	/** The cables whose packets are captured. */
 	readonly captures?: readonly CableId[];
-	/** Says whether a third or later lab fits beside the running ones. By default it does. */
+	/** Says whether one more lab fits beside the running ones. By default it does. */
 	readonly hasRoom?: LabsRequest['hasRoom'];
 	/** Whether a live lab runs only the few scenarios that matter most in this design. The rest of the suite is simulated. */
 	readonly quick?: boolean;
@@ -152,9 +153,9 @@ export async function runDesign(
 	const waiting = (text: string): void => onProgress({kind: 'waiting', text});
 	const engineWith = async (chosen: number): Promise<Engine> =>
 		makeEngine({network, seed: chosen, onProgress: waiting, resetsNodes: true});
-	const nextEngine = async (): Promise<Engine> =>
+	const freshEngine = async (): Promise<Engine> =>
 		makeEngine({network, seed, onProgress: waiting, captures, resetsNodes: true});
-	const engine = await nextEngine();
+	const engine = await freshEngine();
 	const leftOut = await requireAble(engine);
 	const composeFileNotes = await composeNotes(engine, plans);
 	const methodNotes = [...leftOut.map(({note}) => note), ...standInNotes(engine, network)];
@@ -164,7 +165,7 @@ export async function runDesign(
 		composeFileNotes.forEach(text => onProgress({kind: 'note', text}));
 		await options.onBroken?.(broken);
 	};
-	const work = {plans, network, onProgress, signal, onBroken, nextEngine};
+	const work = {plans, network, onProgress, signal, onBroken};
 	const {kind} = engine;
 	const request = {
 		...settings,
@@ -172,6 +173,7 @@ export async function runDesign(
 		scenarios,
 		unseeded: unlessSeeded(scenarios, options),
 		engineWith,
+		freshEngine,
 	};
 	const ran = await (kind === 'simulator' ? inSimulator : inLab)(engine, work, request);
 	const found: Found = {
@@ -208,6 +210,7 @@ type Request = Omit<ProveOptions, 'seed' | 'scenario'> &
 		/** The named scenarios, if nobody chose a seed for them. */
 		readonly unseeded: readonly Scenario[] | undefined;
 		readonly engineWith: (seed: number) => Promise<Engine>;
+		readonly freshEngine: LabsRequest['freshEngine'];
 	};
 
 type Outcome = MeasuredAgain &
@@ -226,19 +229,21 @@ async function inSimulator(engine: Engine, work: PlannedWork, request: Request):
 }
 
 async function inLab(engine: Engine, all: PlannedWork, request: Request): Promise<Outcome> {
-	const {seed, scenarios, captures, hasRoom, engineWith} = request;
+	const {scenarios} = request;
 	const share = await shareWork(engine, all, request);
 	const {inLab: plans, simulated, hasGaps, evidence, notesOn} = share;
 	const work = {...all, plans};
-	// A packet capture needs all scenarios to run in one lab.
-	const labs = captures.length > 0 ? 1 : request.labs;
-	const freshEngine = (): Promise<Engine> => engineWith(seed);
-	const ran = await measure(engine, {work, labs, freshEngine, hasRoom}, request);
-	const {runs, labFiles} = separateLabFiles(ran.runs);
+	const isSuite = scenarios === undefined;
+	const ran = await measure(
+		engine,
+		isSuite ? {...all, plans: distinctPlans(plans)} : work,
+		request,
+	);
+	const {runs, labFiles} = separateLabFiles(isSuite ? runsOfAll(plans, ran.runs) : ran.runs);
 	const shares = notesOn(runs);
 	const notes = [...shares, ...ran.notes];
 	const common = {...ran, labFiles, evidence, notes, methodNotes: shares.slice(0, 1)};
-	if (scenarios === undefined) {
+	if (isSuite) {
 		return {
 			...common,
 			runs: [...runs, ...simulated],
@@ -251,26 +256,23 @@ async function inLab(engine: Engine, all: PlannedWork, request: Request): Promis
 	return {...common, runs: await fillInTests(runs, work, {...request, hasGaps})};
 }
 
-async function measure(
-	engine: Engine,
-	request: LabsRequest,
-	{seed, retryBusy, onEstimate, onInterrupted}: Request,
-): Promise<MeasuredAgain> {
-	const expected = onEstimate
-		? await estimateLive({...request.work, seed, labs: likelyLabs(request)})
-		: null;
+async function measure(engine: Engine, all: PlannedWork, request: Request): Promise<MeasuredAgain> {
+	const {seed, retryBusy, freshEngine, hasRoom, onEstimate, onInterrupted} = request;
+	// The packets of labs that ran side by side would not make one capture.
+	const labs = request.captures.length > 0 ? 1 : request.labs;
+	const expected = onEstimate || labs > 1 ? await estimateLive({...all, seed}) : null;
 	if (expected !== null) {
-		onEstimate?.(expected.totalMs);
+		const open = all.plans.filter(({id}) => expected.has(id));
+		onEstimate?.(timeLeftMs(expected, {running: [], open, labs}));
 	}
-	return keepingFinished(request.work, onInterrupted, async work => {
-		const first = await runInLabsThatFit(engine, {...request, work, expected});
-		return measureAgain(first, {...request, includesTimes: retryBusy || first.isWorthAgain});
+	return keepingFinished(all, onInterrupted, async work => {
+		const first = await runInLabs(engine, {work, labs, freshEngine, hasRoom, expected});
+		// If the run that had the host to itself was not skewed, only the other labs can have skewed the rest.
+		const steady = first.runs.find(({tags}) => tags.includes('steady'));
+		const wasQuiet = labs > 1 && steady && explainDistrust(work.network, steady) === null;
+		return measureAgain(first, {work, freshEngine, includesTimes: retryBusy || wasQuiet === true});
 	});
 }
-
-/** Returns the number of labs to assume for the estimate. Those beyond the second start only while the machine has room, about half of the time. */
-const likelyLabs = ({labs, hasRoom}: LabsRequest): number =>
-	hasRoom === undefined || labs <= 2 ? labs : (labs + 2) / 2;
 
 /** Plans the runs. Scenarios that the user names are run as they are written. */
 export function plansFor(

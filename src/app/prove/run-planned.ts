@@ -8,7 +8,6 @@ import {plannedExpectationsOf, runScenarios} from '../../engines/scenario/runner
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import type {OnProgress} from '../progress.types.ts';
 import {followRecords} from './lab-files.ts';
-import {joinedCaptures, labTurns} from './lab-turns.ts';
 import {describeRunStory} from '../../report/failures/story.ts';
 
 export type PlannedWork = {
@@ -16,13 +15,13 @@ export type PlannedWork = {
 	readonly network: Network;
 	/** The plans that are still open, if several labs share them. */
 	readonly queue?: Iterable<PlannedRun> | AsyncIterable<PlannedRun>;
-	/** Makes the engine that takes over from one that a run has not left as it was. */
-	readonly nextEngine?: () => Promise<Engine>;
+	/** Called after a run that has not left the lab as it was, before the next plan is taken. */
+	readonly onSpent?: () => void;
 	readonly onRun?: (run: ScenarioRun) => void;
 	readonly onProgress: OnProgress;
 	readonly signal?: AbortSignal | undefined;
 	/** Gets what happened until the engine failed. */
-	readonly onBroken?: ((broken: Broken) => Promise<void>) | undefined;
+	readonly onBroken?: ((broken: Broken, error?: unknown) => Promise<void>) | undefined;
 };
 
 /** Every run so far, the last one cut short, and why the engine failed. */
@@ -34,28 +33,11 @@ export type Ran = {
 	readonly captures: readonly Capture[];
 };
 
-export async function runPlanned(first: Engine, work: PlannedWork): Promise<Ran> {
-	const {plans, queue = plans, nextEngine} = work;
-	if (nextEngine === undefined) {
-		return runInOneLab(first, work, {earlier: []});
-	}
-	const turns = labTurns(queue, {engine: first, network: work.network});
-	const takeTurn = (engine: Engine, earlier: readonly ScenarioRun[]): Promise<Ran> =>
-		runInOneLab(engine, {...work, queue: turns.next()}, {earlier, onSpent: turns.end});
-	let ran = await takeTurn(first, []);
-	while (turns.hasMore()) {
-		work.signal?.throwIfAborted();
-		const more = await takeTurn(await nextEngine(), ran.runs);
-		ran = {...more, captures: joinedCaptures(ran.captures, more.captures)};
-	}
-	return ran;
-}
-
-async function runInOneLab(
+export async function runPlanned(
 	engine: Engine,
-	{plans, queue = plans, network, onRun, onProgress, signal, onBroken}: PlannedWork,
-	{earlier, onSpent}: {readonly earlier: readonly ScenarioRun[]; readonly onSpent?: () => void},
+	{plans, queue = plans, network, onRun, onSpent, onProgress, signal, onBroken}: PlannedWork,
 ): Promise<Ran> {
+	const onWaiting = (text: string): void => onProgress({kind: 'waiting', text});
 	const done: ScenarioRun[] = [];
 	const newRecords = engine.records && followRecords(engine.records);
 	const withRecords = (run: ScenarioRun): ScenarioRun =>
@@ -65,9 +47,8 @@ async function runInOneLab(
 	};
 	try {
 		const what = engine.kind === 'docker' ? 'lab' : 'simulation';
-		const title = `${earlier.length === 0 ? '' : 'fresh '}${what} of ${network.name}`;
-		onProgress({kind: 'begin', title});
-		await engine.up();
+		onProgress({kind: 'begin', title: `${what} of ${network.name}`});
+		await engine.up(onWaiting);
 		onProgress({kind: 'end', status: 'completed', reason: null});
 		const versions = await engine.versions();
 		await runScenarios(queue, {
@@ -76,7 +57,7 @@ async function runInOneLab(
 			...(signal && {signal}),
 			onSpent,
 			onProgress: title => onProgress({kind: 'begin', title}),
-			onWaiting: text => onProgress({kind: 'waiting', text}),
+			onWaiting,
 			onRun: bare => {
 				const run = bare.events.length === 0 ? bare : withRecords(bare);
 				done.push(run);
@@ -86,12 +67,12 @@ async function runInOneLab(
 		});
 		const captures = await engine.captures();
 		await engine.down();
-		return {runs: [...earlier, ...done], versions, captures};
+		return {runs: done, versions, captures};
 	} catch (error) {
 		if (signal?.aborted !== true) {
 			const why = formatErrorMessages(error);
-			const runs = [...earlier, ...done, ...cutShort(engine, {plans, done, why}).map(withRecords)];
-			await onBroken?.({runs, why}).catch(noteError);
+			const runs = [...done, ...cutShort(engine, {plans, done, why}).map(withRecords)];
+			await onBroken?.({runs, why}, error).catch(noteError);
 		}
 		// The error that broke the lab is thrown, even if removing the lab fails too.
 		await engine.down().catch(noteError);

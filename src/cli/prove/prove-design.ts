@@ -28,7 +28,7 @@ import {
 	onChosenEngines,
 	workersFor,
 } from '../engines.ts';
-import {dockerHostProcessors, hasRoomForLab, labsFitting} from './room-for-labs.ts';
+import {roomForLabs} from './room-for-labs.ts';
 import {describeSinceBaseline} from './since-baseline.ts';
 import type {Guard} from '../interruption.ts';
 import {toolVersion} from '../version.ts';
@@ -52,7 +52,7 @@ export type DesignProof = {
 	/** Cables whose packets are kept beside the reports. */
 	readonly pcap: readonly CableId[];
 	readonly retryBusy: boolean;
-	/** The number of live labs to run in parallel. The default is as many as fit. */
+	/** The most live labs to run side by side. The default is as many as fit. */
 	readonly labs?: number;
 	/** The folder that the run's own folder is made in. */
 	readonly out: string;
@@ -104,7 +104,7 @@ async function proveOn(
 	const simulatesFirst =
 		kinds.includes('docker') && !hasServices && wanted.onFirstAnswer !== undefined;
 	const spans = barSpans(kinds, simulatesFirst);
-	const processors = kinds.includes('docker') ? await dockerHostProcessors() : 1;
+	const room = kinds.includes('docker') && (await roomForLabs(design.network, wanted.labs));
 	const fillIn = mayFillIn(wanted, named);
 	const common = {
 		...workers,
@@ -130,8 +130,7 @@ async function proveOn(
 			onEstimate: (durationMs: number) => progress.note(estimateText(durationMs)),
 		}),
 		engine: engineOf(kind, guard),
-		labs: kind === 'docker' ? (wanted.labs ?? labsFitting(design.network, processors)) : 1,
-		hasRoom: wanted.labs === undefined ? hasRoomForLab : undefined,
+		...room,
 		command: formatProveCommand(design.file, {
 			kind: fillIn && kind === 'docker' ? 'auto' : kind,
 			seed,

@@ -62,7 +62,7 @@ export const proveCommand: CliCommand = (program, terminal) => {
 		)
 		.option(
 			'--labs <count>',
-			'number of parallel live labs (default: as many as fit)',
+			'most live labs to run side by side (default: as many as fit)',
 			upTo(COUNT_LIMITS.labs),
 		)
 		.option('--retry-busy', 're-run scenarios whose timings were skewed by host load')

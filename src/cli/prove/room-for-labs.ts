@@ -1,41 +1,80 @@
 /** How many live labs the Docker host can run side by side. */
 import {setTimeout} from 'node:timers/promises';
+import type {HasRoom} from '../../app/prove/labs.ts';
 import {watchedDockerHost} from '../../engines/docker/docker-host.ts';
+import {usesOpenVswitchInLab} from '../../engines/docker/layer2/server-steps.ts';
 import {labsInNeighbourTable} from '../../engines/docker/neighbour-table-size.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {sharedStores} from '../../model/workload/storage/index.ts';
+import {COUNT_LIMITS} from '../runs/limits.ts';
 
-const LABS_MAX = 3;
-const CONTAINERS_PER_CORE = 12;
+/** A server with corosync and Ceph was measured at 160 MB. The rest is a chosen margin, also for a user's services. */
+const DEVICE_BYTES = 300 * 2 ** 20;
 
-const SAMPLE_MS = 3000;
+const SAMPLE_MS = 700;
 
 /**
  * The highest processor load to aim for, which was chosen and not measured. The labs' daemons run at real-time priority, so on
- * full processors more labs are slower than fewer.
+ * full processors all labs slow down, and take longer than fewer would.
  */
-const BUSY_RATIO_MAX = 0.85;
+const BUSY_RATIO_MAX = 0.75;
 
-/** How many labs fit at most. Labs mostly idle, but each needs the processor while its cluster forms. */
-export function labsFitting(network: Network, processors: number): number {
-	const fitting = Math.floor((CONTAINERS_PER_CORE * processors) / network.devices.length);
-	return Math.max(1, Math.min(LABS_MAX, fitting, labsInNeighbourTable(network)));
+/** The cores that the parts of an idle lab keep busy. They are fitted to a lab of three nodes with Ceph (0.08) and one of five on an MLAG pair (0.33). */
+const CORES = {daemons: 0.01, cable: 0.003, openVswitch: 0.03};
+
+type Host = {readonly processors: number; readonly availableBytes: number};
+
+/** The share of the host's processors that one lab is expected to need. */
+function busyRatioOf(network: Network, {processors}: Host): number {
+	const {devices, cables, overlays} = network;
+	const cores =
+		CORES.daemons * devices.length * (1 + sharedStores(network).length + overlays.length) +
+		CORES.cable * cables.length +
+		CORES.openVswitch * devices.filter(device => usesOpenVswitchInLab(network, device)).length;
+	return cores / processors;
 }
 
-/** Asks Docker how many processors its machine has. */
-export async function dockerHostProcessors(): Promise<number> {
+export function labsFitting(network: Network, host: Host): number {
+	const fitting = Math.min(
+		COUNT_LIMITS.labs,
+		BUSY_RATIO_MAX / busyRatioOf(network, host),
+		host.availableBytes / (DEVICE_BYTES * network.devices.length),
+		labsInNeighbourTable(network),
+	);
+	return Math.max(1, Math.floor(fitting));
+}
+
+/** Asks Docker about its machine. The survey is still at hand from the check of what that machine lacks. */
+export async function roomForLabs(
+	network: Network,
+	labsMax = Infinity,
+): Promise<{readonly labs: number; readonly hasRoom: HasRoom}> {
 	const {connectDocker, dockerInfo} = await import('../../engines/docker/client.ts');
-	return (await dockerInfo(connectDocker())).NCPU;
+	const {imageTagFor} = await import('../../engines/docker/image.ts');
+	const {surveyMachine} = await import('../../engines/docker/survey.ts');
+	const client = connectDocker();
+	const {availableBytes} = await surveyMachine(client, await imageTagFor(client, network));
+	const host = {availableBytes, processors: (await dockerInfo(client)).NCPU};
+	return {
+		labs: Math.min(labsMax, labsFitting(network, host)),
+		// A second lab always fits, so that a host's other work does not queue up all runs. One that is starting has yet to show its load.
+		hasRoom: async ({running, starting}) =>
+			running < 2 ||
+			(await measureBusyRatio()) + (starting + 1) * busyRatioOf(network, host) <= BUSY_RATIO_MAX,
+	};
 }
 
-/** Watches the processors for a moment through a running lab, and expects one more lab to need what each running one needs. */
-export async function hasRoomForLab(runningLabs: number): Promise<boolean> {
-	const before = watchedDockerHost()?.state();
+/** Watches the processors for a moment through a running lab. Without one, they count as full. */
+async function measureBusyRatio(): Promise<number> {
+	const host = watchedDockerHost();
+	const before = host?.state();
 	await setTimeout(SAMPLE_MS);
-	const after = watchedDockerHost()?.state();
+	// The lab may have ended meanwhile, and its last figures then stand.
+	await host?.refresh().catch(() => undefined);
+	const after = host?.state();
 	if (before === undefined || after === undefined) {
-		return false;
+		return 1;
 	}
 	const busyTicks = after.busyTicks - before.busyTicks;
-	const busyRatio = busyTicks / (busyTicks + after.idleTicks - before.idleTicks);
-	return (busyRatio * (runningLabs + 1)) / runningLabs <= BUSY_RATIO_MAX;
+	return busyTicks / (busyTicks + after.idleTicks - before.idleTicks);
 }

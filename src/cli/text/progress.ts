@@ -6,8 +6,8 @@ import type {Terminal} from './terminal.ts';
 export type ProgressLine = {
 	/** Whether the output goes to a log, which has no changing line. */
 	readonly isLog: boolean;
-	/** Starts a step; an earlier one that did not end is given up. */
-	readonly begin: (title: string) => void;
+	/** Starts a step; an earlier one that did not end is given up. `details` are shown in lines of their own while it lasts. */
+	readonly begin: (title: string, details?: readonly string[]) => void;
 	/** What the step is waiting for now. */
 	readonly waiting: (text: string) => void;
 	/** Sets how much of the work is done, from 0 to 1, or `null` if that is unknown. */
@@ -42,14 +42,16 @@ export function createProgress(
 		return {isLog: false, begin: silent, waiting: silent, share: silent, note: silent, end: silent};
 	}
 	let step = {title: '', waitingFor: '', startedAtMs: 0};
+	let details: readonly string[] = [];
 	let ratio: number | null = null;
 	const draw = (): void => {
 		const text = step.waitingFor === '' ? step.title : `${step.title}: ${step.waitingFor}`;
-		terminal.status(visibleText(barText(ratio) + text));
+		terminal.status(visibleText(barText(ratio) + text), details.map(visibleText));
 	};
 	return {
 		isLog: !terminal.interactive,
-		begin: title => {
+		begin: (title, lines = []) => {
+			details = lines;
 			step = {title, waitingFor: '', startedAtMs: performance.now()};
 			draw();
 		},
@@ -71,6 +73,7 @@ export function createProgress(
 			}
 			step = {...step, title: '', waitingFor: ''};
 			ratio = null;
+			details = [];
 			draw();
 		},
 	};

@@ -1,6 +1,7 @@
 /** Shows a use case's progress events on the terminal's progress line. */
 import type {OnProgress, Progress} from '../../app/progress.types.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {makeLabsReporter} from './show-labs.ts';
 import type {ProgressLine, StepOutcome} from './progress.ts';
 
 type Options = {
@@ -14,7 +15,7 @@ type Options = {
 
 export type BarSpan = {readonly from: number; readonly to: number};
 
-/** The progress of a suite. All scenarios count equally until the proof reports its own ratio. */
+/** The progress of a suite. Its scenarios count equally, unless live labs say how much time is left. */
 type Suite = {ended: number; readonly total: number; ownRatio: number | null};
 
 export function showProgress(
@@ -23,11 +24,15 @@ export function showProgress(
 ): OnProgress {
 	let showShare = makeShareReporter(line);
 	let suite: Suite | null = null;
-	const begin = (title: string): void => {
+	const begin = (title: string, details?: readonly string[]): void => {
 		line.share(suite === null ? null : span.from + (span.to - span.from) * ratioOf(suite));
-		line.begin(prefix + title);
+		line.begin(prefix + title, details);
 		showShare = makeShareReporter(line);
 	};
+	const showLabs = makeLabsReporter((title, details, ratio) => {
+		suite &&= {...suite, ownRatio: ratio};
+		begin(title, details);
+	});
 	return progress => {
 		switch (progress.kind) {
 			case 'plan':
@@ -40,11 +45,10 @@ export function showProgress(
 				line.waiting(progress.text);
 				break;
 			case 'share':
-				if (suite === null) {
-					showShare(progress);
-				} else {
-					suite.ownRatio = progress.done / progress.total;
-				}
+				showShare(progress);
+				break;
+			case 'labs':
+				showLabs(progress);
 				break;
 			case 'note':
 				line.note(progress.text);

@@ -10,9 +10,9 @@ export type Terminal = {
 	readonly err: (text: string) => void;
 	/**
 	 * Shows the current activity after the elapsed seconds: the changing line at the bottom of the screen, or a line after a
-	 * minute of silence in a log. An empty text ends it, and so does anything else that is written.
+	 * minute of silence in a log. An empty text ends it, and so does anything else that is written. `details` are further lines below it.
 	 */
-	readonly status: (text: string) => void;
+	readonly status: (text: string, details?: readonly string[]) => void;
 	/** Restarts the elapsed seconds, for example after the user has answered questions. */
 	readonly restartClock?: () => void;
 	readonly columns: number;
@@ -23,8 +23,10 @@ export type Terminal = {
 	readonly errColour: boolean;
 };
 
-const CLEAR_LINE = '\r\u001B[2K';
+/** Clears the cursor's line and all below it. */
+const CLEAR_STATUS = '\r\u001B[J';
 const DEFAULT_COLUMNS = 80;
+const DEFAULT_ROWS = 24;
 /** The width of the elapsed seconds in the status line. */
 const SECONDS_COLUMNS = 9;
 
@@ -39,7 +41,7 @@ export function guardedTerminal(terminal: Terminal): GuardedTerminal {
 		...terminal,
 		out: text => terminal.out(printable(text)),
 		err: text => terminal.err(printable(text)),
-		status: text => terminal.status(visibleLine(text)),
+		status: (text, details) => terminal.status(visibleLine(text), details?.map(visibleLine)),
 		commands: terminal.out,
 	};
 }
@@ -64,14 +66,14 @@ export function processTerminal(): ProcessTerminal {
 	const columns = stdout.columns || stderr.columns || DEFAULT_COLUMNS;
 	const ticker = createTicker(
 		interactive
-			? {before: CLEAR_LINE, after: '', firstAfterMs: 100, everyMs: 100}
+			? {before: CLEAR_STATUS, after: '', firstAfterMs: 100, everyMs: 100}
 			: {before: '', after: '\n', firstAfterMs: 1800, everyMs: 60_000},
 	);
 	let hasStatus = false;
 	const clear = (): void => {
 		ticker.stop();
 		if (hasStatus && interactive) {
-			stderr.write(CLEAR_LINE);
+			stderr.write(CLEAR_STATUS);
 		}
 		hasStatus = false;
 	};
@@ -85,11 +87,12 @@ export function processTerminal(): ProcessTerminal {
 			ticker.postpone();
 			errors.write(`${text}\n`);
 		},
-		status: text => {
+		status: (text, details = []) => {
 			if (text === '') {
 				clear();
 			} else {
-				ticker.show(interactive ? text.slice(0, columns - SECONDS_COLUMNS) : text);
+				const lines = [text, ...details];
+				ticker.show(interactive ? inPlace(lines, columns, stderr.rows) : lines.join('\n'));
 				hasStatus = true;
 			}
 		},
@@ -104,4 +107,11 @@ export function processTerminal(): ProcessTerminal {
 			return lost;
 		},
 	};
+}
+
+/** Cuts the lines to the screen, and returns the cursor to the first one, from where they are cleared. */
+function inPlace(lines: readonly string[], columns: number, rows: number): string {
+	const shown = lines.slice(0, Math.max(1, (rows || DEFAULT_ROWS) - 1));
+	const back = shown.length > 1 ? `\u001B[${shown.length - 1}A` : '';
+	return shown.map(line => line.slice(0, columns - SECONDS_COLUMNS)).join('\n') + back;
 }

@@ -14,7 +14,7 @@ import {configureCluster} from './corosync/corosync-process.ts';
 import {issueCertificates} from './corosync/qdevice-tls.ts';
 import {configurePorts, powerOn} from './device-power.ts';
 import {watchDockerHost} from './docker-host.ts';
-import {imageFor, nodeImageTag} from './image.ts';
+import {imageTagFor} from './image.ts';
 import type {Lab, LabNode} from './lab.ts';
 import {mountsVolumes} from './lab-network.ts';
 import {missingFeatures} from './layer2/kernel-features.ts';
@@ -73,7 +73,7 @@ export async function bringUpLiveLab(options: BringUpOptions): Promise<LiveLab> 
 	if (removed.length > 0) {
 		onProgress(`removed what ${removed.length} ended runs had left`);
 	}
-	const image = (await imageFor(client, network))?.tag ?? (await nodeImageTag());
+	const image = await imageTagFor(client, network);
 	const survey = await surveyMachine(client, image);
 	const identity: RunIdentity = {
 		run,

@@ -72,7 +72,7 @@ export function createDockerEngine(
 		capture: cable => lab().captures.startOne(cable),
 		noteHostLoad: () => noteHostLoad(session),
 		lacks: () => findUnsupportedInLab(client, options.network),
-		up: () => up(session),
+		up: (onWaiting = options.onProgress) => up(session, onWaiting),
 		untilPathsWork: () => lab().pathsWork,
 		startCluster: nodes => startLabCluster(lab(), nodes),
 		stopCluster: nodes => stopLabCluster(lab(), nodes),
@@ -154,9 +154,9 @@ function liveLab({live}: Session): LiveLab {
 	return live ?? bug('The lab is not up');
 }
 
-async function up(session: Session): Promise<void> {
+async function up(session: Session, onProgress: EngineOptions['onProgress']): Promise<void> {
 	const {options, client, run, journal} = session;
-	const {network, seed, onProgress, captures = []} = options;
+	const {network, seed, captures = []} = options;
 	const owner = ownerName();
 	session.reaper = startReaper(run);
 	const active = (): readonly Effect[] => activeEffects(session);

@@ -64,3 +64,7 @@ export async function imageDigest(client: DockerClient, tag: string): Promise<st
 		throw error;
 	}
 }
+
+/** The image that a lab of this design starts from, even if it is not built. */
+export const imageTagFor = async (client: DockerClient, network: Network): Promise<string> =>
+	(await imageFor(client, network))?.tag ?? nodeImageTag();

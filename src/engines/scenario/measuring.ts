@@ -1,6 +1,9 @@
 import type {PlannedRun} from './plan.types.ts';
 
-/** Whether the run measures round trips, which any other work on a live lab's host would skew. */
 export function measuresRoundTrips({steps}: Pick<PlannedRun, 'steps'>): boolean {
 	return steps.some(step => 'probes' in step && step.probes.some(({kind}) => kind === 'rtt'));
 }
+
+/** Whether any other work on a live lab's host would skew the run's round trips. Of a ramp only the medians count, which hold on a busy host. */
+export const runsAlone = (plan: PlannedRun): boolean =>
+	measuresRoundTrips(plan) && !plan.tags.includes('ramp');

@@ -66,15 +66,17 @@ function planPartitions(test: Scenario, planner: Planner): readonly PlannedRun[]
 	}));
 }
 
-/** Equal for runs whose steps differ only in what their faults are called. */
-const effectsKey = ({steps}: PlannedRun): string =>
-	JSON.stringify(
-		steps.map(step =>
-			step.kind === 'fault'
-				? {...step, fault: step.fault.effects.map(effect => stableJson(effect)).sort()}
-				: step,
-		),
-	);
+/** Equal for runs that differ only in what they and their faults are called. */
+export function effectsKey({startNodes, recovery, expectAfterRepair, steps}: PlannedRun): string {
+	const unnamed = steps.map(step => {
+		if (step.kind !== 'fault') {
+			return step;
+		}
+		const {effects, rhythm, boots} = step.fault;
+		return {...step, fault: [effects.map(effect => stableJson(effect)).sort(), rhythm, boots]};
+	});
+	return JSON.stringify([startNodes, recovery, expectAfterRepair, unnamed]);
+}
 
 /** The shipped partitions part only corosync's networks. So a server that writes to each store with several copies is also cut off from all. */
 function planStoresApart(partition: Scenario, {network, plan}: Planner): readonly PlannedRun[] {

@@ -20,7 +20,7 @@ type Options = {readonly checkout: string; readonly cwd: string; readonly limitS
 export async function runCommand(
 	words: readonly string[],
 	{checkout, cwd, limitS}: Options,
-): Promise<Figures | null> {
+): Promise<(Figures & {readonly exitCode: number}) | null> {
 	const main = resolve(checkout, 'build/src/cli/main.js');
 	const times = [performance.now()];
 	const child = spawn(process.execPath, ['--import', REPORT_USAGE, main, ...words], {
@@ -43,6 +43,7 @@ export async function runCommand(
 	}
 	const usage = JSON.parse(log.split('\nusage ').at(-1) ?? '') as NodeJS.ResourceUsage;
 	return {
+		exitCode: child.exitCode,
 		wallS: (performance.now() - (times[0] ?? 0)) / 1000,
 		cpuS: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
 		memoryMiB: usage.maxRSS / 1024,

@@ -66,10 +66,10 @@ test('a simulated proof and a live one in several labs fill one bar, forward onl
 		percents,
 		percents.toSorted((a, b) => a - b),
 	);
-	const atSteadyState = written.status
-		.filter(status => status.endsWith('Steady state'))
-		.map(percentOf);
-	t.true((atSteadyState.at(-1) ?? 0) > 10, 'the lab’s bring-up counts');
+	const [head, ...labs] = written.status.find(text => text.includes('3 labs'))?.split('\n') ?? [];
+	t.regex(head ?? '', /3 labs, \d+ runs? waiting, about \d+:\d\d left$/);
+	t.is(labs.length, 3);
+	t.true(written.status.some(text => /\n +\d:\d\d {2}Steady state +timing round trips/.test(text)));
 });
 
 test('the status goes on while the main thread is blocked, and ends with the answer (long)', async t => {

@@ -31,9 +31,10 @@ test('a ring that the table has room for lacks nothing, nor does one where its s
 });
 
 test('the labs that run side by side fit into the table together', t => {
-	t.is(labsFitting(lanCluster(5), 64), 3);
+	const large = {processors: 64, availableBytes: 2 ** 40};
+	t.is(labsFitting(lanCluster(5), large), 16);
 	for (const count of [16, 19, 20, 24, 32]) {
-		t.true(labsFitting(lanCluster(count), 64) * count * (count - 1) <= KERNEL_DEFAULT);
+		t.true(labsFitting(lanCluster(count), large) * count * (count - 1) <= KERNEL_DEFAULT);
 	}
 });
 
