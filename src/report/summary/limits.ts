@@ -63,4 +63,6 @@ export function describeNeverJudged({notJudged}: Pick<Result, 'notJudged'>): rea
 }
 
 const nameUnjudged = (items: readonly NotJudged[], words: Words): readonly string[] =>
-	items.flatMap(({what, names = []}) => words[what]?.(listed(names)) ?? []);
+	items.flatMap(
+		({what, names = []}) => words[what]?.(names.length === 0 ? '' : listed(names)) ?? [],
+	);
