@@ -10,24 +10,16 @@
 			<property name="score" value="14.5"/>
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
-			<skipped message="Is latency below 2 ms? Latency is unknown: 0.62 to 2.44 ms idle between serveur1 and serveur2 (partly pinged). Your ping had too few replies to rule out spikes.
-  Idle: 0.62 to 2.44 ms, typically 0.79 ms
-  One failure: no remaining path is slower
-  Under load: not tested: the design has no traffic
-  Required: p99 below 2 ms (Proxmox VE, until 2022)"/>
+			<skipped message="Latency is unknown: 0.62 to 2.44 ms idle between serveur1 and serveur2 (partly pinged). Your ping had too few replies to rule out spikes."/>
 		</testcase>
 		<testcase classname="ringproof.Questions" name="Does quorum hold?" time="0.000">
-			<skipped message="Does quorum hold? Quorum is lost if node serveur1 or serveur2 fails. One node of two has no majority, and can start no guest.
-  Lost with: any one node, uplink, provider, tunnel server, tunnel, daemon or cold start
-  Evidence: 6 failures simulated, 5 forecast"/>
+			<skipped message="Quorum is lost if node serveur1 or serveur2 fails. One node of two has no majority, and can start no guest."/>
 		</testcase>
 		<testcase classname="ringproof.Questions" name="Is split brain ruled out?" time="0.000">
-			<system-out>Is split brain ruled out? There is no split brain.
-  Evidence: simulated</system-out>
+			<system-out>There is no split brain.</system-out>
 		</testcase>
 		<testcase classname="ringproof.Questions" name="Do the guests stay available?" time="0.000">
-			<skipped message="Do the guests stay available? The guests’ availability is unknown: the design has no guests.
-  To find out: list the guests under `services`"/>
+			<skipped message="The guests’ availability is unknown: the design has no guests."/>
 		</testcase>
 	</testsuite>
 	<testsuite name="Findings" tests="7" failures="0" errors="0" skipped="7" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
@@ -100,8 +92,7 @@ warnings: 0</system-out>
 			<system-out>The token timeout tolerates short node stalls: The token timeout is 1 s.
 Evidence: forecast
 Source: corosync, exec/totemconfig.c: token 1000 ms up to 3.0, 3000 ms since 3.1.0, raised because hosts and hypervisors stall.
-tokenMs: 1000
-tokenMsMin: 1000</system-out>
+tokenMs: 1000</system-out>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="consensus-vs-token" time="0.000">
 			<skipped message="Nodes have time to agree on a membership: With fewer than three nodes a short consensus timeout does no harm."/>
@@ -463,7 +454,6 @@ outageMs vpn-server-dies: 116800</failure>
 			<system-out>The cluster re-forms after every repair: The cluster re-formed after each of 9 repairs, within 2 min 1 s.
 Evidence: simulated
 Source: Liveness: once every fault has ended, only the cluster’s own timers may keep its nodes apart.
-notWhole: 
 repairs: 9
 slowestMs: 121000</system-out>
 		</testcase>
@@ -480,7 +470,6 @@ slowestMs: 121000</system-out>
 			<system-out>Corosync re-forms within 30 s: With 2 nodes, corosync needs 2.2 s to re-form; Proxmox VE suggests less than 30 s.
 Evidence: forecast
 Source: pve-docs 9.2, pvecm, Changing the Token Coefficient: token and consensus together should stay below 30 s, with or without HA.
-suggestedMs: 30000
 tokenAndConsensusMs: 2200</system-out>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="qdevice-vs-sbd" time="0.000">
