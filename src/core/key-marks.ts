@@ -21,7 +21,8 @@ export type Protection =
 	| 'storm-control';
 
 export type KeyMark = {
-	readonly isExercised?: true;
+	/** No mark is empty, because zod's registry can take an empty one for none. */
+	readonly isExercised?: boolean;
 	readonly isUnmodelled?: true;
 	readonly protections?: readonly Protection[];
 };
@@ -48,4 +49,4 @@ export const unmodelled = <Schema extends z.ZodType>(schema: Schema): Schema =>
 	marked(schema, {isUnmodelled: true});
 
 /** The key only describes the cluster or names a thing, so a comparison just lists its edits as not judged. */
-export const notJudged = <Schema extends z.ZodType>(schema: Schema): Schema => marked(schema, {});
+export const notJudged = <Schema extends z.ZodType>(schema: Schema): Schema => marked(schema, {isExercised: false});
