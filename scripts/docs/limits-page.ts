@@ -11,6 +11,7 @@ import {SCENARIO_LIMITS} from '../../src/engines/scenario/limits.ts';
 import {FILE_LIMITS} from '../../src/core/files/limits.ts';
 import {IMPORT_LIMITS, JSON_LIMITS, TEXT_LIMITS} from '../../src/core/input.ts';
 import {LOG_BYTES_MAX} from '../../src/app/prove/lab-files.ts';
+import {SETTING_KEYS_MAX} from '../../src/app/design/settings.ts';
 import {COUNT_LIMITS} from '../../src/cli/runs/limits.ts';
 import {section} from './reference-page.ts';
 
@@ -143,6 +144,7 @@ export const OPTION_ROWS: readonly LimitRow[] = [
 	{what: '`explore --random`', limit: count(COUNT_LIMITS.schedules), code: null},
 	{what: '`prove --labs`', limit: count(COUNT_LIMITS.labs), code: null},
 	{what: '`explore --workers`', limit: count(COUNT_LIMITS.workers), code: null},
+	{what: 'keys of one `--set`', limit: count(SETTING_KEYS_MAX), code: null},
 	{
 		what: '`prove --pcap`',
 		limit: `${count(COUNT_LIMITS.captures)} cables`,

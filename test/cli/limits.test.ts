@@ -261,6 +261,7 @@ test('options beyond their limits are usage errors that say the limit', async t 
 		'`explore --random`': ['explore', DESIGN, '--random', String(COUNT_LIMITS.schedules + 1)],
 		'`prove --labs`': ['prove', DESIGN, '--labs', String(COUNT_LIMITS.labs + 1)],
 		'`explore --workers`': ['explore', DESIGN, '--workers', String(COUNT_LIMITS.workers + 1)],
+		'keys of one `--set`': ['check', DESIGN, '--set', 'a1..999.b1..999=1'],
 		'`prove --pcap`': [
 			'prove',
 			DESIGN,

@@ -76,11 +76,11 @@ const keysIn = (written: string): readonly string[] =>
 	RANGE.test(written) ? namesInRangeKey(written) : [written];
 
 /** One setting can reach 32 interfaces of every server that a design may have. */
-const KEYS_MAX = 4096;
+export const SETTING_KEYS_MAX = 4096;
 
 function requireFewKeys(path: readonly string[], setting: string): void {
-	if (path.reduce((count, key) => count * keysIn(key).length, 1) > KEYS_MAX) {
-		const why = `its ranges stand for more than ${KEYS_MAX} values`;
+	if (path.reduce((count, key) => count * keysIn(key).length, 1) > SETTING_KEYS_MAX) {
+		const why = `its ranges stand for more than ${SETTING_KEYS_MAX} values`;
 		throw refused(setting, why, 'Shorten them.');
 	}
 }
