@@ -49,4 +49,5 @@ export const unmodelled = <Schema extends z.ZodType>(schema: Schema): Schema =>
 	marked(schema, {isUnmodelled: true});
 
 /** The key only describes the cluster or names a thing, so a comparison just lists its edits as not judged. */
-export const notJudged = <Schema extends z.ZodType>(schema: Schema): Schema => marked(schema, {isExercised: false});
+export const notJudged = <Schema extends z.ZodType>(schema: Schema): Schema =>
+	marked(schema, {isExercised: false});

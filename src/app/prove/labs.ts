@@ -166,6 +166,7 @@ async function runLab(
 	const row = schedule.board.addLab(plans.at(-1));
 	const isTiming = isAlone(plans.at(-1));
 	const mayShare = (): boolean => !isAlone(open[0]) && active.size <= schedule.limit;
+	const limitAtStart = schedule.limit;
 	let isSpent = false;
 	async function* queue(): AsyncGenerator<PlannedRun> {
 		if (isTiming) {
@@ -186,8 +187,8 @@ async function runLab(
 			onRun: run => {
 				runs.push(run);
 				work.onRun?.(run);
-				if (stallOf(work.network, run) !== null) {
-					// The labs may have stalled the host themselves, so the rest runs in fewer.
+				// The labs may have stalled the host themselves, so the rest runs in fewer. One stall shows in all labs, and counts once.
+				if (schedule.limit === limitAtStart && stallOf(work.network, run) !== null) {
 					schedule.limit = Math.min(schedule.limit, Math.max(2, active.size - 1));
 				}
 			},
