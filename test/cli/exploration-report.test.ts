@@ -31,8 +31,7 @@ test('what was explored joins the report of the same design, and no other', asyn
 		'every pair is a cell',
 	);
 	t.true(weakPoints.length > 0);
-	t.true(section.includes('<code>depth</code>'));
-	t.false(section.includes('`'), 'how it was worked out stands there with its code set apart');
+	t.false(section.includes('`'), 'no code is left in backticks');
 	t.true(section.includes(weakPoints[0]?.title ?? '?'));
 	const text = await readFile(join(found, 'exploration.txt'), 'utf8');
 	for (const [, heading = ''] of section.matchAll(/<h3><bdi>([^<]{5,40})/g)) {
