@@ -30,7 +30,8 @@ function inLabs(
 	const up = new Set<number>();
 	let count = 0;
 	const make = (): Engine => {
-		const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
+		const options = {network: request.work?.network ?? network, seed: 1};
+		const engine = createSimulator({...options, onProgress: () => undefined});
 		const lab = ++count;
 		return {
 			...engine,
@@ -111,17 +112,28 @@ test('a single lab takes the plans in their order', async t => {
 	t.is(mostLabs(begun), 1);
 });
 
-test('the targets of one test run side by side', async t => {
-	const text = `schemaVersion: 2
-steps: [{fault: node-kill, target: 'each:node'}, {expect: {splitBrain: none}}]`;
-	const ofTest = planNamed([parseScenario(text)], {network, seed: 1});
-	const {begun, done} = inLabs({work: {...work, plans: ofTest}});
+for (const [expectation, how, labs] of [
+	['splitBrain: none', 'side by side', 2],
+	['roundTripMax: 2ms', 'one after the other', 1],
+] as const) {
+	test(`the targets of a test that expects \`${expectation}\` run ${how}`, async t => {
+		const text = `schemaVersion: 2
+steps: [{fault: node-kill, target: 'each:node'}, {expect: {${expectation}}}]`;
+		const ofTest = planNamed([parseScenario(text)], {network, seed: 1});
+		const {begun, done} = inLabs({work: {...work, plans: ofTest}});
+		await done;
+		t.deepEqual([begun.length, mostLabs(begun)], [2, labs]);
+	});
+}
+
+test('many runs with bulk traffic get at most three labs', async t => {
+	const three = shippedNetwork('reference-three-node');
+	const load = parseScenario('schemaVersion: 2\nsteps: [{fault: load, target: members}]');
+	const [plan] = planRuns([load], {network: three, seed: 1});
+	const many = [1, 2, 3, 4, 5, 6].flatMap(copy => (plan ? {...plan, id: `load-${copy}`} : []));
+	const {begun, done} = inLabs({labs: 8, work: {...work, network: three, plans: many}});
 	await done;
-	t.deepEqual(
-		begun.map(({lab}) => lab),
-		[1, 2],
-	);
-	t.is(mostLabs(begun), 2);
+	t.deepEqual([begun.length, mostLabs(begun)], [6, 3]);
 });
 
 test('no further lab starts while the host has no room', async t => {
@@ -137,7 +149,7 @@ test('after runs in which the host stalled, the rest runs in fewer labs', async 
 		await done;
 		return mostLabs(begun.slice(-5));
 	};
-	t.deepEqual([await later(0), await later(2000)], [4, 2]);
+	t.deepEqual([await later(0), await later(2000)], [4, 3]);
 });
 
 test('a lab that fails ends the others; all are taken down, and what was found is handed over once', async t => {

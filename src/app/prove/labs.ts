@@ -86,6 +86,12 @@ export async function runInLabs(first: Engine, request: LabsRequest): Promise<Ra
 	};
 }
 
+/** Bulk traffic and a user's services load the host only once their lab is up, too late for any measurement. Three labs with bulk traffic took 90 % of two cores. */
+const HEAVY_LABS_MAX = 3;
+
+const isHeavy = ({compose, steps}: PlannedRun): boolean =>
+	compose !== undefined || steps.some(step => step.kind === 'fault' && step.fault.fault === 'load');
+
 function openSchedule(request: LabsRequest, plans: PlannedRun[]): Schedule {
 	const {labs, work, expected} = request;
 	const isAlone: Schedule['isAlone'] = plan => labs > 1 && plan !== undefined && runsAlone(plan);
@@ -105,7 +111,7 @@ function openSchedule(request: LabsRequest, plans: PlannedRun[]): Schedule {
 		board: followLabs(request, open),
 		isAlone,
 		startedCount: 0,
-		limit: labs,
+		limit: shared.filter(isHeavy).length > HEAVY_LABS_MAX ? Math.min(labs, HEAVY_LABS_MAX) : labs,
 	};
 }
 
