@@ -1,4 +1,5 @@
 /** Runs some faults on a design, and says what happened. */
+import {formatCommand} from '../../core/design-commands.ts';
 import {EXIT, RingproofError} from '../../core/errors.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import {type Design, type DesignSource, openDesign} from '../design/design.ts';
@@ -73,11 +74,7 @@ async function runUntilRecovered(design: Design, faults: readonly WhatIfFault[],
 			withTestFields(each, {failsOnForbiddenHarm: undefined}),
 		);
 		if (!run || !showsReaction(network, run)) {
-			const message =
-				run?.reason ??
-				ran.found.engine.notes.at(-1) ??
-				'The cluster was not healthy before the first fault.';
-			throw new RingproofError(EXIT.inconclusive, [{code: 'no-answer', message}]);
+			throw noAnswerError(network, run, ran.found.engine.notes);
 		}
 		return {...test, ran, runs: [run, ...others] as const};
 	};
@@ -90,6 +87,20 @@ async function runUntilRecovered(design: Design, faults: readonly WhatIfFault[],
 	}
 	const longer = await runWith(REBUILD_WAIT);
 	return findRebuilds(longer.runs[0]).hasBegun ? longer : first;
+}
+
+function noAnswerError(
+	network: Design['network'],
+	run: ScenarioRun | undefined,
+	notes: readonly string[],
+): RingproofError {
+	const message =
+		run?.reason ?? notes.at(-1) ?? 'The cluster was not healthy before the first fault.';
+	const hasRun = run !== undefined && run.status !== 'not-applicable';
+	const remedy = `Run \`${formatCommand('check', network)}\` to look for the cause in the design.`;
+	return new RingproofError(EXIT.inconclusive, [
+		{code: 'no-answer', message, ...(hasRun && {remedy})},
+	]);
 }
 
 /** Only even seeds meet slow timers at their worst moment, so there are at least two. */

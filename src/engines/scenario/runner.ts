@@ -65,6 +65,8 @@ type Session = {
 	readonly restMs: number;
 	condition: Condition;
 	failedStarts: number;
+	/** What the last failed start lacked. Later runs may have stopped the cluster, so the lab no longer shows it. */
+	skippedReason?: string;
 	/** Whether to wait for the QDevice's vote. It is false if the QDevice did not vote even before the first fault. */
 	awaitsDevice: boolean;
 	/** The containers of the present run's compose file. */
@@ -337,6 +339,8 @@ async function awaitForming(session: Session): Promise<void> {
 	lab.neverForms = session.failedStarts >= FAILED_STARTS_MAX;
 	if (outcome === 'met') {
 		await afterForming(session);
+	} else {
+		session.skippedReason = skippedReason(lab);
 	}
 }
 
@@ -422,9 +426,9 @@ async function inPhase<T>(
 	}
 }
 
-function nothingToBreak(plan: PlannedRun, {failedStarts, lab}: Session): string | null {
-	return failedStarts >= FAILED_STARTS_MAX && needsHealthyCluster(plan, lab)
-		? skippedReason(lab)
+function nothingToBreak(plan: PlannedRun, session: Session): string | null {
+	return session.failedStarts >= FAILED_STARTS_MAX && needsHealthyCluster(plan, session.lab)
+		? (session.skippedReason ?? null)
 		: null;
 }
 

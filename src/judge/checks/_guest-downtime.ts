@@ -46,7 +46,7 @@ export function leftToSimulator(
 export type GuestDowntimeInFault = {
 	readonly run: ScenarioRun;
 	readonly guest: string;
-	/** As the table has it: from when users lost the guest to the end of its boot, with the slowest timing. */
+	/** As the table has it: from when users lost the guest until it has booted and its address has followed, with the slowest timing. */
 	readonly longestMs: number;
 	/** The periods in which the guest was down, from the fault on, or from its repair on if `waitsForRepair` is set. */
 	readonly outages: readonly Span[];
@@ -107,14 +107,19 @@ function measureDowntime(
 	const fromMs = keepsQuorum ? fault.fromMs : fault.toMs;
 	const deadlineMs = keepsQuorum ? timeline.repairMs : timeline.toMs;
 	const outages = clip(away, {fromMs, toMs: timeline.toMs});
-	const entries = disruptionsOf(summariseRunOutcome(network, run).disruptions, 'guests', guest);
+	const {disruptions} = summariseRunOutcome(network, run);
+	const entries = disruptionsOf(disruptions, 'guests', guest);
 	const restartsMs = keepsQuorum ? entries.filter(isRestart).map(durationMs) : [];
 	// An outcome ends with the repair, so it does not time what lasted beyond that.
 	const seenMs = outages.map(span => lengthOf(span) + bootAfterMs(network, downtime, span));
+	const addressMoves = disruptionsOf(disruptions, 'users', guest).some(
+		({cause}) => cause.kind === 'address-moves',
+	);
+	const addressMs = addressMoves ? (downtime.guest.users?.addressMovesMs ?? 0) : 0;
 	return {
 		run,
 		guest,
-		longestMs: maxOf([...restartsMs, ...seenMs], 0),
+		longestMs: maxOf([...restartsMs, ...seenMs], 0) + addressMs,
 		outages,
 		waitsForRepair: !keepsQuorum,
 		isBack: !away.some(gap => gap.fromMs <= deadlineMs && gap.toMs >= deadlineMs),

@@ -3,6 +3,8 @@ import {difference} from 'es-toolkit/array';
 import type {Network} from '../../model/network/network.types.ts';
 import {listUsedAssumptions} from '../assumptions/index.ts';
 import type {Check, CheckInput} from '../checks/check.types.ts';
+import {listed} from '../../core/text.ts';
+import {findFailedStart} from './findings/not-up.ts';
 import {FORM_FIRST, withRemedy, askForRun} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
 import {decideAnswers} from './answers/decide.ts';
@@ -79,9 +81,7 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		),
 		network,
 		consequences,
-	).map((result, index, all) =>
-		withRunRequest(withDoubtTitle(result, checks[index]), all, network),
-	);
+	).map((result, index, all) => withRunRequest(withDoubtTitle(result, checks[index]), all, input));
 	const scenarios = summariseRuns(input, checks, results);
 	const latency = latencyOf(network, results);
 	const findings = listFindings(
@@ -212,18 +212,24 @@ function withDoubtTitle(result: CheckResult, check: Check | undefined): CheckRes
 	return {...result, title: doubtTitle(isSlowAtRest === true ? result.title : claim)};
 }
 
-/** Asks for the run that a check awaits, unless the cluster does not form, because no run would help then. */
+/** Asks for the run that a check awaits, unless the cluster or its storage does not come up, because no run would help then. */
 function withRunRequest(
 	result: CheckResult,
 	all: readonly CheckResult[],
-	network: Network,
+	input: CheckInput,
 ): CheckResult {
 	if (result.status !== 'unknown' || result.awaits !== 'run') {
 		return result;
 	}
-	return isUnformed({checks: all})
-		? withRemedy(result, FORM_FIRST)
-		: {...result, remedy: askForRun(network)};
+	if (isUnformed({checks: all})) {
+		return withRemedy(result, FORM_FIRST);
+	}
+	const start = findFailedStart(input);
+	const remedy =
+		start === null
+			? askForRun(input.network)
+			: `First fix what keeps ${listed(start.parts)} from coming up.`;
+	return {...result, remedy};
 }
 
 const askCheck = (check: Check, input: CheckInput): CheckResult =>

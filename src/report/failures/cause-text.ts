@@ -1,6 +1,6 @@
 /** Puts the cause of a disruption into English. */
 import {bug} from '../../core/errors.ts';
-import {joined, listed, oneOrMany} from '../../core/text.ts';
+import {asName, joined, listed, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {nodesText} from '../../engines/readings/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -125,7 +125,9 @@ function describeShortage({shortage}: {readonly shortage: Shortage}): string {
 		case 'witness': {
 			const {array, witness} = shortage;
 			const why =
-				witness === null ? 'the mirror has no witness' : `its witness ${witness} is lost too`;
+				witness === null
+					? 'the mirror has no witness'
+					: `its witness ${asName(witness)} is lost too`;
 			return `the array ${array} does not serve it alone, as ${why}`;
 		}
 	}

@@ -161,7 +161,9 @@ export function withoutRepeatedKind(row: Named): string {
 		return asName(name);
 	}
 	const {name: idName} = partInId(row);
-	return ` ${row.title}`.endsWith(` ${idName}`)
+	const hasOwnersTitle =
+		failureKind(row) === 'shared-risk' && ![idName, `power feed ${idName}`].includes(row.title);
+	return !hasOwnersTitle && ` ${row.title}`.endsWith(` ${idName}`)
 		? row.title.slice(0, -idName.length) + asName(idName)
 		: row.title;
 }
@@ -200,5 +202,11 @@ function labelOf(row: Named): {readonly prefix: string; readonly name: string} {
 	}
 	return PLAIN_KINDS.has(kind) && detail === undefined
 		? {prefix: `${row.part === 'array' ? kind : partName(row)} `, name}
-		: {prefix: '', name: row.title};
+		: splitTitle(row);
+}
+
+/** A shared risk's title may end in a quoted name, as in `the whole storage array “san”`. */
+function splitTitle(row: Named): {readonly prefix: string; readonly name: string} {
+	const match = failureKind(row) === 'shared-risk' ? /^([^“]+ )(“[^“]+”)$/.exec(row.title) : null;
+	return {prefix: match?.[1] ?? '', name: match?.[2] ?? row.title};
 }

@@ -1,5 +1,6 @@
 /** Groups the cables and switches that cost more if they fail with their links up, and chooses the forms for their lines. */
 import {groupBy} from '../../core/group-by.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import {failuresPhrase, kindName, partName} from './failure-names.ts';
 import {FORMS, type FormText} from './forms.ts';
 import {rolePhrase} from './role-names.ts';
@@ -33,11 +34,16 @@ function keyOf(row: SilentRow): string {
 export function nameSilentGroup(group: SilentGroup, all: readonly Row[]): FormText {
 	const [{silent: worst}] = group;
 	const counted = `one of ${group.length} ${kindName(partName(group[0]), group.length)}`;
+	const way = group.every(({silent}) => silent.way === worst.way) ? worst.way : 'silent-cable';
+	// Only runs show what one direction costs, and they do not try every cable.
+	if (way === 'one-way-cable' && group.length <= 2) {
+		return FORMS.silentPart({part: `a cable such as ${nameInId(group[0])}`, way});
+	}
 	return FORMS.silentPart({
 		part:
 			rolePhrase(group, all)?.text ??
 			(group.length > 2 ? counted : failuresPhrase(group, all).text),
-		way: group.every(({silent}) => silent.way === worst.way) ? worst.way : 'silent-cable',
+		way,
 	});
 }
 

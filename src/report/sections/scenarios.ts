@@ -45,7 +45,7 @@ export function scenariosSection(
 const isDoubtful = ({status, untrusted}: MarkedScenario): boolean =>
 	status !== 'completed' || untrusted !== null;
 
-/** A scenario is uneventful if it went like one without a fault, and left every node quorate. */
+/** A scenario is uneventful if it went like one without a fault, and left every node quorate. None is, in a cluster that did not come up. */
 function placeOf(scenario: MarkedScenario, {scenarios}: Result): Place {
 	const {tone, evidence, happened, settled} = scenario;
 	if (evidence === 'measured' || isDoubtful(scenario)) {
@@ -57,7 +57,8 @@ function placeOf(scenario: MarkedScenario, {scenarios}: Result): Place {
 	const isLikeSteady = scenarios.some(
 		other => other.faults.length === 0 && other.happened === happened,
 	);
-	return isLikeSteady && settled.every(({quorate}) => quorate) ? 'uneventful' : 'listed';
+	const cameUp = !scenarios.some(({status, faults}) => status === 'failed' && faults.length === 0);
+	return cameUp && isLikeSteady && settled.every(({quorate}) => quorate) ? 'uneventful' : 'listed';
 }
 
 export function scenarioItem(scenario: MarkedScenario, {engine}: Result): ListItem {

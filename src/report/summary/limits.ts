@@ -56,10 +56,22 @@ function describeNotJudged({notJudged, cards}: Scoped): string | null {
 	return parts.length === 0 ? null : `Not judged: ${parts.join('; ')}.`;
 }
 
-/** The entry in the report's list of what was not tested. */
-export function describeNeverJudged({notJudged}: Pick<Result, 'notJudged'>): readonly string[] {
-	const parts = nameUnjudged(notJudged, GENERAL);
-	return parts.length === 0 ? [] : [`The failure of ${joined(parts, 'or')}.`];
+/** The entries in the report's list of what was not tested. */
+export function describeNeverJudged({
+	notJudged,
+	scenarios,
+}: Pick<Result, 'notJudged' | 'scenarios'>): readonly string[] {
+	const hasLostSite = scenarios.some(
+		({id, status}) => id.startsWith('site-down:') && status === 'completed',
+	);
+	const notRun = notJudged.filter(({what}) => what !== 'site' || !hasLostSite);
+	const parts = nameUnjudged(notRun, GENERAL);
+	return [
+		...(parts.length === 0 ? [] : [`The failure of ${joined(parts, 'or')}.`]),
+		...(notRun.length < notJudged.length
+			? ['Whether the loss of the whole site is acceptable: it was run, but is not judged.']
+			: []),
+	];
 }
 
 const nameUnjudged = (items: readonly NotJudged[], words: Words): readonly string[] =>

@@ -1,4 +1,5 @@
 import test from 'ava';
+import {nameSilentGroup} from '../../../src/report/failures/silent.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {HARM_MS} from '../../../src/engines/readings/thresholds.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
@@ -74,6 +75,7 @@ test('a run shows how long a one-way cable under slow LACP stalls the disks', as
 	t.is(row && weigh(row.outcome).paused, 3);
 	t.true(longestMsIn(row, 'guests') > HARM_MS.diskTimeout);
 	t.is(guestsCellOf(result, CABLE), 'all 3 may pause for 2 min');
+	t.regex(row ? nameSilentGroup([row], []) : '', /^a cable such as \S+ works one way$/);
 });
 
 test('the forecast says that guests may pause, and judges as it does with fast LACP', t => {

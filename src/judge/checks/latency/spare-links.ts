@@ -30,7 +30,7 @@ import {nameEnds, nameLink} from '../_sentences.ts';
 const TEXT = {
 	holds: (links: readonly Ring[], limit: Requirement | undefined) =>
 		'Every node reaches every other on the spare ' +
-		`${listed(links.map(nameLink))}${limit === undefined ? '' : `, with idle round trips ${formatRequirementLimit(limit)}`}.`,
+		`${listed(links.map(nameLink))}${limit === undefined ? '' : `, and idle round trips are ${formatRequirementLimit(limit)}`}.`,
 	dead: (ring: Ring, nodes: readonly string[], connectsNone: boolean) =>
 		`Corosync’s ${nameLink(ring)} ${connectsNone ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
 	range: (ring: Ring, budget: PairBudget, limit: Requirement) =>

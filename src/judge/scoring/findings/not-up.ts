@@ -10,19 +10,24 @@ import {type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 export type NotUp = Pick<FindingDraft, 'id' | 'title' | 'text' | 'remedy'>;
 
 /** Returns `null` if a single failure was tested, or if storage, addresses and leases came up. */
-export function whatDidNotComeUp({network, runs}: CheckInput): NotUp | null {
+export function findFailedStart({network, runs}: CheckInput) {
 	const stuck = runs.find(isStuck);
 	if (stuck === undefined || runs.some(hasTestedSingleFailure)) {
 		return null;
 	}
 	const parts = partsNotUp(network, stuck.events);
-	return parts.length === 0
+	return parts.length === 0 ? null : {run: stuck.id, parts};
+}
+
+export function whatDidNotComeUp(input: CheckInput): NotUp | null {
+	const start = findFailedStart(input);
+	return start === null
 		? null
 		: {
 				id: 'not-up',
 				title: 'The failures could not be tested',
-				text: `The failures could not be tested, because ${listed(parts)} did not come up completely.`,
-				remedy: `Read the history of the scenario ${stuck.id} in the report, and fix what it waited for.`,
+				text: `The failures could not be tested, because ${listed(start.parts)} did not come up completely.`,
+				remedy: `Read the history of the scenario ${start.run} in the report, and fix what it waited for.`,
 			};
 }
 

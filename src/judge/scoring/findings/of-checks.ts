@@ -252,7 +252,7 @@ function draftUntested(
 	const hasOthers = others.some(draft => draft.unanswered === true && draft.checks.length > 0);
 	const open = `${counted(checks.length, 'check')} without an answer`;
 	const remedies = checks.flatMap(check =>
-		awaitsRun(check) ? askForRun({file}) : (check.remedy ?? []),
+		readOutcomeFlags(check).simulatorOnly === true ? askForRun({file}) : (check.remedy ?? []),
 	);
 	return {
 		...QUESTION_DEFAULTS,

@@ -255,15 +255,23 @@ function behindPeerLink(network: Network, places: readonly DeviceId[], at: At): 
 	if (members.length < 2 || at.removal.oneWayCuts.size > 0) {
 		return null;
 	}
-	const {leaders} = viewOf(network, at.removal).mlag;
+	const {leaders, peerPorts} = viewOf(network, at.removal).mlag;
 	const isReached = (from: DeviceId): boolean => hears(network, {...at, from});
 	const missed = [...groupBy(members, id => leaders.get(id) ?? id).values()]
 		.filter(linked => linked.length > 1 && linked.some(isReached))
 		.flat()
 		.find(id => !isReached(id));
-	return missed === undefined
-		? null
-		: cutOff({kind: 'peer-link', server: at.port.device, member: missed});
+	if (missed === undefined) {
+		return null;
+	}
+	// A peer link that does not forward yet, as after a boot, says nothing about its VLANs.
+	const isBlocked = [...peerPorts].some(port => at.removal.blockedPorts?.has(port) === true);
+	const server = at.port.device;
+	return cutOff(
+		isBlocked
+			? {kind: 'no-path', server, places: [missed]}
+			: {kind: 'peer-link', server, member: missed},
+	);
 }
 
 /**

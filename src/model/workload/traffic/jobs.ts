@@ -182,27 +182,34 @@ export function replicationJob(network: Network): TrafficJob | null {
 		nodeTransfers => {
 			const bounds = nodeTransfers.map(transfer => streamBound(network, transfer));
 			const durationMs = sum(bounds.map(bound => bound.durationMs));
-			return {durationMs, bottleneck: longest(bounds)?.bottleneck ?? null};
+			return {durationMs, bottleneck: longest(bounds)?.bottleneck ?? null, sent: nodeTransfers};
 		},
 	);
 	const bytes = sum(transfers.map(transfer => transfer.bytes));
+	const shared = cableBound(network, transfers);
 	const job = jobOf({kind: 'replication', title: 'A full replication', bytes}, [
-		cableBound(network, transfers),
-		...inTurn,
+		shared,
+		...inTurn.map(({durationMs, bottleneck}) => ({durationMs, bottleneck})),
 	]);
 	const {changedPerDayRatio} = network.traffic;
 	if (job === null || changedPerDayRatio === null) {
 		return job;
 	}
-	const everyMs = Math.min(
-		...network.workload.services.flatMap(({replication}) => replication?.everyMs ?? []),
-	);
+	// A repeat has the shortest interval of the guests that make the job so long.
+	const {sent} = longest([...inTurn, {...shared, sent: transfers}]) ?? {sent: transfers};
+	const ownMs = shortestIntervalMs(sent.flatMap(({guests}) => guests));
+	// If their whole disks change within it, other guests may lag although these do not.
+	const everyMs =
+		changedPerDayRatio * ownMs < DAY_MS ? ownMs : shortestIntervalMs(network.workload.services);
 	const ratio = Math.min(1, (changedPerDayRatio * everyMs) / DAY_MS);
 	return {
 		...job,
 		repeat: {everyMs, durationMs: job.durationMs * ratio, bottleneck: job.bottleneck},
 	};
 }
+
+const shortestIntervalMs = (guests: readonly Guest[]): number =>
+	Math.min(...guests.flatMap(({replication}) => replication?.everyMs ?? []));
 
 /** Whether a repeat of the replication takes longer than its interval, so that replicas never catch up. */
 export const replicasLag = memoize((network: Network): boolean => {
