@@ -134,7 +134,7 @@ function harmIn(repairStep: BeforeAndAfter) {
 
 /**
  * Returns this step's share of the harm of the needed steps. They are all taken, so only the harm that is left after the last one counts. It belongs to
- * the step after which the forecast first shows it, or else to the last step. Findings that still block are reported elsewhere.
+ * the step after which the forecast first shows it, or else to the last step, which says it of all. Findings that still block are reported elsewhere.
  */
 function neededHarm(repairStep: RepairStep, {needed, unblocked, proof}: RepairPlan) {
 	const forecast = (needed[0] ?? repairStep).before.judgement;
@@ -143,15 +143,17 @@ function neededHarm(repairStep: RepairStep, {needed, unblocked, proof}: RepairPl
 		neededStep => findLostFailoverIn(neededStep, unblocked)?.rows ?? [],
 	);
 	const {failures, findings} = findRepairHarm(before, after, describedRows);
-	const earlier = failures.length + findings.length === 0 ? [] : needed.slice(0, -1);
-	const harms = earlier.map(earlierStep =>
-		findRepairHarm(forecast, earlierStep.after.judgement, describedRows),
+	const harms = (failures.length + findings.length === 0 ? [] : needed).map(step =>
+		findRepairHarm(forecast, step.after.judgement, describedRows),
 	);
-	const isOfThisStep = (kind: keyof RepairHarm, id: string): boolean =>
+	const isOfThisStep = (kind: 'failures' | 'findings', id: string): boolean =>
 		repairStep === needed.at(harms.findIndex(harm => hasId(harm[kind], id)));
 	const attributed = {
 		failures: failures.filter(({id}) => isOfThisStep('failures', id)),
 		findings: findings.filter(({id, state}) => state !== 'blocks' && isOfThisStep('findings', id)),
 	};
-	return describeHarm(attributed, after);
+	const isOfAllSteps =
+		needed.length > 1 &&
+		attributed.failures.some(({id}) => !harms.some(harm => hasId(harm.failures, id)));
+	return describeHarm({...attributed, isOfAllSteps}, after);
 }

@@ -20,6 +20,8 @@ export type ChangedRow = Row & {readonly old: Row};
 export type RepairHarm = {
 	readonly failures: readonly ChangedRow[];
 	readonly findings: readonly Finding[];
+	/** Set if it is not known which of several needed steps makes the failures cost more. */
+	readonly isOfAllSteps?: boolean;
 };
 
 /**
@@ -59,7 +61,7 @@ export function isHarmfulRepair(before: Judgement, after: Judgement): boolean {
 
 /** Words the harm as a drawback, or returns `null` if there is none. */
 export function describeRepairHarm(
-	{failures, findings}: RepairHarm,
+	{failures, findings, isOfAllSteps = false}: RepairHarm,
 	after: Judgement,
 ): string | null {
 	const bySeverity = failures.toSorted((a, b) => severityOf(b) - severityOf(a));
@@ -68,11 +70,20 @@ export function describeRepairHarm(
 	const name = (rows: readonly Row[]): string =>
 		partsText(intersection(failures, rows), after.consequences);
 	const sentences = [
-		worst && `A failure of ${name(worst[1])} then costs more: ${worst[0]}.`,
+		worst &&
+			`${isOfAllSteps ? 'With all needed steps together, a' : 'A'} failure of ${name(worst[1])} then costs more: ${worst[0]}.`,
 		others.length > 0 && `So does a failure of ${name(others.flatMap(([, rows]) => rows))}.`,
-		...findings.map(finding => `New risk: ${gistOf(finding, after)}`),
+		...findings.map(finding => `New risk: ${describeNewRisk(finding, after)}`),
 	];
 	return joinSentences(...sentences) || null;
+}
+
+/** Where a guess leaves the latency open, the check's reason says so twice: by its range, and by the guess. */
+function describeNewRisk(finding: Finding, after: Judgement): string {
+	const guess = after.assumed.find(({matters}) => matters?.check === finding.id)?.matters;
+	return finding.id === 'ring-latency' && finding.unanswered === true && guess
+		? guess.text
+		: gistOf(finding, after);
 }
 
 type Judged = {readonly design: DesignAsWritten; readonly judgement: Judgement};

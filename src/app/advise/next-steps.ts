@@ -40,7 +40,7 @@ export function buildNextSteps(
 ): Pick<Result, 'nextSteps' | 'afterNeededSteps'> {
 	const tried = (need: Need) =>
 		plan?.[need].flatMap(repairStep => toNextSteps(repairStep, plan, judgement)) ?? [];
-	const needed = withProvenRemovals(tried('needed'), judgement, plan?.proof?.after);
+	const needed = withProvenRemovals(tried('needed'), judgement, plan);
 	const recommended = tried('recommended');
 	const covered = new Set([...needed, ...recommended].flatMap(({findings}) => findings));
 	const others = judgement.findings.filter(

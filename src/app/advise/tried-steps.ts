@@ -27,7 +27,9 @@ import {describeStepDrawbacks} from './drawbacks.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {describeReason} from './step-reason.ts';
 import {listLargeOutages} from '../../report/failures/large-outages.ts';
-import {hasId, toIds} from '../../core/named-items.ts';
+import type {Variant} from './search.ts';
+import {isSameJson} from '../../core/merge-patch.ts';
+import {findById, hasId, toIds} from '../../core/named-items.ts';
 
 export function toNextSteps(
 	repairStep: RepairStep,
@@ -55,7 +57,7 @@ export function toNextSteps(
 	// A finding that the step resolves on the way may need only some of its changes.
 	const isNeededBy = (change: string, {repair = []}: Finding): boolean =>
 		repair.includes(change) || proposals.every(({id}) => !repair.includes(id));
-	return proposals.map((proposal, index) => ({
+	const steps = proposals.map((proposal, index): NextStep => ({
 		need,
 		text: proposal.title,
 		...(sideEffectReason(repairStep, index) ?? reason),
@@ -71,6 +73,35 @@ export function toNextSteps(
 		kind: 'repair',
 		change: proposal.id,
 	}));
+	return steps.map(step => withHelpedFailures(step, [repairStep], judgement));
+}
+
+/** Finds the first of a finding's failures whose forecast is altered by this change of one of the repair steps. */
+function findChangedFailure(
+	{failures}: Finding,
+	{change}: NextStep,
+	repairSteps: readonly RepairStep[],
+): string | undefined {
+	const [before, after] = repairSteps.flatMap(step => {
+		const index = step.proposals.findIndex(({id}) => id === change);
+		return index === -1 ? [] : [step.before, ...step.between, step.after].slice(index, index + 2);
+	});
+	const outcomeIn = ({judgement}: Variant, id: string) =>
+		findById(judgement.consequences, id)?.outcome;
+	return (
+		before && after && failures.find(id => !isSameJson(outcomeIn(before, id), outcomeIn(after, id)))
+	);
+}
+
+function withHelpedFailures(
+	step: NextStep,
+	repairSteps: readonly RepairStep[],
+	{findings}: Judgement,
+): NextStep {
+	const helpsIf = findings
+		.filter(({id}) => step.findings.includes(id))
+		.flatMap(finding => findChangedFailure(finding, step, repairSteps) ?? []);
+	return helpsIf.length === 0 ? step : {...step, helpsIf};
 }
 
 /** A further change of a repair may only undo a side effect of those before it. That is then its reason. */
@@ -94,20 +125,32 @@ function sideEffectReason(
 		: {why: describeReason(harm, judgement), reasonOf: null, laterRisk: harm.id};
 }
 
-/** The forecast does not know a blocker that only runs show. If the simulation of the needed steps no longer has it, the last step gets the credit. */
+/**
+ * The forecast does not know a blocker that only runs show. If the simulation of the needed steps no longer has it, the credit goes to the last step
+ * that changes one of its failures, or else to the last of all.
+ */
 export function withProvenRemovals(
 	needed: readonly NextStep[],
 	judgement: Judgement,
-	proof: Judgement | undefined,
+	plan: RepairPlan | null,
 ): readonly NextStep[] {
-	const removedIds = toIds(
-		(proof === undefined ? [] : listLiftedBlockers(judgement, proof)).filter(({id}) =>
-			needed.every(({findings}) => !findings.includes(id)),
-		),
+	if (plan?.proof === undefined) {
+		return needed;
+	}
+	const removed = listLiftedBlockers(judgement, plan.proof.after).filter(({id}) =>
+		needed.every(({findings}) => !findings.includes(id)),
 	);
-	return needed.map(step =>
-		step === needed.at(-1) ? {...step, findings: [...step.findings, ...removedIds]} : step,
-	);
+	const removerOf = (finding: Finding) =>
+		needed.findLast(step => findChangedFailure(finding, step, plan.needed) !== undefined) ??
+		needed.at(-1);
+	return needed.map(step => {
+		const credited = toIds(removed.filter(finding => removerOf(finding) === step));
+		return withHelpedFailures(
+			{...step, findings: [...step.findings, ...credited]},
+			plan.needed,
+			judgement,
+		);
+	});
 }
 
 export function describeAfterNeeded(

@@ -71,6 +71,12 @@ const nextStepSchema = z.object({
 	findings: z
 		.array(z.string())
 		.describe('The ids of the findings that it removes, makes smaller or answers.'),
+	helpsIf: z
+		.array(z.string())
+		.describe(
+			'For each of `findings`, the id of the worst failure whose outcome this very step changes.',
+		)
+		.optional(),
 	removes: z
 		.array(z.string())
 		.describe('Those of `findings` that are gone after this very step, by the forecast.')

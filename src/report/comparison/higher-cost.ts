@@ -10,20 +10,27 @@ import {
 } from '../../judge/compare/outcomes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {severityIn} from '../../outcome/rows.ts';
+import {severityOf} from '../../outcome/severity.ts';
 import {TOPICS} from '../../outcome/states.ts';
 import {dataLostText} from '../failures/amounts.ts';
 
 /** Names what has become more severe, or else what takes longer. Guests are named if another suffered as much already, which a row's reason would hide. */
 export function describeHigherCost(old: Row, row: Row): string {
-	const isMoreSevere = TOPICS.some(topic => severityIn(row, topic) > severityIn(old, topic));
 	const {worse} = diffOutcomes(old.outcome, row.outcome);
+	// A row's reason is about its worst loss, which may be the same as before.
+	const isMoreSevere =
+		TOPICS.some(topic => severityIn(row, topic) > severityIn(old, topic)) &&
+		worse.some(({now}) => severityOf(now) === severityOf(row));
 	const [slower] = worse
 		.flatMap(hit => compareDisruptions(findWorst(old.outcome, hit.topic), hit.now))
 		.filter(({measure}) => measure === 'outage');
 	const ofGuests = worse.filter(({now}) => now.subject === 'guest');
 	const [gravest] = groupBy(ofGuests, difference => wordsOf(difference)[0]).values();
 	if (slower && !isMoreSevere) {
-		return `the outage lasts ${formatDurationMs(slower.amount)} instead of ${formatDurationMs(slower.was)}`;
+		const length = formatDurationMs(slower.amount);
+		return slower.was === 0
+			? `it adds an outage of ${length}`
+			: `the outage lasts ${length} instead of ${formatDurationMs(slower.was)}`;
 	}
 	return gravest && !isMoreSevere
 		? `${listed(gravest.map(({subject}) => subject))} ${oneOrMany(gravest, ...wordsOf(gravest[0]))}`

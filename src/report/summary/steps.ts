@@ -308,10 +308,19 @@ function recallReason(result: Result, step: NextStep, earlier: readonly NextStep
 	return reason ?? (need === 'recommended' && drawback !== null ? benefitText(result, step) : null);
 }
 
-function benefitText(result: Result, {findings, stillLost = []}: NextStep): string | null {
-	const failures = result.findings.flatMap(finding =>
-		findings.includes(finding.id) ? finding.failures.slice(0, 1) : [],
-	);
+function benefitText(
+	result: Result,
+	{findings, reasonOf, helpsIf, stillLost = []}: NextStep,
+): string | null {
+	// A step for a check, such as that of latency, is not bought for a failure that it changes on the way.
+	if (result.findings.some(({id, failures}) => id === reasonOf && failures.length === 0)) {
+		return null;
+	}
+	const failures =
+		helpsIf ??
+		result.findings.flatMap(finding =>
+			findings.includes(finding.id) ? finding.failures.slice(0, 1) : [],
+		);
 	const rows = result.consequences.filter(
 		({id}) => failures.includes(id) && !stillLost.includes(id),
 	);

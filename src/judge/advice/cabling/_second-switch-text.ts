@@ -1,19 +1,21 @@
 /** Writes the title of `second-switch`: all that it takes to add a second switch, or to cable servers to one that the design has. */
 import {uniq} from 'es-toolkit/array';
-import {maxOf} from '../../../core/lists.ts';
+import {intersects, maxOf} from '../../../core/lists.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {writtenCablesAndUplinks} from '../../../model/edit/spec.ts';
 import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {findMovableLine, isSwitch} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {switchRateBps} from '../_new-parts.ts';
 import {formatNamesBriefly} from '../_repair.ts';
+import {listEntries} from '../_sections.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
-import {toServers} from '../../../core/named-items.ts';
+import {toNames, toServers} from '../../../core/named-items.ts';
 
 /** A switch that is bought to stand beside a present one. */
 export type NewPartnerSwitch = {
@@ -79,7 +81,25 @@ export function secondSwitchText(
 			const servers = toServers(portalLegs);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each of the two switches' : `a second port, on ${target}`}.`;
 		}),
+		describeRoute(spec, [
+			...newSwitches.map(({old}) => old),
+			...added.map(({server, nic}) => `${server}.${nic}`),
+		]),
 		(hasUserCable || userSwitches.length > 0) && describeUsersUplink(userSwitches),
+	);
+}
+
+/** The edit puts no new cable into the shared risks of the present ones at these ends, such as a duct, so the step has to ask for that. */
+function describeRoute(spec: DesignSpec, ends: readonly string[]): string | false {
+	const present = toNames(
+		writtenCablesAndUplinks(spec).filter(line => intersects(line.ends, ends)),
+	);
+	const risks = listEntries(spec.sharedRisks).flatMap(([name, {cables = []}]) =>
+		intersects(cables, present) ? name : [],
+	);
+	return (
+		risks.length > 0 &&
+		`Lay the new cables outside the shared ${oneOrMany(risks, 'risk', 'risks')} ${formatNamesBriefly(risks)}.`
 	);
 }
 

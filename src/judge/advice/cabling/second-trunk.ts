@@ -1,8 +1,9 @@
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
+import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addCableLike, freeLag} from '../../../model/edit/cables.ts';
-import {copyOf, freeName, lineNames} from '../../../model/edit/spec.ts';
+import {copyOf, entryOf, freeName, lineNames} from '../../../model/edit/spec.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {enableSpanningTree, isSwitch, siteOf, switchIslands, trunksAt} from './_cabling.ts';
@@ -11,9 +12,10 @@ import {findUnusedTunnel} from '../../checks/_unused-tunnel.ts';
 import type {RepairKind} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listWrittenBonds} from './_bond.ts';
-import {listEntries} from '../_sections.ts';
+import {listEntries, listKeys} from '../_sections.ts';
 
 const SENTENCES = {
+	cable: (ends: string) => `Join ${ends} by one cable.`,
 	peer: (ends: string) => `Join ${ends} by two cables in one LAG.`,
 	lag: (ends: string, route: string) =>
 		`Add a second cable between ${ends}, ${route}, in one LAG with the first.`,
@@ -26,6 +28,9 @@ type AddedCable = {readonly kind: keyof typeof SENTENCES; readonly ends: readonl
 
 const pairsText = (added: readonly AddedCable[], separator: string): string =>
 	uniq(added.map(({ends}) => formatNamesBriefly(ends))).join(separator);
+
+const isUnmanaged = ({switches}: DesignSpec, name: string): boolean =>
+	switches?.[name]?.kind === 'unmanaged';
 
 /** Adds a cable between switches that a failure separates: beside the cable that is cut, or around the switch that is lost. */
 export const secondTrunk: RepairKind = ({spec, network}, {cause, losses}) => {
@@ -44,20 +49,32 @@ export const secondTrunk: RepairKind = ({spec, network}, {cause, losses}) => {
 			]),
 		];
 	};
-	change(copyOf(spec));
+	const after = copyOf(spec);
+	change(after);
+	const replaced = listKeys(spec.switches).filter(
+		name => isUnmanaged(spec, name) && !isUnmanaged(after, name),
+	);
 	const route = losses.some(({id}) => isOfKind(id, 'shared-risk'))
 		? 'outside the shared risk'
 		: 'on a route of its own';
 	const sentences = [...groupBy(added, ({kind}) => kind)].map(([kind, sameKind]) =>
-		SENTENCES[kind](pairsText(sameKind, kind === 'peer' ? ', and ' : ', and between '), route),
+		SENTENCES[kind](
+			pairsText(sameKind, kind === 'peer' || kind === 'cable' ? ', and ' : ', and between '),
+			route,
+		),
 	);
+	if (replaced.length > 0) {
+		sentences.unshift(
+			`Use ${oneOrMany(replaced, 'a managed switch', 'managed switches')} for ${formatNamesBriefly(replaced)}, since unmanaged ones make no LAG.`,
+		);
+	}
 	const id = `second-trunk:${added.map(({ends}) => ends.join('–')).join('+')}`;
 	return added.length === 0 ? [] : [{id, title: sentences.join(' '), change}];
 };
 
 /** Joins switches that one bond is cabled to, and that are not connected to each other. */
 function joinPartners(draft: DesignSpec): readonly AddedCable[] {
-	return listWrittenBonds(draft).flatMap(({farEnds: [first = '', second = '']}) => {
+	return listWrittenBonds(draft).flatMap(({farEnds: [first = '', second = '']}): AddedCable[] => {
 		const islandOf = switchIslands(draft);
 		if (
 			!isSwitch(draft, first) ||
@@ -65,6 +82,10 @@ function joinPartners(draft: DesignSpec): readonly AddedCable[] {
 			islandOf(first) === islandOf(second)
 		) {
 			return [];
+		}
+		if (isUnmanaged(draft, first) || isUnmanaged(draft, second)) {
+			addCableLike(draft, [first, second]);
+			return [{kind: 'cable', ends: [first, second]}];
 		}
 		joinSwitches(draft, first, second);
 		return [{kind: 'peer', ends: [first, second]}];
@@ -82,6 +103,10 @@ function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[
 			return [];
 		}
 		const addedCable = addCableLike(draft, [first, second], cable);
+		// An unmanaged switch makes no LAG, so the second cable would be a loop.
+		for (const end of cable.ends.filter(name => isUnmanaged(draft, name))) {
+			delete entryOf(draft.switches, end).kind;
+		}
 		const switches = cable.ends.map(end => draft.switches?.[end] ?? {});
 		const leavesItToRstp =
 			switches.every(({spanningTree}) => spanningTree === 'rstp') &&

@@ -3,6 +3,8 @@ import {groupBy} from '../../../core/group-by.ts';
 import {asName, joined, oneOrMany} from '../../../core/text.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
+import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import type {Repair} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
@@ -12,7 +14,14 @@ import {toNames} from '../../../core/named-items.ts';
 /** More guests than this are no longer named with their nodes. */
 const NAMED_MAX = 8;
 
-export function rearrange({moves, isStatic, ruled}: Arrangement): Repair {
+/** Node affinity rules replaced the HA groups in Proxmox VE 9. */
+export const hasHaGroups = ({cluster}: Network): boolean =>
+	cluster !== null && hasHaManager(cluster.preset) && cluster.preset !== 'proxmox-ve-9';
+
+export function rearrange(network: Network, {moves, isStatic, ruled}: Arrangement): Repair {
+	const rules = hasHaGroups(network)
+		? oneOrMany(ruled, 'an HA group', 'HA groups')
+		: oneOrMany(ruled, 'a node affinity rule', 'node affinity rules');
 	const restarts = ruled.map(guest => [guest, guest.tiers.flat()[1] ?? ''] as const);
 	const sentences = {
 		spread: moves.size > 0 && `Migrate ${describeTargets([...moves], 'to')}.`,
@@ -20,8 +29,7 @@ export function rearrange({moves, isStatic, ruled}: Arrangement): Repair {
 			isStatic &&
 			'Let HA place guests by their size, with the static scheduler (`crs: ha=static` in datacenter.cfg).',
 		'node-rules':
-			ruled.length > 0 &&
-			`Add ${oneOrMany(ruled, 'a node affinity rule', 'node affinity rules')}, so that HA restarts ${describeTargets(restarts, 'on')}.`,
+			ruled.length > 0 && `Add ${rules}, so that HA restarts ${describeTargets(restarts, 'on')}.`,
 	};
 	const made = Object.entries(sentences).filter(([, sentence]) => sentence !== false);
 	return {

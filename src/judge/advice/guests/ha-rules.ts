@@ -6,6 +6,7 @@ import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-con
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {formatNamesBriefly} from '../_repair.ts';
+import {hasHaGroups} from './_arrangement.ts';
 import {memoryAfterFailures} from './_loads.ts';
 import {withPartners} from './_replica-groups.ts';
 
@@ -60,7 +61,7 @@ function proposeAnyNode(design: DesignAsWritten, problem: ProblemToRepair): read
 		: [
 				{
 					id: `ha-rules:any-node:${names[0] ?? ''}`,
-					title: `Let ${formatNamesBriefly(names)} run on any node: remove the node affinity rule.`,
+					title: `Let ${formatNamesBriefly(names)} run on any node: remove the ${hasHaGroups(network) ? 'HA group' : 'node affinity rule'}.`,
 					change: editEachGuest(names, guest => Object.assign(guest, NO_NODE_RULE)),
 				},
 			];

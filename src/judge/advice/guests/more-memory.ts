@@ -26,16 +26,16 @@ export const moreMemory: RepairKind = ({network}, {losses}) => {
 	const atRest = memoryLoads(network, ({server}) => server);
 	const whole = buyMemory(network, [atRest, ...memoryAfterFailures(network, losses)]);
 	const least = listArrangements(network, losses).find(({sizes}) => sizes.size > 0);
-	return [whole, least && buyLeast(least)].filter(repair => repair !== undefined);
+	return [whole, least && buyLeast(network, least)].filter(repair => repair !== undefined);
 };
 
-function buyLeast(arrangement: Arrangement): AnyRepair {
+function buyLeast(network: Network, arrangement: Arrangement): AnyRepair {
 	const raise = raiseMemory(
 		[...arrangement.sizes]
 			.sort(([a], [b]) => a.localeCompare(b, 'en', {numeric: true}))
 			.map(([server, bytes]) => ({server, sizeGiB: bytes / GIB, needGiB: bytes / GIB})),
 	);
-	const free = rearrange(arrangement);
+	const free = rearrange(network, arrangement);
 	return {...followedBy(raise, free), id: `${raise.id}:least`, weakens: free.weakens};
 }
 

@@ -6,4 +6,4 @@ import {listArrangements} from './_room.ts';
 export const placeGuests: RepairKind = ({network}, {losses}) =>
 	listArrangements(network, losses)
 		.filter(({sizes}) => sizes.size === 0)
-		.map(rearrange);
+		.map(arrangement => rearrange(network, arrangement));

@@ -28,10 +28,14 @@ export const cephMonitors: RepairKind = (design, problem) => {
 	if (chosen.length < 3 || isSame || chooseStretchMonitors(design, problem) !== null) {
 		return [];
 	}
+	const gain =
+		problem.cause === 'monitors-odd'
+			? 'their number is odd'
+			: 'no single failure takes two of them';
 	return [
 		{
 			id: 'ceph-monitors',
-			title: `Run the Ceph monitors on ${formatNamesBriefly(chosen)}, so that no single failure takes two of them.${removalText(design, chosen)}`,
+			title: `Run the Ceph monitors on ${formatNamesBriefly(chosen)}, so that ${gain}.${removalText(design, chosen)}`,
 			change({stack}) {
 				const {over = '', osds = {}} = stack.ceph ?? {};
 				const users = [...Object.keys(osds), ...chosen];
