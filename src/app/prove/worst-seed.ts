@@ -1,11 +1,14 @@
 /** A simulated test for which nobody chose a seed is tried with several, so that lucky timing cannot pass it. */
 import {sum} from 'es-toolkit/math';
+import {maxOf} from '../../core/lists.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {runTimeline} from '../../engines/interface/timeline.ts';
 import {scenarioJobsOf, type RunJob} from '../../engines/scenario/isolated.ts';
 import {isTestScenario, planNamed} from '../../engines/scenario/plan-tests.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
+import {seedsForHash} from '../../engines/simulator/net/bond.ts';
 import {outcomeOfRuns, worstRun} from '../../judge/scoring/tests/judge-tests.ts';
-import {slowerLacpRate} from '../../model/network/bond-timing.ts';
+import {carrierDelayMs, slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type PlannedWork, reportRun} from './run-planned.ts';
 
@@ -27,6 +30,24 @@ const hasSlowTimer = ({devices, overlays}: Network): boolean =>
 	devices.some(({ports}) =>
 		ports.some(({over}) => over?.kind === 'bond' && slowerLacpRate(over) === 'slow'),
 	);
+
+/** The number of seeds that try every NIC of every bond. One is enough if no bond goes on sending into a faulty cable. */
+export function seedsForBonds(network: Network, runs: readonly ScenarioRun[]): number {
+	const effects = runs
+		.flatMap(run => runTimeline(network, run).faults)
+		.flatMap(fault => fault.effects);
+	const keepsLink = effects.some(
+		effect =>
+			['impair', 'mtu'].includes(effect.kind) ||
+			(effect.kind === 'cut' && effect.mode === 'silent'),
+	);
+	const counts = network.devices
+		.flatMap(({ports}) => ports)
+		.map(({over}) =>
+			over?.kind === 'bond' && (keepsLink || carrierDelayMs(over) > 0) ? seedsForHash(over) : 1,
+		);
+	return maxOf(counts, 1);
+}
 
 type Trial = {
 	readonly work: Pick<PlannedWork, 'network' | 'signal' | 'onProgress'>;
@@ -66,8 +87,8 @@ async function worstOfSeeds(
 		return first;
 	}
 	const work = workOf(network, first);
-	const countMin = hasSlowTimer(network) ? 2 : 1;
-	const count = Math.min(SEEDS_MAX, Math.max(countMin, 1 + Math.floor(WORK_MAX / work)));
+	const countMin = Math.max(hasSlowTimer(network) ? 2 : 1, seedsForBonds(network, first));
+	const count = Math.max(countMin, Math.min(SEEDS_MAX, 1 + Math.floor(WORK_MAX / work)));
 	const tries = new Map([[seed, first]]);
 	for (let other = seed + 1; other < seed + count; other += 1) {
 		signal?.throwIfAborted();

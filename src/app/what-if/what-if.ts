@@ -10,7 +10,7 @@ import {allowingHarm, testOfFaults} from './test-of-faults.ts';
 import type {WhatIf, WhatIfFault, WhatIfOptions} from './what-if.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {showsReaction} from '../../outcome/history/single-fault.ts';
-import {WORK_MAX, workOf} from '../prove/worst-seed.ts';
+import {seedsForBonds, WORK_MAX, workOf} from '../prove/worst-seed.ts';
 import {judgeAskedFaults} from './asked-row.ts';
 import {findRebuilds} from '../../engines/readings/ceph/rebuilds.ts';
 import {awaitsCopies, REBUILD_WAIT} from './rebuild.ts';
@@ -105,7 +105,10 @@ function noAnswerError(
 
 /** Only even seeds meet slow timers at their worst moment, so there are at least two. */
 export const countSeeds = (network: Design['network'], first: ScenarioRun): number =>
-	Math.min(SEEDS_MAX, 2 + Math.floor(WORK_MAX / workOf(network, [first])));
+	Math.max(
+		seedsForBonds(network, [first]),
+		Math.min(SEEDS_MAX, 2 + Math.floor(WORK_MAX / workOf(network, [first]))),
+	);
 
 /** Runs the same faults with further seeds. */
 async function repeat(

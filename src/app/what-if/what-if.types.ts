@@ -11,7 +11,7 @@ export type WhatIfFault = {
 	readonly [key: string]: unknown;
 };
 
-/** Without `seeds`, the simulator tries two to five, by the size of the design. */
+/** Without `seeds`, the simulator tries two to five, by the size of the design, and enough for every NIC of a bond. */
 export type WhatIfOptions = Pick<
 	ProveOptions,
 	'file' | 'engine' | 'seed' | 'seeds' | 'signal' | 'onProgress' | 'clock'

@@ -23,7 +23,7 @@ import {participants} from '../../model/workload/participants.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {type Agenda, createAgenda} from './agenda.ts';
-import {watchWrites} from './ceph-writes.ts';
+import {watchWrites} from './blocked-writes.ts';
 import type {ClusterFiles} from './config/cluster-files.ts';
 import {watchMeshes} from './mesh-rest.ts';
 import {type MigrationWaits, watchMigrations} from './migration-waits.ts';

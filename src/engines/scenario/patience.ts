@@ -59,7 +59,7 @@ const QDEVICE_MS = 16_000;
  * after the outage's length again. It drops the connection after 180 s, and reconnects at least every 32 s
  * (src/model/cluster/iscsi/initiator.ts).
  */
-const MOUNTS_MS = 90_000;
+export const MOUNTS_MS = 90_000;
 
 /**
  * The longest silence of Proxmox VE's HA manager between a fault and its last answer: the lock of a dead master runs out

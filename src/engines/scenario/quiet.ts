@@ -25,14 +25,14 @@ type Quiet = {
 	readonly isLooping: () => boolean;
 	/** Whether corosync sends its messages by multicast. */
 	readonly usesMulticast: boolean;
-	/** Waits for Ceph's blocked writes, and tells whether any went on. */
+	/** Waits for blocked writes, and tells whether any went on. */
 	readonly awaitWrites: (untilMs: number) => Promise<boolean>;
 };
 
 /** The settings of a wait. Without `endsIfFlapping`, it lasts to its limit even if the cluster will clearly not settle. */
 export type QuietWait = Quietness & {
 	readonly endsIfFlapping?: boolean;
-	/** Whether it also waits for Ceph's blocked writes. By default it does so together with `endsIfFlapping`. */
+	/** Whether it also waits for blocked writes. By default it does so together with `endsIfFlapping`. */
 	readonly awaitsWrites?: boolean;
 	/**
 	 * Whether the limit only starts once the timers have run out and a stuck ring has stopped retransmitting. By default it
@@ -171,7 +171,14 @@ const flappingAfterMs = ({endsIfFlapping, quietMs}: QuietWait): number =>
 	endsIfFlapping === true ? quietMs + GUESTS_MS : Infinity;
 
 const willNotSettle = ({engine, isLooping}: Quiet, flapsFromMs: number): boolean =>
-	Number.isFinite(flapsFromMs) && (isLooping() || isFlapping(engine, flapsFromMs));
+	Number.isFinite(flapsFromMs) &&
+	(isLooping() || (!hasJustMoved(engine) && isFlapping(engine, flapsFromMs)));
+
+/** Whether a guest has started at this very moment. A repair now would get the credit for that. */
+function hasJustMoved({history, nowMs}: Engine): boolean {
+	const last = history().at(-1);
+	return last?.kind === 'holder' && nowMs() - last.atMs < 1;
+}
 
 /** The number of memberships above which a node is flapping. One failure with its resets and reboots causes only a handful. */
 const MEMBERSHIPS_MAX = 12;

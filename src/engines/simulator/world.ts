@@ -69,7 +69,7 @@ export function createWorld({network, seed, profile, ...make}: WorldOptions): Wo
 		seed,
 		prng,
 		queue,
-		fabric: createFabric(network, prng.fork('wires')),
+		fabric: createFabric(network, prng.fork('wires'), seed),
 		journal: createSimulatedJournal(queue, () => world.nowMs, network.cluster),
 		hosts: new Map(),
 		overlays: new Map(),

@@ -11,7 +11,7 @@ const network = loadNetwork(companyDesign(3, 3), 'company.yaml');
 
 /** Whether a cut of the cable outdates the route between these servers. */
 function outdates(cable: string, from: string, to: string): boolean {
-	const fabric = createFabric(network, createPrng(1, 'wires'));
+	const fabric = createFabric(network, createPrng(1, 'wires'), 1);
 	const version = () =>
 		versionBetween(
 			fabric,

@@ -44,7 +44,11 @@ export const listLostWrites = memoizePair((network: Network, run: ScenarioRun) =
 				const [from = guest.server] =
 					stays.findLast(({fromMs}) => fromMs < failover.fromMs)?.nodes ?? [];
 				const [to] = stays.find(({toMs}) => toMs > failover.toMs)?.nodes ?? [];
-				const move = to && from !== to ? {guest, from, to} : null;
+				// A guest that restarts on its own node has its own disk.
+				if (to === from) {
+					return [];
+				}
+				const move = to ? {guest, from, to} : null;
 				const amount =
 					guest.replication === null
 						? move && lostByDrbd(network, run, {move, failover})

@@ -7,7 +7,8 @@
  *   totem, knet, votequorum, QDevice, storage, VRRP, leases   make up the quiet time, in patience.ts
  *   the HA manager's locks and rounds                         are awaited while it has work left, in quiet.ts
  *   a mesh's pings                                            are awaited until it has noticed who is gone, in mesh-rest.ts
- *   Ceph's grace for an OSD                                   is awaited while writes block, in ceph-writes.ts
+ *   Ceph's grace for an OSD                                   is awaited while writes block, in blocked-writes.ts
+ *   DRBD's fence handler, and TCP's back-off on a mount       are awaited there too
  *   Ceph's ten minutes until it marks an OSD out              is not awaited: a rebuild of hours follows
  *   the boot of a node that was reset                         is awaited in tests and in the simulator, in boots.ts
  *   iSCSI's replacement timeout                               is not awaited: a blocked disk only turns into a failed one

@@ -15,6 +15,8 @@ export type FabricBond = {
 	readonly device: FabricDevice;
 	readonly stack: BondPort;
 	readonly nics: readonly BondNic[];
+	/** The NIC that every flow takes with this seed while it can, or `null` if the flows are spread. */
+	readonly favourite: BondNic | null;
 	/** The NIC that carries all traffic while it is up. Only a bond with a primary fails back to a repaired NIC. */
 	active: BondNic | null;
 	/** The active NIC, or the NICs of the active aggregator. */
@@ -32,9 +34,20 @@ export type BondNic = {
 	isStaleAtSwitch: boolean;
 };
 
+/** The number of seeds in a row that spread the flows, before each NIC has its turn. */
+const SPREADING_SEEDS = 2;
+
+/**
+ * A design does not say which NIC a real hash picks, and it may pick the same for all flows. So two seeds spread the flows, and
+ * each of the next sends them all through one NIC. Returns the length of that cycle.
+ */
+export const seedsForHash = (bond: BondPort): number =>
+	isAggregated(bond) ? SPREADING_SEEDS + bond.ports.length : 1;
+
 export function createBonds(
 	ends: readonly PortEnd[],
 	plugs: ReadonlyMap<string, FabricPlug>,
+	seed: number,
 ): ReadonlyMap<string, FabricBond> {
 	const bonds = new Map<string, FabricBond>();
 	const bonded = new Set(
@@ -58,7 +71,9 @@ export function createBonds(
 				isStaleAtSwitch: false,
 			};
 		});
-		const bond: FabricBond = {device, stack: port.over, nics, active: null, inUse: []};
+		const cycle = seedsForHash(port.over);
+		const favourite = nics[((seed + cycle - 1) % cycle) - SPREADING_SEEDS] ?? null;
+		const bond: FabricBond = {device, stack: port.over, nics, favourite, active: null, inUse: []};
 		bonds.set(prefix + port.name, bond);
 		nics.forEach(({name}) => bonds.set(prefix + name, bond));
 	}
@@ -92,15 +107,22 @@ function activeAggregator(bond: FabricBond): readonly BondNic[] {
 export const EXTREME_FLOWS = ['first', 'last'];
 
 /** Returns the NICs that send a flow's frames. If there are several, they take turns. */
-export function sendingNics({inUse, stack}: FabricBond, flow: string): readonly BondNic[] {
+export function sendingNics(
+	{inUse, stack, favourite}: FabricBond,
+	flow: string,
+): readonly BondNic[] {
 	if (EXTREME_FLOWS.includes(flow)) {
 		return flow === 'first' ? inUse.slice(0, 1) : inUse.slice(-1);
 	}
-	return stack.mode === 'balance-rr' ? inUse : byHash(inUse, `${flow} out`);
+	return stack.mode === 'balance-rr' ? inUse : byHash(inUse, `${flow} out`, favourite);
 }
 
 /** Whether a frame of the flow comes to the server through this NIC. A switch chooses among its own cables. */
-export function takesFrom({nics, inUse, stack}: FabricBond, name: string, flow: string): boolean {
+export function takesFrom(
+	{nics, inUse, stack, favourite}: FabricBond,
+	name: string,
+	flow: string,
+): boolean {
 	const nic = nics.find(candidate => candidate.name === name);
 	if (nic?.meetsBond === true && isAggregated(stack)) {
 		// The bond at the other end has already chosen the cable.
@@ -111,10 +133,17 @@ export function takesFrom({nics, inUse, stack}: FabricBond, name: string, flow: 
 			(other.isStaleAtSwitch || inUse.includes(other)) &&
 			other.plug?.far.device === nic?.plug?.far.device,
 	);
-	return nic?.up === true && byHash(local, `${flow} in`)[0] === nic;
+	return nic?.up === true && byHash(local, `${flow} in`, favourite)[0] === nic;
 }
 
-function byHash(nics: readonly BondNic[], flow: string): readonly BondNic[] {
+function byHash(
+	nics: readonly BondNic[],
+	flow: string,
+	favourite: BondNic | null,
+): readonly BondNic[] {
+	if (favourite !== null && nics.includes(favourite)) {
+		return [favourite];
+	}
 	const index = nics.length < 2 ? 0 : hash(flow) % nics.length;
 	return nics.slice(index, index + 1);
 }

@@ -62,7 +62,7 @@ export type Fabric = {
 	settings: number;
 };
 
-export function createFabric(network: Network, prng: Prng): Fabric {
+export function createFabric(network: Network, prng: Prng, seed: number): Fabric {
 	const devices = network.devices.map(createDevice);
 	const ends = new Map<string, PortEnd>();
 	const owners = new Map<string, PortEnd>();
@@ -93,7 +93,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 	lines.forEach(line => {
 		plug(plugs, line);
 	});
-	const bonds = createBonds([...ends.values()], plugs);
+	const bonds = createBonds([...ends.values()], plugs, seed);
 	return {
 		network,
 		plugged: network,

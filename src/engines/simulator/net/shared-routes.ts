@@ -109,8 +109,10 @@ function followStates(
 	};
 }
 
-const bondState = ({nics, inUse}: FabricBond): string =>
-	nics.map(nic => [nic.up, nic.isStaleAtSwitch, inUse.indexOf(nic)].join()).join();
+const bondState = ({nics, inUse, favourite}: FabricBond): string =>
+	nics
+		.map(nic => [nic.up, nic.isStaleAtSwitch, inUse.indexOf(nic), nic === favourite].join())
+		.join();
 
 function getOrAdd<Key, InnerKey, Value>(
 	maps: Map<Key, Map<InnerKey, Value>>,

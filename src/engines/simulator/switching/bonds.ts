@@ -82,11 +82,14 @@ export function noticeNics(world: World): void {
 
 /**
  * Slow LACP keeps a silent cable longest if its last message came right before the fault. A run's faults always meet about the same
- * part of its period, so with even seeds both ends of each working cable have just spoken.
+ * part of its period, so with even seeds both ends of each working cable have just spoken. So have those of a bond with a favourite
+ * NIC, which only one seed tries.
  */
 export function speakBeforeChange(world: World): void {
-	const links = world.switching.bonds.flatMap(({nics}) => nics.flatMap(({lacp}) => lacp ?? []));
-	for (const link of world.seed % 2 === 0 ? links : []) {
+	const links = world.switching.bonds
+		.filter(({bond}) => world.seed % 2 === 0 || bond.favourite !== null)
+		.flatMap(({nics}) => nics.flatMap(({lacp}) => lacp ?? []));
+	for (const link of links) {
 		const {near, far, there, back} = link;
 		const isOpen = [there, back].every(({state}) => !state.cut && state.lossRatio < 1);
 		if (isOpen && isCarrying(near) && isCarrying(far)) {

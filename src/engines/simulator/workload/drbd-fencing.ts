@@ -4,10 +4,8 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {DrbdResource} from '../../../model/network/workload.types.ts';
+import {HANDLER_TIMEOUT_MS} from '../../../model/workload/storage/drbd.ts';
 import type {World} from '../world.ts';
-
-/** crm-fence-peer.9.sh, `--timeout`: after this time it takes a peer for dead that is neither reachable nor fenced. */
-const HANDLER_TIMEOUT_MS = 90_000;
 
 export type LostPeer = {
 	readonly device: DeviceId;

@@ -15,6 +15,9 @@ import {
 	type Store,
 } from './kind.ts';
 
+/** crm-fence-peer.9.sh, `--timeout`: after this time it takes a peer for dead that is neither reachable nor fenced. */
+export const HANDLER_TIMEOUT_MS = 90_000;
+
 /** Whether writes wait until the peer is fenced, so that the copy that is promoted later has all of them. */
 const isFenced = ({fencing, hasStonith}: DrbdResource): boolean =>
 	fencing === 'resource-and-stonith' && hasStonith;
