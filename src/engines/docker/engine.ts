@@ -72,7 +72,7 @@ export function createDockerEngine(
 		capture: cable => lab().captures.startOne(cable),
 		noteHostLoad: () => noteHostLoad(session),
 		lacks: () => findUnsupportedInLab(client, options.network),
-		up: (onWaiting = options.onProgress) => up(session, onWaiting),
+		up: onStep => up(session, onStep),
 		untilPathsWork: () => lab().pathsWork,
 		startCluster: nodes => startLabCluster(lab(), nodes),
 		stopCluster: nodes => stopLabCluster(lab(), nodes),
@@ -154,9 +154,13 @@ function liveLab({live}: Session): LiveLab {
 	return live ?? bug('The lab is not up');
 }
 
-async function up(session: Session, onProgress: EngineOptions['onProgress']): Promise<void> {
+async function up(session: Session, onStep?: EngineOptions['onProgress']): Promise<void> {
 	const {options, client, run, journal} = session;
 	const {network, seed, captures = []} = options;
+	const onProgress = (text: string): void => {
+		options.onProgress(text);
+		onStep?.(text);
+	};
 	const owner = ownerName();
 	session.reaper = startReaper(run);
 	const active = (): readonly Effect[] => activeEffects(session);

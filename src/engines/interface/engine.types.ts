@@ -40,8 +40,8 @@ export type Engine = {
 	readonly evidence: Evidence;
 	/** Lists the parts of this network that the engine cannot run. The list is empty if it can run everything. */
 	readonly lacks: () => Promise<readonly Lack[]>;
-	/** Creates the devices, cables and overlays, and gives the tunnels time to connect. It starts no cluster daemon. */
-	readonly up: (onProgress?: EngineOptions['onProgress']) => Promise<void>;
+	/** Creates the devices, cables and overlays, and gives the tunnels time to connect. It starts no cluster daemon. `onStep` hears its progress too. */
+	readonly up: (onStep?: EngineOptions['onProgress']) => Promise<void>;
 	/** After `up`, a live lab goes on checking its paths. This waits for the end of that, and fails if one stays silent. */
 	readonly untilPathsWork?: () => Promise<void>;
 	/** Starts the cluster's daemons on these nodes (and qnetd on the arbiter) from a clean state, as at boot. */
