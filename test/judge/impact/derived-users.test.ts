@@ -168,7 +168,7 @@ test('every format answers the third question, and says who accepted what stops 
 		t.regex(text, /server “gate”.*Accepted because.*A spare is on the shelf/s);
 		t.regex(text, /identical to a tested one/);
 	}
-	t.regex(texts[2] ?? '', /Accepted: If server “gate” fails.*A spare is on the shelf/);
+	t.regex(texts[2] ?? '', /Accepted: If server “gate” fails, all 6 guests are unreachable/);
 	t.regex(texts[0]?.split('id="plan"')[0] ?? '', /Accepted: “A spare is on the shelf\.”/);
 	const servers = proof.result.consequences.filter(({id}) => id.startsWith('server:pve'));
 	t.deepEqual(
