@@ -32,6 +32,9 @@ const wordsOf = (table: string) => table.split(/\s+/).filter(Boolean).sort();
 const tablesOn = (screen: string) =>
 	(screen.match(/^ {4}(If this fails|Rarer).*\n( {2}[^ K].*\n| {4,}.*\n)+/gm) ?? []).join('');
 
+/** 0.13.0 put quotes into a title that ends in the risk's name. */
+const OWNERS_TITLE = ['the storage “box”', 'the storage box'] as const;
+
 const UNREACHABLE = ['pause', 'are unreachable'] as const;
 
 /** Where 0.13.0 said less than the result holds: it did not read the lost data, or the texts that tell a restart or a lost path from a pause. */
@@ -59,7 +62,7 @@ for (const name of NAMES) {
 	test(`the table of ${name} reads as it did`, t => {
 		const saved = savedAs(name);
 		const result = parseResultDocument(saved, name);
-		const printed = (NOW_MORE[name] ?? []).reduce(
+		const printed = [OWNERS_TITLE, ...(NOW_MORE[name] ?? [])].reduce(
 			(text, [was, is]) => text.replace(was, is),
 			tar('-xO', `tables/${name}.txt`),
 		);

@@ -24,7 +24,10 @@ test('the headline names the worst harm, in whichever order the tests stand (lon
 });
 
 test('the worst harm of any run leads, although the first run has only a milder kind (long)', async t => {
-	const design = WATCHDOG_DESIGN.replaceAll('server: pve1', 'server: pve3');
+	// The node boots so slowly that its guest has restarted from the replica by then.
+	const design = WATCHDOG_DESIGN.replaceAll('server: pve1', 'server: pve3')
+		.replace('highlyAvailable: true', 'highlyAvailable: true, group: [pve2, pve3]')
+		.replace('25s', '3min');
 	const body = `steps: [{fault: node-freeze, target: 'each:node', for: 5min}]
 expectAfterRepair: {quorate: members}`;
 	const {result} = await chaos(body, {design});

@@ -86,7 +86,10 @@ export async function runInLabs(first: Engine, request: LabsRequest): Promise<Ra
 	};
 }
 
-/** Bulk traffic and a user's services load the host only once their lab is up, too late for any measurement. Three labs with bulk traffic took 90 % of two cores. */
+/**
+ * Bulk traffic and a user's services load the host only once their lab is up, too late for any measurement.
+ * Three labs with bulk traffic took 90 % of two cores.
+ */
 const HEAVY_LABS_MAX = 3;
 
 const isHeavy = ({compose, steps}: PlannedRun): boolean =>

@@ -48,7 +48,9 @@ test('every key is marked as exercised, as a protection, or as not judged', t =>
 		KEYS.filter(({schema}) => schema === null).map(({name}) => name),
 		[],
 	);
-	const unread = KEYS.filter(key => key.schema && keyMarks.has(key.schema) && !markOf(key));
+	const unread = KEYS.filter(
+		key => key.schema !== null && keyMarks.has(key.schema) && !markOf(key),
+	);
 	t.deepEqual(unread, []);
 	t.deepEqual(keysIn(z.strictObject({added: z.string().optional()}), []), [
 		{name: 'added', schema: null},
