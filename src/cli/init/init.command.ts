@@ -37,12 +37,14 @@ For a cluster that runs already, \`ringproof import\` writes the design.
 Examples:
   ringproof init
   ringproof init --nodes 3 --where room --network redundant --storage ceph --purpose company-ha
-  ringproof init --nodes 4 --guest-list RVTools_export_all.xlsx --network redundant --storage san --purpose company-ha --yes
   ringproof init --nodes 3 --network redundant --storage san --firewall one --power two --purpose company-ha --yes
   ringproof init --storage zfs --ports 2x2.5G --node-memory 32GiB --purpose home-ha --yes
   ringproof init --nodes 4 --where sites --places Munich "Cambridge, UK" --yes
   ringproof init --where rented --hoster hetzner hetzner ovh --places fsn1 fsn1 lim1 --vpn tinc --yes
   ringproof init --like two-nodes-and-a-pi
+
+Examples with your own files:
+  ringproof init --nodes 4 --guest-list RVTools_export_all.xlsx --network redundant --storage san --purpose company-ha --yes
 
 Exit codes: those of \`ringproof prove\` · 64 usage`;
 
