@@ -34,7 +34,7 @@ export const PRINT_STYLE = `@media print {
 	.sheet :is(table, .aside, .legend), #what-if .items { font-size: 10px; line-height: 13px; }
 	.sheet {
 		display: flex; flex-direction: column; min-height: 268mm;
-		h2 { margin: 7px 0 4px; } .verdict { margin: 2px 0 0; } .verdict-word { font-size: 19px; } .lead { font-size: 11px; }
+		h2 { margin: 5px 0 3px; } .verdict { margin: 2px 0 0; } .verdict-word { font-size: 19px; } .lead { font-size: 11px; }
 	}
 	.latency-bars { font-size: 9.5px; line-height: 12px; }
 	.gap { flex: 1; max-height: 18px; }

@@ -4,7 +4,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {isMadeUp} from '../../model/network/compile/answered.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
-import type {Block, Blocks} from '../document/document.types.ts';
+import type {Blocks} from '../document/document.types.ts';
 import {blocksMarkup, prose} from '../document/html.ts';
 import {inLabSection} from '../in-lab.ts';
 import {markup, type Markup} from '../markup.ts';
@@ -35,7 +35,7 @@ export function sheetOf(input: ReportInput): Markup {
 <p class="lead">${describeClusterPurchase(network)}</p>
 </header>
 ${GAP}${verdictMarkup(input)}
-<div id="basis">${blocksMarkup([...guessBlocks(input), basisText(result), inLabSection(result)])}</div>
+<div id="basis">${blocksMarkup(basisBlocks(input))}</div>
 ${GAP}<div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
 ${GAP}<div id="reasons">${blocksMarkup(buyersStepBlocks(input))}</div>
 ${GAP}${blocksMarkup([priceSection(input)])}
@@ -51,9 +51,7 @@ export function sheetBlocks(input: ReportInput): Blocks {
 		text(describeClusterPurchase(network)),
 		text([meaning, describeGoalForBuyer(result), caveat].filter(Boolean).join(' ')),
 		answerList(result),
-		...guessBlocks(input),
-		basisText(result),
-		inLabSection(result),
+		...basisBlocks(input),
 		section('What each failure does', ...whatIfBlocks(result)),
 		...buyersStepBlocks(input),
 		priceSection(input),
@@ -71,11 +69,6 @@ function verdictMarkup(input: ReportInput): Markup {
 </section>`;
 }
 
-const basisText = (result: Result): Block =>
-	aside(
-		[explainScoreCap(result), evidenceText(result), termsText(result)].filter(Boolean).join(' '),
-	);
-
 const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),
 	aside([explainOutsideMark(result), describeTableGap(result)].filter(Boolean).join(' ')),
@@ -86,11 +79,19 @@ const whatIfBlocks = (result: Result): Blocks => [
  * The only place where the first page mentions guesses: those that the buyer has to confirm, and in small print whether others matter. The others
  * are written for an engineer, and are not listed.
  */
-function guessBlocks(input: ReportInput): Blocks {
-	const toConfirm = [decidingGuessText(input), madeUpText(input.network)];
+function basisBlocks(input: ReportInput): Blocks {
+	const {result, network} = input;
+	const toConfirm = [decidingGuessText(input), madeUpText(network)];
+	const smallPrint = [
+		dependenceText(result, 'The verdict'),
+		explainScoreCap(result),
+		evidenceText(result),
+		termsText(result),
+	];
 	return [
 		text(toConfirm.filter(Boolean).join(' ')),
-		aside(dependenceText(input.result, 'The verdict')),
+		aside(smallPrint.filter(Boolean).join(' ')),
+		inLabSection(result),
 	];
 }
 
