@@ -25,7 +25,10 @@ test('explore: a doubled gateway is an outage, a doubled service address is unsa
 		ringproofHere(['explore', file, '--depth', '1', '--out', out, '--quiet', ...more]);
 	const gateway = await run('--simulate', 'none');
 	t.is(gateway.exitCode, 0, gateway.stdout);
-	t.regex(gateway.stdout.replace(/\s+/g, ' '), /! cable .*? only: fw1 and fw2 both answer/);
+	t.regex(
+		gateway.stdout.replace(/\s+/g, ' '),
+		/harm in 2 rarer cases.* ! cable fw\d-lan .*? only: /,
+	);
 	const text = await readFile(file, 'utf8');
 	await writeFile(
 		file,
@@ -35,10 +38,12 @@ test('explore: a doubled gateway is an outage, a doubled service address is unsa
 	const [, cable = '?'] = /✕ (cable .*? only): /.exec(forecast.stdout) ?? [];
 	t.regex(forecast.stdout, /^Unsafe/);
 	t.notRegex(forecast.stdout, /overruled/);
+	t.regex(forecast.stdout, /! cable fw1-lan from switch1 to fw1 only: the address vip is held by/);
 	const words = (await run()).stdout.replace(/\s+/g, ' ');
 	// The server that no longer hears its peer takes the address in the simulator too.
 	t.regex(words, /^Unsafe.* The search also tried each direction of every cable/);
-	t.true(words.includes(`${cable}: two servers answer for`), words);
+	t.true(words.includes(`${cable}: the address vip is held twice`), words);
+	t.regex(words, /! cable fw1-lan from switch1 to fw1 only: the address vip is held by nobody/);
 	t.regex(
 		words,
 		/overruled the forecast - cable peer\d from \w+ to \w+ only: data at risk; forecast: no harm/,

@@ -113,6 +113,17 @@ test('two holders of an address do damage only if somebody hears both', async t 
 	t.is(worstConsequence(alone.disruptions), 'unnoticed');
 });
 
+test('a holder that hears nothing but still sends does damage, and one that only hears does none', async t => {
+	const cut = async (cable: string, direction: string) => {
+		const fault = {fault: 'cable-cut', target: `cable:${cable}`, direction};
+		return (await outcomeAfter(HOLDERS, fault, {wait: '1min'})).of('www');
+	};
+	t.like(await cut('h2-lan', 'bToA'), [{state: 'held-twice', cause: {kind: 'two-holders'}}]);
+	t.like(await cut('h1-lan', 'bToA'), [{state: 'unheld', toMs: null}]);
+	const mute = await cut('h1-lan', 'aToB');
+	t.deepEqual(mute.map(({cause}) => cause.kind).toSorted(), ['holder-cut-off', 'no-holder']);
+});
+
 test('both nodes of a cut pair with two_node keep quorum, and run the guest twice', async t => {
 	const design = `schemaVersion: 2
 name: pair

@@ -8,6 +8,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, portKey} from '../../model/network/queries/lookup.ts';
 import {hearersOf} from '../../model/network/queries/path.ts';
+import {silentBothWays} from '../../model/network/queries/guest-network.ts';
 import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal.ts';
 import type {FloatingAddress, GuestGateway} from '../../model/network/workload.types.ts';
 import {usedGuests} from './users.ts';
@@ -25,10 +26,22 @@ export function forecastAddresses(network: Network, removal: Removal): readonly 
 		if (holders.length > 1 && before.length < 2) {
 			return [{...common, state: 'held-twice', cause: twoHoldersOf(network, address, holders)}];
 		}
-		return heard.length === 0 && before.length > 0
+		return !isServed(network, address, {heard, removal}) && before.length > 0
 			? [{...common, state: 'unheld', cause: {kind: 'no-holder'}}]
 			: [];
 	});
+}
+
+/** A holder that still sends keeps the address from the others, also if no packet gets to it. */
+function isServed(
+	network: Network,
+	address: FloatingAddress,
+	{heard, removal}: {readonly heard: readonly HolderGroup[]; readonly removal: Removal},
+): boolean {
+	const twoWay = silentBothWays(removal);
+	const bothWays = twoWay === removal ? heard : listHeardGroups(network, address, twoWay);
+	const isReachable = (id: DeviceId) => bothWays.some(({holders}) => holders.includes(id));
+	return heard.some(({holders}) => holders.slice(0, 1).some(isReachable));
 }
 
 /**

@@ -10,7 +10,7 @@ import {lengthOf} from '../../engines/interface/spans.ts';
 import {inTimeOrder, type Span} from '../../engines/interface/timeline.ts';
 import {type GuestStay, listGuestStays} from '../../engines/readings/harm/memory.ts';
 import {measuredReach, visitOf} from '../../engines/readings/harm/reach.ts';
-import {noticedRemoval} from '../../engines/readings/harm/remaining-network.ts';
+import {directedRemoval, noticedRemoval} from '../../engines/readings/harm/remaining-network.ts';
 import {followSituation, type RunSituation} from '../../engines/readings/situation.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {lastingTieAt} from '../../model/network/queries/guest-address.ts';
@@ -23,7 +23,8 @@ import {cableOf} from '../../model/network/queries/lookup.ts';
 import {ofKind} from '../../core/of-kind.ts';
 import {devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
 
-export type RemovalSpan = Span & {readonly removal: Removal};
+/** A cable that fails in one direction is gone in `removal`, and keeps the other direction in `directed`. */
+export type RemovalSpan = Span & {readonly removal: Removal; readonly directed: Removal};
 
 export type CutOff = Span & {readonly loss: UsersLoss};
 
@@ -60,13 +61,17 @@ export function followPaths({network, run, within}: Reading): Paths {
 		}
 	}
 	const situation = followSituation(network);
-	const removals: {fromMs: number; toMs: number; removal: Removal}[] = [];
+	const removals: RemovalSpan[] = [];
 	for (const [index, event] of events.entries()) {
 		const nextMs = events[index + 1]?.atMs ?? within.toMs;
 		const now = situation.see(event);
 		const during = {fromMs: Math.max(event.atMs, within.fromMs), toMs: nextMs};
 		if (lengthOf(during) > 0) {
-			removals.push({...during, removal: noticedRemoval(network, now)});
+			removals.push({
+				...during,
+				removal: noticedRemoval(network, now),
+				directed: directedRemoval(network, now),
+			});
 			places.forEach(place => extend(place, during, whyLostNow(network, place, now)));
 		}
 	}

@@ -59,7 +59,7 @@ export function readStores(reading: Reading): readonly Disruption[] {
 	});
 }
 
-/** A holder counts only while some machine can reach it. */
+/** A holder serves only while some machine can reach it. To harm another holder, it need only be heard, because its ARP draws the users away. */
 export function readAddresses(
 	reading: Reading,
 	removals: readonly RemovalSpan[],
@@ -70,13 +70,15 @@ export function readAddresses(
 		if (held.every(({nodes}) => nodes.length === 0)) {
 			return [];
 		}
-		const heard = removals.flatMap(({removal, ...during}) => {
-			const groups = listHeardGroups(network, address, removal);
-			const isHeard = (node: DeviceId) => groups.some(({holders}) => holders.includes(node));
-			return held.flatMap(span =>
-				clip([span], during).map(part => ({...part, nodes: span.nodes.filter(isHeard)})),
-			);
-		});
+		const heldWithout = (lost: 'removal' | 'directed') =>
+			removals.flatMap(during => {
+				const groups = listHeardGroups(network, address, during[lost]);
+				const isHeard = (node: DeviceId) => groups.some(({holders}) => holders.includes(node));
+				return held.flatMap(span =>
+					clip([span], during).map(part => ({...part, nodes: span.nodes.filter(isHeard)})),
+				);
+			});
+		const unheld = heldWithout('removal').filter(({nodes}) => nodes.length === 0);
 		const entry = (state: 'unheld' | 'held-twice', span: Span, cause: Cause): Disruption => ({
 			subject: 'address',
 			ids: [address.name],
@@ -84,9 +86,9 @@ export function readAddresses(
 			...timesOf(reading, span),
 			cause,
 		});
-		const harmful = twiceIn(heard, HARM_MS.addressTwice);
+		const harmful = twiceIn(heldWithout('directed'), HARM_MS.addressTwice);
 		return [
-			...outagesIn(reading, mergeSpans(heard.filter(({nodes}) => nodes.length === 0))).map(span =>
+			...outagesIn(reading, mergeSpans(unheld)).map(span =>
 				entry('unheld', span, {kind: 'no-holder'}),
 			),
 			...harmful.map(span => entry('held-twice', span, twoHoldersOf(network, address, span.nodes))),

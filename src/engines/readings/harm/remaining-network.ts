@@ -2,6 +2,7 @@
  * What is left of the network at a moment of a run. The simulator records which ports of bonds and spanning trees forward, so paths take
  * those, and show how long a failover takes. Without such records they take the ports that would forward once every failure is noticed.
  */
+import {partition} from 'es-toolkit/array';
 import {memoize, memoizePair} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
@@ -22,24 +23,37 @@ export function remainingNetwork(network: Network, {broken, ports}: RunSituation
 export const noticedRemoval = (network: Network, {broken}: RunSituation): Removal =>
 	removalsOf(network, broken).noticed;
 
+/** The same for what a server sends: a cable that fails in one direction still passes the other. */
+export const directedRemoval = (network: Network, {broken}: RunSituation): Removal =>
+	removalsOf(network, broken).directed;
+
 /** Whether it is known how the network has reacted to a fault that keeps links up: the run records that, or nothing can react. */
 export const showsFailovers = (network: Network, {ports}: RunSituation): boolean =>
 	ports.isComplete || bondsOf(network).length + speakingPorts(network).size === 0;
 
 /** A run has several readers. They get the same object for the same state, and so share the paths that were searched. */
 const removalsOf = memoizePair((network: Network, {effects, devices}: RunSituation['broken']) => {
-	// A user's connection needs both directions.
-	const dead = touchedCables(network, effects).filter(cable => {
-		const {aToB, bToA} = effectiveCable(network, cable, effects);
-		return [aToB, bToA].some(settings => settings.cut || losesAll({settings}));
+	const dead = touchedCables(network, effects).flatMap(cable => {
+		const state = effectiveCable(network, cable, effects);
+		const [way, otherWay] = (['aToB', 'bToA'] as const).filter(
+			direction => state[direction].cut || losesAll({settings: state[direction]}),
+		);
+		return way === undefined ? [] : {id: cable.id, way, isOneWay: otherWay === undefined};
 	});
+	// A user's connection needs both directions.
 	const noticed = removal({devices, cables: dead.map(({id}) => id)});
+	const [oneWay, bothWays] = partition(dead, ({isOneWay}) => isOneWay);
+	const directed = removal({
+		devices,
+		cables: bothWays.map(({id}) => id),
+		oneWayCuts: oneWay.map(({id, way}) => [id, way]),
+	});
 	const known = new Map<string, Removal>();
 	const withIdle = memoize((idle: readonly string[]): Removal => {
 		const key = idle.join(' ');
 		return getOrCreate(known, key, () => withoutIdlePorts(network, noticed, new Set(idle)));
 	});
-	return {noticed, withIdle};
+	return {noticed, directed, withIdle};
 });
 
 /**

@@ -279,7 +279,7 @@ export const listReachedBridges = (network: Network, port: PortRef, removal: Rem
 	switchesReachedFrom(viewOf(network, silentBothWays(removal)), port);
 
 /** Users need both directions of a cable, so one that works one way serves them no better than a silent one. */
-const silentBothWays = memoize((removal: Removal): Removal =>
+export const silentBothWays = memoize((removal: Removal): Removal =>
 	removal.oneWayCuts.size === 0
 		? removal
 		: {
