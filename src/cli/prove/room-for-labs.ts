@@ -1,5 +1,6 @@
 /** How many live labs the Docker host can run side by side. */
 import {setTimeout} from 'node:timers/promises';
+import {mean} from 'es-toolkit/math';
 import type {HasRoom} from '../../app/prove/labs.ts';
 import {watchedDockerHost} from '../../engines/docker/docker-host.ts';
 import {usesOpenVswitchInLab} from '../../engines/docker/layer2/server-steps.ts';
@@ -12,6 +13,12 @@ import {COUNT_LIMITS} from '../runs/limits.ts';
 const DEVICE_BYTES = 300 * 2 ** 20;
 
 const SAMPLE_MS = 700;
+
+/** The load swings, so a single quiet moment must not let a lab in. */
+const SAMPLES_COUNTED = 20;
+
+/** The same lab was seen to take twice as much of the processors on one host as on another. */
+const SLOWER_HOST_FACTOR = 2;
 
 /**
  * The highest processor load to aim for, which was chosen and not measured. The labs' daemons run at real-time priority, so on
@@ -57,10 +64,26 @@ export async function roomForLabs(
 	const host = {availableBytes, processors: (await dockerInfo(client)).NCPU};
 	return {
 		labs: Math.min(labsMax, labsFitting(network, host)),
-		// A second lab always fits, so that a host's other work does not queue up all runs. One that is starting has yet to show its load.
-		hasRoom: async ({running, starting}) =>
-			running < 2 ||
-			(await measureBusyRatio()) + (starting + 1) * busyRatioOf(network, host) <= BUSY_RATIO_MAX,
+		hasRoom: watchRoom(busyRatioOf(network, host), measureBusyRatio),
+	};
+}
+
+/** A lab counts with the share of the processors that those before it have taken. Until one is up, its expected share counts with a margin. */
+export function watchRoom(expectedRatio: number, measure: () => Promise<number>): HasRoom {
+	const shares: number[] = [];
+	return async ({running, starting}) => {
+		// A second lab always fits, so that a host's other work does not queue up all runs.
+		if (running < 2) {
+			return true;
+		}
+		const busyRatio = await measure();
+		if (starting === 0) {
+			shares.push(busyRatio / running);
+		}
+		const seen = shares.length === 0 ? 0 : mean(shares.slice(-SAMPLES_COUNTED));
+		const share = Math.max(seen, expectedRatio * (starting === 0 ? 1 : SLOWER_HOST_FACTOR));
+		const taken = Math.max(busyRatio, (running - starting) * seen);
+		return taken + (starting + 1) * share <= BUSY_RATIO_MAX;
 	};
 }
 
