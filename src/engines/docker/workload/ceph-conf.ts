@@ -46,6 +46,9 @@ export function formatLabCephConf(
 		'log to stderr = true',
 		'log file =',
 		'mon cluster log file =',
+		// Otherwise the monitors commit each of the lab's own questions to their audit log, and that is most of an idle lab's traffic.
+		// It is off for every channel, because a monitor fails an assertion when only one is off (src/common/LogClient.cc).
+		'clog to monitors = false',
 		'debug rocksdb = 0',
 		// The monitors should keep running even if the host’s disk is nearly full.
 		'mon data avail crit = 1',
