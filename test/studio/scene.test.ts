@@ -62,6 +62,24 @@ test('a split brain is bad news in the picture, the headline and the events', as
 	t.like(lines.at(-1), {tone: 'bad', text: end.text});
 });
 
+test('guests that wait for their restart are down, and nothing is blamed', async t => {
+	const design = readFileSync('topology/gallery/company-san.yaml', 'utf8');
+	const {at} = await play(design, atOnce('node-kill', 'node:node3'), 200_000);
+	t.is(
+		at(60_000).text,
+		'node1 and node2 keep running. The 15 guests of node3 are down, for 1 min now.',
+	);
+	for (let nowMs = 120_000; nowMs < 160_000; nowMs += 1000) {
+		t.notRegex(at(nowMs).text, /down:/);
+	}
+});
+
+test('a guest is not given up while Ceph notices the loss of its node', async t => {
+	const design = readFileSync('topology/gallery/full-mesh-ceph.yaml', 'utf8');
+	const {at} = await play(design, atOnce('node-kill', 'node:pve1'), 20_000);
+	t.regex(at(15_000).text, /Ceph is unusable.* web is down, for 15 s now\.$/);
+});
+
 test('a guest that does not fit on its new node stays down', async t => {
 	const {end, lines} = await play(...incident('30-two-switches-ceph', 'power-off.yaml'), 240_000);
 	t.like(

@@ -54,7 +54,8 @@ function explainGuest(scope: Scope): string {
 	if (state === 'paused') {
 		return cause.kind === 'node-frozen' ? '' : `waiting for ${disk()}`;
 	}
-	if (state === 'runs-twice' || (state === 'down' && restartsOn !== undefined)) {
+	const restarts = restartsOn !== undefined || cause.kind === 'restarted';
+	if (state === 'runs-twice' || (state === 'down' && restarts)) {
 		return '';
 	}
 	// The facts of an identical part are about another node.

@@ -6,6 +6,7 @@ import {capital, oneOrMany} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import type {Cause} from '../../outcome/cause.types.ts';
+import {rootOf} from '../../outcome/causes.ts';
 import {coversMoment, idsOf, onlyFor} from '../../outcome/disruptions.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {
@@ -20,17 +21,18 @@ import {NO_QUORUM, spanText} from './words.ts';
 /** Describes disruptions of guests, stores and addresses, and a split brain. Nodes and quorum have sentences of their own. */
 export function describeDisruptions(network: Network, disruptions: readonly Disruption[]) {
 	const stalled = idsOf(disruptions.filter(({state}) => state === 'stalled'));
+	const lacksStore = (id: string): boolean =>
+		stalled.includes(guestNamed(network, id)?.storage ?? '');
 	// The sentence about a store that no node can use is also about the guests that wait for it.
 	const waitsForStore = (id: string, {state, cause}: Disruption): boolean =>
-		state === 'paused' &&
-		cause.kind !== 'node-frozen' &&
-		stalled.includes(guestNamed(network, id)?.storage ?? '');
+		state === 'paused' && cause.kind !== 'node-frozen' && lacksStore(id);
 	const told = onlyFor(disruptions, (id, entry) =>
 		entry.subject === 'node' || entry.subject === 'cluster'
 			? entry.state === 'split-brain'
 			: !waitsForStore(id, entry),
 	);
-	return groupAlike(network, told.map(whileUnderWay)).map(group => {
+	const underWay = told.map(entry => whileUnderWay(entry, entry.ids.every(lacksStore)));
+	return groupAlike(network, underWay).map(group => {
 		const [{state}] = group;
 		const clause = describeGroup(network, group);
 		return {
@@ -46,9 +48,11 @@ export function describeDisruptions(network: Network, disruptions: readonly Disr
 /** The reader blames these if a run ends before the guest is back. In a run that goes on, that may still happen. */
 const PENDING: readonly Cause['kind'][] = ['not-started', 'unfenced'];
 
-function whileUnderWay({atMostMs: _, ...entry}: Disruption): Disruption {
-	const {cause} = entry;
-	const isPending = PENDING.includes(cause.kind) || 'isReset' in cause;
+/** A store that has stalled may still recover, and its guests then restart. */
+function whileUnderWay({atMostMs: _, ...entry}: Disruption, isStoreStalled: boolean): Disruption {
+	const {state, cause} = entry;
+	const awaitsStore = isStoreStalled && state === 'down' && rootOf(cause) === 'storage-path';
+	const isPending = PENDING.includes(cause.kind) || 'isReset' in cause || awaitsStore;
 	return {...entry, toMs: null, cause: isPending ? {kind: 'restarted'} : cause};
 }
 

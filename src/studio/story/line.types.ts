@@ -6,7 +6,7 @@ export type StorySentence = {
 	/** `broken` and `repaired` mark the visitor's own actions, and `bad` and `good` their consequences. */
 	readonly tone: 'broken' | 'repaired' | 'bad' | 'good' | 'plain';
 	readonly source: SourceId | null;
-	/** The words after the count when many such sentences in a row are folded into one, such as `guests run again.` */
+	/** The words after the count when many such sentences in a row are folded into one, such as `guests are running again.` */
 	readonly many?: string;
 };
 
