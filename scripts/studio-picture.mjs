@@ -18,8 +18,7 @@ await button(/^Simulated/).waitFor();
 await button('Start over').click();
 await button('node node3: quorate').press('Enter');
 // The page pauses itself, since on a busy machine a click from here would come much later.
-await page.waitForFunction(`document.body.textContent.includes('guests run again') &&
-	!document.body.textContent.includes('guests are down') &&
+await page.waitForFunction(`document.body.textContent.includes('15 guests are running again') &&
 	(document.querySelector('.play').click(), true)`);
 await button('Resume').waitFor();
 // A picture shows the cluster, not where the keyboard is, nor the pointer.
