@@ -40,6 +40,7 @@ const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
 	'model/network/queries/leases.ts': 'gluster',
 	'engines/simulator/unsupported.ts': 'gluster',
 	'engines/scenario/patience.ts': 'gluster',
+	'engines/scenario/blocked-writes.ts': 'drbd',
 	'judge/advice/_runbook-settings.ts': 'iscsi',
 	'judge/advice/general/_storage-advice.ts': 'gluster',
 	'model/workload/storage-pauses.ts': 'gluster',
