@@ -3,14 +3,13 @@
  * without an answer. Each of its expectations therefore gets the span that it had, as data.
  */
 import {uniq} from 'es-toolkit/array';
-import type {Expectation} from '../engines/interface/expectation.types.ts';
+import type {Expectation, Mark} from '../engines/interface/expectation.types.ts';
 import type {HistoryEvent} from '../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../engines/interface/run.types.ts';
 import {MOMENTS, WAITED} from '../engines/interface/stored-words.ts';
 import {inTimeOrder} from '../engines/interface/timeline.ts';
-import type {Mark} from '../engines/readings/expectations/answer.types.ts';
-import {claimWords, isRunStep, subjectOf} from '../engines/readings/expectations/claims.ts';
-import {faultsInForce, watchEndIndex} from '../engines/readings/expectations/span.ts';
+import {claimWords, isRunStep, subjectOf} from '../engines/readings/claims.ts';
+import {faultsInForce, watchEndIndex} from '../judge/expectations/span.ts';
 import {stepIdOf} from '../engines/readings/faults/fault-words.ts';
 import {withPairs} from '../engines/interface/round-trip-bounds.ts';
 

@@ -14,7 +14,16 @@ const PARTS = {
 	model: ['overlays', 'design', 'network', 'edit', 'cluster', 'workload', 'draft'],
 	engines: ['interface', 'simulator', 'docker', 'faults', 'readings', 'scenario', 'logs'],
 	report: ['failures'],
-	judge: ['impact', 'checks', 'assumptions', 'scoring', 'compare', 'explore', 'advice'],
+	judge: [
+		'expectations',
+		'impact',
+		'checks',
+		'assumptions',
+		'scoring',
+		'compare',
+		'explore',
+		'advice',
+	],
 	operations: [
 		'pings',
 		'import',
@@ -55,10 +64,13 @@ const MAY_IMPORT = {
 	outcome: 'overlays design network cluster workload interface readings',
 	failures: 'network cluster workload interface readings outcome',
 
+	expectations: 'network cluster workload interface readings outcome',
 	impact: 'overlays design network cluster workload interface readings outcome failures',
-	checks: 'overlays network cluster workload interface readings outcome failures impact',
+	checks:
+		'overlays network cluster workload interface readings outcome failures expectations impact',
 	assumptions: 'network cluster workload outcome failures impact checks',
-	scoring: 'design network workload interface readings outcome failures impact checks assumptions',
+	scoring:
+		'design network workload interface readings outcome failures expectations impact checks assumptions',
 	compare: 'network workload interface readings outcome failures impact checks scoring',
 	explore:
 		'files network cluster workload interface simulator readings scenario outcome failures impact checks scoring compare',
@@ -74,7 +86,7 @@ const MAY_IMPORT = {
 	plan: 'design network edit cluster workload draft interface simulator readings faults scenario outcome failures impact scoring report import procedures',
 	explain: 'network cluster interface simulator scenario readings faults logs',
 
-	stored: 'design network interface readings scenario outcome checks scoring',
+	stored: 'design network interface readings scenario outcome expectations checks scoring',
 
 	report:
 		'design network workload interface readings outcome failures impact checks scoring compare explore explain',

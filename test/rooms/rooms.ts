@@ -113,6 +113,7 @@ export const ROOMS = {
 		'kernel',
 		'model/network',
 		'engines/readings',
+		'judge/expectations',
 		'model/overlays',
 		'panel',
 		'judge/scoring',

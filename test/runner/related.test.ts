@@ -61,9 +61,9 @@ test('of equally near tests the quick one comes first, and one that needs the bu
 });
 
 test('the tests of the mirrored folder come first, however far they are by imports', t => {
-	const first = firstFor('src/engines/readings/expectations/first-loss.ts');
-	t.true(first.includes('test/engines/readings/expectations/one-span.test.ts'));
-	t.regex(first[0] ?? '', /^test\/engines\/readings\/expectations\//);
+	const first = firstFor('src/judge/expectations/first-loss.ts');
+	t.true(first.includes('test/judge/expectations/one-span.test.ts'));
+	t.regex(first[0] ?? '', /^test\/judge\/expectations\//);
 });
 
 test('after its own tests, a change of the verdict reaches the command line, the manual and the known cases', t => {

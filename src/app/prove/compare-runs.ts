@@ -1,10 +1,10 @@
 /** Holds a test's run in the lab against the simulator's, and records in it what the lab left out and where the two disagree. */
 import {intersection, uniq} from 'es-toolkit/array';
 import type {ScenarioRun, TestRun} from '../../engines/interface/run.types.ts';
-import type {JudgedClaim} from '../../engines/readings/expectations/answer.types.ts';
-import type {ClaimRow} from '../../engines/readings/expectations/claim-rows.ts';
-import {isMomentary} from '../../engines/readings/expectations/claims.ts';
-import {judgeExpectations} from '../../engines/readings/expectations/judge-expectations.ts';
+import type {JudgedClaim} from '../../judge/expectations/answer.types.ts';
+import type {ClaimRow} from '../../judge/expectations/claim-rows.ts';
+import {isMomentary} from '../../engines/readings/claims.ts';
+import {judgeExpectations} from '../../judge/expectations/judge-expectations.ts';
 import {type Departure, findDepartures} from '../../engines/readings/left-out/departures.ts';
 import {claimId, type Gap} from '../../engines/readings/left-out/gaps.ts';
 import {findStandIns} from '../../engines/readings/left-out/stand-ins.ts';

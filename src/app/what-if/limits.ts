@@ -7,14 +7,14 @@ import {stallOf} from '../../engines/interface/busyness.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
 import type {Effect} from '../../engines/interface/effect.types.ts';
-import {isSlight} from '../../engines/readings/doubts/crippled.ts';
+import {isSlight} from '../../engines/readings/crippled.ts';
 import {listRunMigrations} from '../../engines/readings/migrations.ts';
 import {
 	listNeverUsable,
 	listUnwatchedUsers,
 	NO_HARM_SEEN,
 	unwatchedWorkload,
-} from '../../engines/readings/doubts/unwatched-harm.ts';
+} from '../../judge/expectations/doubts/unwatched-harm.ts';
 import {loadDoubts} from '../../judge/checks/latency/_resetting-load.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';

@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {claimBodySchema, expectationSchema, writtenClaimSchema} from './expectation.schema.ts';
 import type {Inferred} from './parts.schema.ts';
+import type {HistoryEvent} from './history.types.ts';
 
 /** What has to be true at one moment of a scenario. */
 export type Expectation = Omit<Inferred<typeof expectationSchema>, 'claims'> & {
@@ -20,3 +21,6 @@ export type Claim = {
 export type CommandClaim = Extract<ClaimBody, {kind: 'command'}>;
 
 export type ClaimBody = Inferred<typeof claimBodySchema>;
+
+/** The event that the driver records at the moment at which an expectation is judged. */
+export type Mark = HistoryEvent & {readonly kind: 'expectation'};

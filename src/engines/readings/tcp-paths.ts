@@ -10,7 +10,7 @@ import {questionFrom} from '../../model/network/queries/routes.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import type {EndPair, StackEnd} from '../../model/network/workload.types.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import {cripplingBy, listDeadCables, NEEDED_BYTES} from './doubts/crippled.ts';
+import {cripplingBy, listDeadCables, NEEDED_BYTES} from './crippled.ts';
 import {listUnpluggedCables} from '../interface/effect-lists.ts';
 import {getOrCreate} from '../../core/get-or-create.ts';
 

@@ -9,7 +9,7 @@ import {
 	describesOutage,
 	isMomentary,
 	isRunStep,
-} from '../readings/expectations/claims.ts';
+} from '../readings/claims.ts';
 import {isReset} from '../readings/harm/incidents.ts';
 import {needsHaManager} from '../readings/left-out/gaps.ts';
 import {followSituation} from '../readings/situation.ts';

@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
-import {describesOutage} from '../readings/expectations/claims.ts';
+import {describesOutage} from '../readings/claims.ts';
 import type {Temporary} from './agenda.ts';
 import type {ScenarioLab} from './lab.ts';
 import {hasKind, ofKind} from '../../core/of-kind.ts';

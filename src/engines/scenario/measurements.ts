@@ -2,14 +2,14 @@
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
-import {lostLink} from '../readings/expectations/config-answers.ts';
-import {isMeasured, judgeMeasuredClaim} from '../readings/expectations/measured-answers.ts';
+import {lostLink} from '../readings/measurements/config-answers.ts';
 import {copyToRejoinedNodes, nodesLackingVotes, survey} from './config/cluster-files.ts';
 import {clusterIn} from './config/config-file.ts';
 import type {ScenarioLab} from './lab.ts';
 import {plannedProbes} from './planned-probes.ts';
 import {isSettling} from '../interface/events.ts';
 import {hasKind} from '../../core/of-kind.ts';
+import {isMeasured, judgeMeasuredClaim} from '../readings/measurements/measured-claims.ts';
 
 /** The defaults of a `probe: rtt` step. */
 const ROUND_TRIPS = {kind: 'rtt', path: 'rings', count: 200, intervalMs: 5} as const;

@@ -3,7 +3,7 @@ import {DC_DEADTIME_MS} from '../../model/cluster/pacemaker/times.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {CableId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
-import {reformMsOf, tunnelRecoveryMs} from '../readings/doubts/recovery.ts';
+import {reformMsOf, tunnelRecoveryMs} from '../readings/recovery.ts';
 import {knetTimers} from '../../model/cluster/knet/timers.ts';
 import {carrierDelayMs, slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';

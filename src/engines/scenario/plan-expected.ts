@@ -11,7 +11,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import {type CommandAim, expectedCommand} from './commands/plan-commands.ts';
-import {missingPart} from '../readings/expectations/missing-parts.ts';
+import {missingPart} from '../readings/missing-parts.ts';
 import {type Expected, OTHERS} from './expect.schema.ts';
 import {unknownNameError} from '../faults/_unknown-name.ts';
 import {listGuestNames} from '../faults/_named-guests.ts';

@@ -4,7 +4,7 @@ import type {HistoryEvent} from '../interface/history.types.ts';
 import {MESSAGE_INTERVAL_MS} from '../interface/ring-traffic.ts';
 import {formingSinceMs} from '../interface/stuck-nodes.ts';
 import {blocksMulticast} from '../readings/faults/missed-targets.ts';
-import {stuckUntilMs} from '../readings/doubts/retransmits.ts';
+import {stuckUntilMs} from '../readings/retransmits.ts';
 import type {Agenda} from './agenda.ts';
 import type {MeshWatch} from './mesh-rest.ts';
 import type {MigrationWaits} from './migration-waits.ts';

@@ -3,7 +3,7 @@ import {maxOf} from '../../core/lists.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import {readCheckFigures} from './_figures.ts';
 import type {Symptom, SymptomFacts, SymptomTest} from './check.types.ts';
-import {reformMsOf} from '../../engines/readings/doubts/recovery.ts';
+import {reformMsOf} from '../../engines/readings/recovery.ts';
 
 const OUTAGE = 'outage-after-fault';
 const RESETS = 'resets-leave-a-cluster';

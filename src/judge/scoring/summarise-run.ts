@@ -1,6 +1,6 @@
 /** Summarizes one run for the result, with its faults and the nodes' states before and after the repair. */
 import {isQuorate} from '../../engines/interface/beliefs.ts';
-import {isRecoveryCutShort} from '../../engines/readings/doubts/recovery.ts';
+import {isRecoveryCutShort} from '../../engines/readings/recovery.ts';
 import {runTimeline, type RunTimeline} from '../../engines/interface/timeline.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';

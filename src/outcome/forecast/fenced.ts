@@ -14,7 +14,7 @@ import {
 } from '../../model/network/queries/fencing.ts';
 import type {Removal} from '../../model/network/queries/removal.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {reformMsOf} from '../../engines/readings/doubts/recovery.ts';
+import {reformMsOf} from '../../engines/readings/recovery.ts';
 
 /** The situation after a failure: what is left of the cluster, and which parts of the network have failed. */
 export type FailureAftermath = {

@@ -19,7 +19,7 @@ import {
 	type RunTimeline,
 	aroundPhase,
 } from '../../engines/interface/timeline.ts';
-import {endsBeforeBoot} from '../../engines/readings/doubts/recovery.ts';
+import {endsBeforeBoot} from '../../engines/readings/recovery.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 import {fenceDeviceOf} from '../../model/network/queries/fencing.ts';
 import {cutsPower} from '../../model/network/queries/power.ts';

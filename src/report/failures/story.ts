@@ -14,7 +14,7 @@ import {formatDurationMs} from '../../core/units.ts';
 import {isQuorate} from '../../engines/interface/beliefs.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lengthOf} from '../../engines/interface/spans.ts';
-import {endsBeforeBoot, isRecoveryCutShort} from '../../engines/readings/doubts/recovery.ts';
+import {endsBeforeBoot, isRecoveryCutShort} from '../../engines/readings/recovery.ts';
 import {divergedCopies} from '../../engines/readings/harm/split-brains.ts';
 import {describeTwoQuorums, twoSidedQuorums} from '../../engines/readings/harm/splits.ts';
 import {isFlappingAt} from '../../engines/readings/story/node-changes.ts';

@@ -1,5 +1,5 @@
 /** Where the live lab and the simulator agree on the same plans, and where they do not. */
-import {isRecoveryCutShort} from '../../../src/engines/readings/doubts/recovery.ts';
+import {isRecoveryCutShort} from '../../../src/engines/readings/recovery.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';

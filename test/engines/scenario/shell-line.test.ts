@@ -1,8 +1,8 @@
 /** What the real `sh` makes of a command's text. */
 import {spawnSync} from 'node:child_process';
 import test from 'ava';
-import {NOT_FOUND_LINE} from '../../../src/engines/readings/expectations/command-answer.ts';
 import {shellWords, wordsToRun} from '../../../src/engines/scenario/commands/shell-line.ts';
+import {NOT_FOUND_LINE} from '../../../src/engines/readings/commands.ts';
 
 function ran(words: readonly string[]) {
 	const [program = '', ...rest] = words;

@@ -14,7 +14,7 @@ import {devicesOfEnds, guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {RunState} from '../../interface/effective.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
-import {guestHosts} from '../expectations/claims.ts';
+import {guestHosts} from '../claims.ts';
 import {followSituation, type RunSituation} from '../situation.ts';
 import {type BrokenParts, cephPaths} from '../tcp-paths.ts';
 

@@ -13,7 +13,6 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
 import {spedUpNote} from '../../interface/sped-up.ts';
 import {type FaultSpan, runTimeline, type Span} from '../../interface/timeline.ts';
-import {listUnstatedBoots} from '../doubts/slower-times.ts';
 import {effectClauses} from './effect-words.ts';
 import {stepIdOf} from './fault-words.ts';
 import {alreadyDown, keepsMtu, unusedByCorosync} from './missed-targets.ts';
@@ -22,6 +21,7 @@ import {findRefusedOrder} from './refused-orders.ts';
 import {formatNameList} from '../words.ts';
 import {ofKind} from '../../../core/of-kind.ts';
 import {effectsOfAll} from '../../interface/effect-lists.ts';
+import {listUnstatedBoots} from '../unstated-boots.ts';
 
 type FaultLine = {readonly title: string; readonly text: string; readonly touchedNothing: boolean};
 

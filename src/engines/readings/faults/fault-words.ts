@@ -6,11 +6,11 @@ import type {Effect} from '../../interface/effect.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type FaultSpan, runTimeline} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {Mark} from '../expectations/answer.types.ts';
 import {formatNameList} from '../words.ts';
 import type {FaultEvent} from '../../interface/history.types.ts';
 import {ofKind} from '../../../core/of-kind.ts';
 import {effectsOfAll, listPoweredOffDevices} from '../../interface/effect-lists.ts';
+import type {Mark} from '../../interface/expectation.types.ts';
 
 /** Returns the time of the first step. Reports count a test's times from there. */
 export function firstStepMs(network: Network, run: ScenarioRun): number {

@@ -14,8 +14,6 @@ import {nodesOf} from '../../../model/workload/participants.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {droppedAddresses} from '../../interface/effective.ts';
-import {runTimeline} from '../../interface/timeline.ts';
-import type {Case, Pass, Reservation} from '../expectations/answer.types.ts';
 import {formatNameList} from '../words.ts';
 import {listCutCables} from '../../interface/effect-lists.ts';
 
@@ -34,7 +32,7 @@ type Parted = {
 export const isPartition = ({fault}: {readonly fault: string}): boolean =>
 	fault === 'partition' || fault === 'non-transitive-partition';
 
-const partedBy = memoizePair((network: Network, effects: readonly Effect[]): Parted => {
+export const partedBy = memoizePair((network: Network, effects: readonly Effect[]): Parted => {
 	const cut = removal({
 		cables: listCutCables(effects),
 	});
@@ -84,20 +82,4 @@ export function sideSentences(network: Network, effects: readonly Effect[]): rea
 			? 'No network joins them'
 			: `Still connected: ${formatNameList(ports)}${storage} (\`networks: all\` parts every network)`,
 	];
-}
-
-/** A pass about a store says so if a partition left that store's network alone. */
-export function noteUnpartedStores(pass: Pass, {network, run, mark}: Case): Reservation {
-	if (!['storage', 'stall', 'split-brain'].includes(pass.claim.kind)) {
-		return null;
-	}
-	const unparted = runTimeline(network, run)
-		.faults.filter(fault => isPartition(fault) && fault.fromMs <= mark.atMs)
-		.map(({effects}) => partedBy(network, effects).stores);
-	const stores = uniq(pass.stores).filter(
-		store => unparted.length > 0 && unparted.every(left => left.includes(store)),
-	);
-	return stores.length === 0
-		? null
-		: {caveat: `the partition did not cut the network of ${formatNameList(stores)}`};
 }

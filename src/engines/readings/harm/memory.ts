@@ -1,7 +1,7 @@
 /** Both engines start a guest wherever the HA manager puts it. Whether it fits there is worked out from the design. */
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatGiB, memoryLoads} from '../../../model/workload/capacity.ts';
-import {guestHosts} from '../expectations/claims.ts';
+import {guestHosts} from '../claims.ts';
 import type {RunSituation} from '../situation.ts';
 import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';

@@ -10,7 +10,7 @@ import {switchGroups} from '../../../model/network/queries/mlag.ts';
 import {type Removal, removal} from '../../../model/network/queries/removal.ts';
 import {speakingPorts} from '../../../model/network/queries/spanning-tree.ts';
 import {effectiveCable, touchedCables} from '../../interface/effective.ts';
-import {losesAll} from '../doubts/crippled.ts';
+import {losesAll} from '../crippled.ts';
 import type {RunSituation} from '../situation.ts';
 import {getOrCreate} from '../../../core/get-or-create.ts';
 

@@ -3,7 +3,7 @@ import {memoizePair} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type GuestMove, replicationPairs} from '../../../model/workload/traffic/networks.ts';
 import {effectiveCable} from '../../interface/effective.ts';
-import {mtuGap} from '../expectations/mtu-answer.ts';
+import {mtuGap} from '../measurements/mtu-answer.ts';
 import {type BrokenParts, sshPaths} from '../tcp-paths.ts';
 
 const NOTHING_BROKEN: BrokenParts = {effects: [], devices: []};

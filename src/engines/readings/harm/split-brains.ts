@@ -1,16 +1,13 @@
 /** The split brains that fail a test: two partitions with quorum, a guest that runs twice, and copies that diverge. */
 import {uniq} from 'es-toolkit/array';
-import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {clip, longestMsOf, longestOf} from '../../interface/spans.ts';
+import {clip, longestOf} from '../../interface/spans.ts';
 import type {Span} from '../../interface/timeline.ts';
-import type {ClaimAnswer} from '../expectations/answer.types.ts';
 import {downtimeOf} from './downtime.ts';
 import {divergedStores} from './incidents.ts';
-import {describeTwoQuorums, failingSplits, twoSidedQuorums} from './splits.ts';
+import {describeTwoQuorums, failingSplits} from './splits.ts';
 import {guestsText, formatNameList} from '../words.ts';
 import {firstStepMs} from '../faults/fault-words.ts';
 
@@ -89,29 +86,3 @@ export const splitBrainFailure = (found: readonly SplitBrain[]) =>
 		failedAtMs: Math.min(...found.map(({atMs}) => atMs)),
 		isCertain: found.some(({isCertain}) => isCertain),
 	}) as const;
-
-/** Judges `splitBrain: none`. A split brain may show late, so the faults so far are watched until the next one begins. */
-export function judgeSplitBrainClaim(
-	network: Network,
-	run: ScenarioRun,
-	{fromMs, end}: {readonly fromMs: number; readonly end: HistoryEvent},
-): ClaimAnswer {
-	const next = run.events.find(
-		event =>
-			event.kind === 'fault' &&
-			event.action === 'start' &&
-			event.seq > end.seq &&
-			event.atMs >= end.atMs,
-	);
-	const within = {fromMs, toMs: next?.atMs ?? Infinity};
-	const found = splitBrainsIn(network, run, within);
-	if (found.length > 0) {
-		return splitBrainFailure(found);
-	}
-	return {status: 'pass', found: noSplitWords(longestMsOf(twoSidedQuorums(network, run, within)))};
-}
-
-const noSplitWords = (overlapMs: number): string =>
-	overlapMs === 0
-		? 'there was no split brain'
-		: `both sides had quorum for ${formatDurationMs(overlapMs)}, but Pacemaker starts nothing until it has fenced one`;

@@ -6,7 +6,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {runningGuest} from '../expectations/claims.ts';
+import {runningGuest} from '../claims.ts';
 import {CONTAINER_RESTART_MS} from '../../interface/guests-by-hand.ts';
 import {whyCutOff} from '../harm/reach.ts';
 import {type RunSituation, situationAfter} from '../situation.ts';

@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {followBeliefs, isQuorate} from '../../interface/beliefs.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {reformMsOf} from '../doubts/recovery.ts';
+import {reformMsOf} from '../recovery.ts';
 import {isFaultStart} from '../../interface/events.ts';
 import {hasUsersContainers} from '../../interface/busyness.ts';
 

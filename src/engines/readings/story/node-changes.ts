@@ -9,7 +9,7 @@ import {type NodeTimeline, runTimeline, type Span} from '../../interface/timelin
 import {HARM_MS} from '../thresholds.ts';
 import {nodesText} from '../words.ts';
 import type {TimelineChange, FailedClaim} from './change.types.ts';
-import {reformMsOf} from '../doubts/recovery.ts';
+import {reformMsOf} from '../recovery.ts';
 import {ofKind} from '../../../core/of-kind.ts';
 
 export function nodeChanges(

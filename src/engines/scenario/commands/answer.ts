@@ -2,7 +2,7 @@
 import type {CommandOutput, CommandState} from '../../interface/containers.ts';
 import type {CommandClaim} from '../../interface/expectation.types.ts';
 import type {Happening} from '../../interface/history.types.ts';
-import {NOT_FOUND_LINE} from '../../readings/expectations/command-answer.ts';
+import {NOT_FOUND_LINE} from '../../readings/commands.ts';
 
 export type CommandOutcome = Pick<
 	Extract<Happening, {kind: 'command'}>,

@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {ProbeResult} from '../../interface/probe.types.ts';
-import {isSlight} from '../../readings/doubts/crippled.ts';
+import {isSlight} from '../../readings/crippled.ts';
 import {copyToRejoinedNodes} from '../config/cluster-files.ts';
 import type {ScenarioLab} from '../lab.ts';
 import {repeatRoundTrips} from '../measurements.ts';

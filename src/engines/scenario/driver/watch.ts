@@ -2,7 +2,7 @@
 import type {Expectation} from '../../interface/expectation.types.ts';
 import type {Happening} from '../../interface/history.types.ts';
 import {WAITED} from '../../interface/stored-words.ts';
-import {isRetransmitting} from '../../readings/doubts/retransmits.ts';
+import {isRetransmitting} from '../../readings/retransmits.ts';
 import type {ScenarioLab} from '../lab.ts';
 import {voteObserver} from '../measurements.ts';
 import {failoverMsOf, type Patience} from '../patience.ts';

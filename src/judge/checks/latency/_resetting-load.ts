@@ -8,7 +8,7 @@ import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
-import type {JudgedClaim} from '../../../engines/readings/expectations/answer.types.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {plugsBelow} from '../../../model/network/queries/guest-network.ts';

@@ -1,7 +1,7 @@
 /** How long corosync needs to re-form after it has lost a node, and how to shorten that. */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import {reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {reformMsOf} from '../../../engines/readings/recovery.ts';
 
 export const describeReformTime = (cluster: Cluster): string =>
 	`With ${cluster.members.length} nodes, corosync needs ${formatDurationMs(reformMsOf(cluster))} to re-form`;

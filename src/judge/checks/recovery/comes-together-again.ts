@@ -1,5 +1,5 @@
 import {counted} from '../../../core/text.ts';
-import {isRecoveryCutShort, tunnelRecoveryMs} from '../../../engines/readings/doubts/recovery.ts';
+import {isRecoveryCutShort, tunnelRecoveryMs} from '../../../engines/readings/recovery.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {reconnectMsMax} from '../../../model/overlays/index.ts';

@@ -19,7 +19,7 @@ import {readCheckFigures, figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {costOf} from '../_costs.ts';
 import {observationsOf, type ObservedFault} from '../../../outcome/history/single-fault.ts';
-import {recoveryMsOf, reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {recoveryMsOf, reformMsOf} from '../../../engines/readings/recovery.ts';
 import {maxBy} from 'es-toolkit/array';
 import {hasHaFencing} from '../_network.ts';
 

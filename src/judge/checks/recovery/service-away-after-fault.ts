@@ -1,6 +1,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import {lengthOf} from '../../../engines/interface/spans.ts';
-import {timeCondition} from '../../../engines/readings/doubts/assumed-times.ts';
+import {timeCondition} from '../../expectations/doubts/assumed-times.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';

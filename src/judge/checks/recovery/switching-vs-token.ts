@@ -9,7 +9,7 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 import {slowFailover} from '../_symptoms.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {reformMsOf} from '../../../engines/readings/recovery.ts';
 import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {

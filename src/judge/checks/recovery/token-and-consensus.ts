@@ -3,7 +3,7 @@ import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {reformRemedy, describeReformTime} from './_reform.ts';
-import {reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {reformMsOf} from '../../../engines/readings/recovery.ts';
 
 const SUGGESTED_MS = 30_000;
 

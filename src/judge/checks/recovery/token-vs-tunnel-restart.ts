@@ -9,7 +9,7 @@ import {listGapCosts, gapCaveat, tunnelGaps} from './_gaps.ts';
 import {figures} from '../_figures.ts';
 import {slowFailover} from '../_symptoms.ts';
 import {FORMS} from '../../../report/failures/forms.ts';
-import {reformMsOf, recoveryMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {reformMsOf, recoveryMsOf} from '../../../engines/readings/recovery.ts';
 
 const recoveryText = (ms: number): string =>
 	ms === 0

@@ -7,7 +7,7 @@ import {figures, readCheckFigures} from '../_figures.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {isOutageOrReset} from '../_symptoms.ts';
 import {oneNodeCanKeepQuorum} from '../../../outcome/forecast/votes.ts';
-import {reformMsOf} from '../../../engines/readings/doubts/recovery.ts';
+import {reformMsOf} from '../../../engines/readings/recovery.ts';
 import {NO_WATCHDOG} from '../_nothing-to-check.ts';
 
 /** Proxmox VE's limit for token and consensus together in a cluster with HA. */

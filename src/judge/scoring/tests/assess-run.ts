@@ -5,8 +5,8 @@ import {memoizePair} from '../../../core/memoize.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {JudgedClaim} from '../../../engines/readings/expectations/answer.types.ts';
-import {type ClaimRow, claimRows} from '../../../engines/readings/expectations/claim-rows.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
+import {type ClaimRow, claimRows} from '../../expectations/claim-rows.ts';
 import {
 	loadDoubts,
 	unlessLoadResets,

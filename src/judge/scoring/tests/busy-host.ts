@@ -9,8 +9,8 @@ import {
 	withRealTail,
 } from '../../../engines/interface/round-trip-bounds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import type {JudgedClaim} from '../../../engines/readings/expectations/answer.types.ts';
-import {judgeExpectations} from '../../../engines/readings/expectations/judge-expectations.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
+import {judgeExpectations} from '../../expectations/judge-expectations.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {findExplainingStall} from './host-stalls.ts';
 import {toTexts} from '../../../core/named-items.ts';

@@ -3,7 +3,7 @@ import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import type {ClaimRow} from '../../../engines/readings/expectations/claim-rows.ts';
+import type {ClaimRow} from '../../expectations/claim-rows.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {hasRttGate, rttGateMs} from '../../../model/network/rtt-gate.ts';
 import {

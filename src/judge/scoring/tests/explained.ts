@@ -4,11 +4,11 @@ import {capital} from '../../../core/text.ts';
 import type {CommandClaim, Claim} from '../../../engines/interface/expectation.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
-import type {JudgedClaim} from '../../../engines/readings/expectations/answer.types.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import {type Symptom, eventsBefore} from '../../../engines/readings/story/cause.ts';
 import type {FailedClaim} from '../../../engines/readings/story/change.types.ts';
-import type {ClaimRow} from '../../../engines/readings/expectations/claim-rows.ts';
-import {isMomentary, limitsData} from '../../../engines/readings/expectations/claims.ts';
+import type {ClaimRow} from '../../expectations/claim-rows.ts';
+import {isMomentary, limitsData} from '../../../engines/readings/claims.ts';
 import {
 	healthChanges,
 	healthWords,
@@ -39,7 +39,7 @@ import {explainSymptom} from '../../../report/failures/test-cause.ts';
 import {
 	configTroubles,
 	troubleWords,
-} from '../../../engines/readings/expectations/config-answers.ts';
+} from '../../../engines/readings/measurements/config-answers.ts';
 import {withStatus} from '../../../core/named-items.ts';
 
 type Explained = Pick<TestResult, 'cause' | 'timeline'>;

@@ -1,7 +1,7 @@
 /** One harm in a test's run. */
 import type {Symptom} from '../../../engines/readings/story/cause.ts';
 import type {Outage} from '../../../outcome/history/outages.ts';
-import type {AssumedWait} from '../../../engines/readings/doubts/assumed-times.ts';
+import type {AssumedWait} from '../../expectations/doubts/assumed-times.ts';
 import type {HarmKind} from './schema.ts';
 
 export type TestHarm = Symptom & {

@@ -3,8 +3,8 @@ import {sum} from 'es-toolkit/math';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import type {JudgedClaim} from '../../../engines/readings/expectations/answer.types.ts';
-import {limitOf} from '../../../engines/readings/expectations/claim-rows.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
+import {limitOf} from '../../expectations/claim-rows.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 
 /** From this length on, a stall may run a daemon into a timeout, and then explains anything. VRRP's three adverts are the shortest of those. */

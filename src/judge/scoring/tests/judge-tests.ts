@@ -5,7 +5,7 @@ import {capital, counted} from '../../../core/text.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {ClaimRow} from '../../../engines/readings/expectations/claim-rows.ts';
+import type {ClaimRow} from '../../expectations/claim-rows.ts';
 import {faultLinesOf} from '../../../engines/readings/faults/fault-lines.ts';
 import {emulatesWatchdog} from '../../../engines/readings/left-out/gaps.ts';
 import {SPLIT_BRAIN_KEY} from '../../../engines/readings/harm/split-brains.ts';

@@ -1,8 +1,9 @@
 /** Whether a test's expectations cover an outage, so that it is no unmentioned harm. */
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
-import type {JudgedClaim, Mark} from '../../../engines/readings/expectations/answer.types.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import type {Mark} from '../../../engines/interface/expectation.types.ts';
 
 export type WatchedRun = {
 	readonly network: Network;

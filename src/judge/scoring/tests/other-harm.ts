@@ -8,7 +8,7 @@ import {crashesIn, crashTexts} from '../../../engines/readings/containers/contai
 import {
 	configTroubles,
 	troubleWords,
-} from '../../../engines/readings/expectations/config-answers.ts';
+} from '../../../engines/readings/measurements/config-answers.ts';
 import {firstStepMs} from '../../../engines/readings/faults/fault-words.ts';
 import type {WatchedRun} from './mentions.ts';
 import type {TestHarm} from './harm.types.ts';

@@ -11,7 +11,7 @@ import {aroundPhase, inTimeOrder, runTimeline} from '../../../engines/interface/
 import {SPLIT_BRAIN_TEST, STORAGE_APART, WAITED} from '../../../engines/interface/stored-words.ts';
 import {missedFaults} from '../../../engines/readings/containers/container-life.ts';
 import {endsProcess, firstStepMs, stepIdOf} from '../../../engines/readings/faults/fault-words.ts';
-import {isRecoveryCutShort} from '../../../engines/readings/doubts/recovery.ts';
+import {isRecoveryCutShort} from '../../../engines/readings/recovery.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';

@@ -1,11 +1,11 @@
 /** A test's rows about the whole run, which no expectation asks for: a split brain, and harm. */
-import type {ClaimRow} from '../../../engines/readings/expectations/claim-rows.ts';
+import type {ClaimRow} from '../../expectations/claim-rows.ts';
 import {counted} from '../../../core/text.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {checksAfterRepair} from '../../../engines/readings/containers/container-health.ts';
-import {fasterQuestion} from '../../../engines/readings/doubts/faster-times.ts';
-import type {JudgedClaim} from '../../../engines/readings/expectations/answer.types.ts';
+import {fasterQuestion} from '../../expectations/doubts/faster-times.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import {
 	SPLIT_BRAIN_KEY,
 	splitBrainFailure,

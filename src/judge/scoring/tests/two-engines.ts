@@ -2,12 +2,12 @@
  * Shares a test between the engines. A fill-in is the simulator's repeat of a lab's run, for the claims that no lab can judge. Both runs list those
  * claims in `test.fromSimulator`.
  */
-import type {ClaimRow} from '../../../engines/readings/expectations/claim-rows.ts';
+import type {ClaimRow} from '../../expectations/claim-rows.ts';
 import {capital} from '../../../core/text.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {findUnwatchedHarm} from '../../../engines/readings/doubts/unwatched-harm.ts';
-import type {JudgedClaim} from '../../../engines/readings/expectations/answer.types.ts';
+import {findUnwatchedHarm} from '../../expectations/doubts/unwatched-harm.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import {lacksHaManager} from '../../../engines/readings/left-out/gaps.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 

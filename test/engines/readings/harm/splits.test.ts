@@ -12,7 +12,6 @@ import {
 } from '../../../../src/engines/readings/harm/quorum-loss.ts';
 import {
 	divergedCopies,
-	judgeSplitBrainClaim,
 	splitBrainFailure,
 	splitBrainsIn,
 } from '../../../../src/engines/readings/harm/split-brains.ts';
@@ -25,6 +24,7 @@ import {
 import {ran, tell} from '../../../_support/history.ts';
 import {networkOf} from '../../../_support/networks.ts';
 import {smallCluster, TWO_NODE, withQdevice} from '../../../_support/small-clusters.ts';
+import {judgeSplitBrainClaim} from '../../../../src/judge/expectations/limit-answers.ts';
 
 const span = (fromMs: number, toMs: number) => ({fromMs, toMs});
 const EVER = span(0, Infinity);

@@ -1,0 +1,22 @@
+/** The types of what a measurement says of a claim. */
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+
+export type Answer = {
+	readonly status: 'pass' | 'fail' | 'unknown';
+	/** A clause that says what was found, such as `web does not run`. */
+	readonly found: string;
+	/** The measured time in milliseconds, or a count of memberships. It is absent if the claim never came true or has no figure. */
+	readonly measured?: number;
+	/** Whether the claim has no answer only because the live lab lacks something that the simulator has. */
+	readonly needsSimulator?: true;
+};
+
+/** The input for a claim that is measured once, such as `roundTripMax`. */
+export type MeasuredCase = {
+	readonly network: Network;
+	/** The events up to the measurement, in the order of time. */
+	readonly events: readonly HistoryEvent[];
+	/** The events from there on, which have its results. */
+	readonly later: readonly HistoryEvent[];
+};

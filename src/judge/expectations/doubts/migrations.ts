@@ -1,0 +1,101 @@
+/**
+ * A migration is timed at the full rate of its cables, and none of its data is sent. So it confirms nothing on a path that is impaired,
+ * and a deadline only if that leaves time for a busy guest.
+ */
+import {minOf} from '../../../core/lists.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import {migrationRatesBps} from '../../../model/workload/traffic/migration-rates.ts';
+import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
+import {migrationDataPairs, migrationPairs} from '../../../model/workload/traffic/networks.ts';
+import type {Case, ClaimAnswer, Pass, Reservation} from '../answer.types.ts';
+import {isAboutGuest, subjectOf} from '../../../engines/readings/claims.ts';
+import {gapWords, mtuGap} from '../../../engines/readings/measurements/mtu-answer.ts';
+import {
+	effectsDuring,
+	type MigrationInRun,
+	listRunMigrations,
+} from '../../../engines/readings/migrations.ts';
+import {sshPaths} from '../../../engines/readings/tcp-paths.ts';
+import {cripplingBy, isSlight, NEEDED_BYTES} from '../../../engines/readings/crippled.ts';
+import {ofKind} from '../../../core/of-kind.ts';
+
+export function doubtMigration(pass: Pass, context: Case): Reservation {
+	const {claim} = pass;
+	const namesGuestsNode = isAboutGuest(claim) && typeof claim.at !== 'string';
+	if (!namesGuestsNode && subjectOf(claim) !== 'downtime') {
+		return null;
+	}
+	const {network, run, mark, expectation} = context;
+	const relevant = listRunMigrations(network, run).filter(
+		({guest, fromMs}) => fromMs <= mark.atMs && (!namesGuestsNode || guest.name === claim.name),
+	);
+	const hasDeadline = namesGuestsNode && expectation.withinMs !== null;
+	const timed = relevant.filter(({toMs}) => hasDeadline && toMs >= mark.sinceMs);
+	const [found = null] = [
+		...relevant.flatMap(migration => whyMayStall(context, migration) ?? []),
+		...timed.flatMap(migration => whyMayBeSlower(context, migration) ?? []),
+		...timed.flatMap(migration => whyMayMissDeadline(context, migration, pass) ?? []),
+	];
+	return found;
+}
+
+function pathOf({network, run}: Case, migration: MigrationInRun, pairsOf: typeof migrationPairs) {
+	const effects = effectsDuring(network, run, migration);
+	const pairs = pairsOf(network, migration).filter(pair => pair !== null);
+	const {cablesBetween} = sshPaths(network, INTACT);
+	return {effects, pairs, cables: pairs.flatMap(cablesBetween)};
+}
+
+const INTACT = {effects: [], devices: []};
+
+function whyMayStall(context: Case, migration: MigrationInRun): string | null {
+	const {effects, pairs, cables} = pathOf(context, migration, migrationPairs);
+	const addresses = new Set(pairs.flat().map(({address}) => address));
+	const gap = mtuGap(context.network, effects, address => addresses.has(address));
+	const obstacle =
+		(gap && gapWords(gap)) ??
+		cripplingBy(context.network, effects, NEEDED_BYTES.disk).along(cables) ??
+		(migration.isUnproven ? 'a fault drops packets while links stay up' : null);
+	return obstacle === null
+		? null
+		: `${obstacle}, which can stall a migration, but no engine sends its data`;
+}
+
+function whyMayBeSlower(context: Case, migration: MigrationInRun): string | null {
+	const {effects, cables} = pathOf(context, migration, migrationDataPairs);
+	const impaired = ofKind(effects, 'impair').find(
+		effect => cables.includes(effect.cable) && !isSlight({effects: [effect]}),
+	);
+	return impaired === undefined
+		? null
+		: `the cable ${impaired.cable} is impaired, but the migration was timed at its full rate`;
+}
+
+/** A busy guest's memory is copied again as it changes. That it takes twice as long at most is a guess. */
+const BUSY_FACTOR = 2;
+
+function whyMayMissDeadline(
+	{network, run, mark, expectation}: Case,
+	migration: MigrationInRun,
+	{found, measured = 0}: ClaimAnswer,
+): string | null {
+	const {kind, memoryBytes} = migration.guest;
+	if (kind !== 'vm') {
+		return null;
+	}
+	const [rateBps] = migrationRatesBps(network, [migration], NOTHING_REMOVED);
+	if (memoryBytes === 0 || rateBps === Infinity) {
+		const missing = memoryBytes === 0 ? 'the guest’s `memory`' : 'the `rate` of its cables';
+		return `the migration took no time, because the design lacks ${missing}`;
+	}
+	// The guest has also waited for those that migrated before it.
+	const firstMs = minOf(
+		listRunMigrations(network, run).flatMap(({fromMs}) => (fromMs >= mark.sinceMs ? fromMs : [])),
+		migration.fromMs,
+	);
+	const tookMs = Math.min(measured, migration.toMs - firstMs + migration.uncountedMs);
+	const busyMs = measured + (BUSY_FACTOR - 1) * tookMs;
+	return busyMs > (expectation.withinMs ?? Infinity)
+		? `${found}, but busy guests can take twice as long to migrate; allow ${formatDurationMs(Math.ceil(busyMs / 1000) * 1000)}`
+		: null;
+}

@@ -1,0 +1,60 @@
+/**
+ * A state can be true before the cluster has noticed a fault, or before the fault has done its harm. For example, all nodes still report
+ * quorum just after a cable is cut. So a state has to last through its watch, which is the time from its expectation to the next change.
+ */
+import {formatDurationMs} from '../../core/units.ts';
+import type {Claim} from '../../engines/interface/expectation.types.ts';
+import type {Case, ClaimAnswer} from './answer.types.ts';
+import {describesOutage} from '../../engines/readings/claims.ts';
+import {isEarlyEnd} from './span.ts';
+import {isSettling} from '../../engines/interface/events.ts';
+import {unknownAnswer} from '../../engines/readings/measurements/answers.ts';
+
+/** When and why a state stopped being true. */
+export type StateLoss = {readonly fromMs: number; readonly why: string};
+
+/** Completes the answer to a state that was true in time. */
+export function judgeStateInWatch(
+	answer: ClaimAnswer,
+	context: Case,
+	{claim, loss}: {readonly claim: Claim; readonly loss: StateLoss | undefined},
+): ClaimAnswer {
+	const {measured = 0} = answer;
+	if (loss !== undefined) {
+		const held = formatDurationMs(loss.fromMs - context.mark.sinceMs - measured);
+		const found = `it held for only ${held}, and then ${loss.why}`;
+		return {status: 'fail', found, failedAtMs: loss.fromMs, hasHeld: true};
+	}
+	// A time of 0 means that the state was true from the last change on, so the cluster may just not have reacted yet.
+	const {cutShortMs} = measured === 0 ? cutShort(context, claim) : {};
+	if (cutShortMs !== undefined && context.span.needsSettling) {
+		const found = `${cutShortWords(cutShortMs)}; give the next change a later time, or none`;
+		return unknownAnswer(found);
+	}
+	const end = describesOutage(context.network, claim)
+		? undefined
+		: context.span.watchOf(claim).at(-1);
+	return {
+		...answer,
+		...(cutShortMs !== undefined && {cutShortMs}),
+		...(end !== undefined && {heldUntilMs: end.atMs}),
+	};
+}
+
+/** Says how long a claim was watched, if the cluster never settled from the last change to the end of that time. */
+export function cutShort(
+	{mark, events, span}: Case,
+	claim: Claim,
+): Pick<ClaimAnswer, 'cutShortMs'> {
+	const watch = span.watchOf(claim);
+	const last = watch.at(-1);
+	return last !== undefined &&
+		isEarlyEnd(last) &&
+		![...events, ...watch].some(event => event.atMs > mark.sinceMs && isSettling(event))
+		? {cutShortMs: last.atMs - mark.sinceMs}
+		: {};
+}
+
+/** The note on a pass that the cluster had too little time to contradict. */
+export const cutShortWords = (cutShortMs: number): string =>
+	`it was watched for only ${formatDurationMs(cutShortMs)}, and the cluster had not settled by then`;

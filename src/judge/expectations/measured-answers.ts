@@ -1,0 +1,86 @@
+/** Judges the claims that are measured right after their expectation's moment. */
+import {formatDurationMs} from '../../core/units.ts';
+import type {HistoryEvent} from '../../engines/interface/history.types.ts';
+import {LOOK_EVERY_MS} from '../../engines/readings/thresholds.ts';
+import type {Case, ClaimAnswer} from './answer.types.ts';
+import {lostLink} from '../../engines/readings/measurements/config-answers.ts';
+import {type ClaimArrival, unlessLate} from './deadline.ts';
+import {judgeStateInWatch} from './kept-answer.ts';
+import {judgeRoundTripsInWatch} from './kept-round-trips.ts';
+import {
+	type MeasuredClaim,
+	judgeMeasuredClaim,
+} from '../../engines/readings/measurements/measured-claims.ts';
+
+/** Judges a measurement together with its deadline and its watch. */
+export function judgeMeasuredClaimInTime(claim: MeasuredClaim, context: Case): ClaimAnswer {
+	const answer = unlessLate(
+		judgeMeasuredClaim(claim, context),
+		context,
+		arrivalsOf(claim, context),
+	);
+	if (answer.status !== 'pass' || claim.kind === 'config' || claim.kind === 'mtu') {
+		return answer;
+	}
+	if (claim.kind === 'round-trip') {
+		return judgeRoundTripsInWatch(answer, context, claim);
+	}
+	const [loss] = context.span.watchOf(claim).flatMap(event => {
+		const why = lostLink(event);
+		return why === null ? [] : {fromMs: event.atMs, why};
+	});
+	return judgeStateInWatch(answer, context, {claim, loss});
+}
+
+/** Returns since when the claim is known to be true. A measurement says nothing about the time before the last event that could change its result. */
+function arrivalsOf(claim: MeasuredClaim, context: Case): readonly ClaimArrival[] {
+	const last = (isWanted: (event: HistoryEvent) => boolean): number =>
+		context.events.findLast(isWanted)?.atMs ?? -Infinity;
+	const linkMs = last(event => event.kind === 'knet-link' && event.state === 'up');
+	const faultMs = last(({kind}) => kind === 'fault');
+	if (claim.kind === 'links') {
+		return [backAt(context, linkMs, 'the last link'), ...votesOf(context, faultMs)];
+	}
+	const clusterMs =
+		claim.kind === 'config'
+			? Math.max(
+					linkMs,
+					last(({kind}) => kind === 'quorum'),
+				)
+			: linkMs;
+	return [
+		unseenBefore(faultMs, 'a fault had ended in between'),
+		...(claim.kind !== 'mtu'
+			? [unseenBefore(clusterMs, 'the cluster had changed in between')]
+			: []),
+	];
+}
+
+/** No daemon logs the QDevice's vote. A scenario's file follows it all along, and a test in JavaScript sees it only at this step. */
+function votesOf(context: Case, faultMs: number): readonly ClaimArrival[] {
+	const {network, mark} = context;
+	if ((network.cluster?.qdevice ?? null) === null) {
+		return [];
+	}
+	const why = 'nothing shows when the QDevice’s vote was back';
+	const {lackedVoteMs} = mark;
+	// It is set only if the run followed the votes, and is 0 if none was ever missing.
+	if (lackedVoteMs !== undefined) {
+		const seenMs = lackedVoteMs === 0 ? 0 : Math.min(lackedVoteMs + LOOK_EVERY_MS, mark.atMs);
+		return [backAt(context, lackedVoteMs, 'the last vote'), unseenBefore(seenMs, why)];
+	}
+	return faultMs === -Infinity ? [] : [unseenBefore(mark.atMs - MEASURING_MS, why)];
+}
+
+/** A lab that measures at the deadline may be done this much later. It is a guess. */
+const MEASURING_MS = 10_000;
+
+function backAt({mark}: Case, atMs: number, what: string): ClaimArrival {
+	const after = formatDurationMs(Math.max(0, atMs - mark.sinceMs));
+	return {atMs, late: {found: `${what} was back only after ${after}`}};
+}
+
+function unseenBefore(atMs: number, why: string): ClaimArrival {
+	const found = `it was measured after its deadline, and ${why}; expect it in an earlier step`;
+	return {atMs, late: {found}, isUncertain: true};
+}

@@ -1,0 +1,215 @@
+/** Judges states. A state has to come true within its limit, be true at its moment, and stay true through its watch. */
+import {bug} from '../../core/errors.ts';
+import {formatDurationMs} from '../../core/units.ts';
+import type {HistoryEvent} from '../../engines/interface/history.types.ts';
+import type {Span} from '../../engines/interface/timeline.ts';
+import {timeMs} from '../../model/network/times.ts';
+import {clip, lengthOf} from '../../engines/interface/spans.ts';
+import {WAITED} from '../../engines/interface/stored-words.ts';
+import type {ClaimAnswer, Case} from './answer.types.ts';
+import {expectsHealth, isAboutGuest, type MomentaryClaim} from '../../engines/readings/claims.ts';
+import {unlessLate} from './deadline.ts';
+import {downtimeOf, stopsOf} from '../../engines/readings/harm/downtime.ts';
+import {
+	unlessFasterWouldHold,
+	waitBehindHarm,
+	waitBehindOutage,
+	waitBehindState,
+} from './doubts/faster-times.ts';
+import {listRunMigrations} from '../../engines/readings/migrations.ts';
+import {HARM_MS} from '../../engines/readings/thresholds.ts';
+import {findFirstLoss} from './first-loss.ts';
+import {judgeStateInWatch} from './kept-answer.ts';
+import {type TruthGap, gapsIn, type TruthStretch, stretchesOf} from './truth.ts';
+import {unlessSlowerWouldMiss} from './doubts/slower-times.ts';
+
+export function judgeStateClaims(
+	claims: readonly MomentaryClaim[],
+	context: Case,
+): ReadonlyMap<MomentaryClaim, ClaimAnswer> {
+	const {network, events, mark, later, span} = context;
+	// After a missed deadline the run goes on, to measure how long the recovery takes.
+	const ranOn = later.slice(0, later.findIndex(endsLateWait) + 1);
+	const after = claims
+		.map(span.watchOf)
+		.reduce((longest, watch) => (watch.length > longest.length ? watch : longest), ranOn);
+	const history = claims.length === 0 ? [] : [...events, mark, ...after];
+	const all = stretchesOf(network, claims, {history});
+	return new Map(
+		[...all].map(([claim, stretches]) => [
+			claim,
+			stateAnswer({...context, claim, stretches, ranOn}),
+		]),
+	);
+}
+
+type State = Case & {
+	readonly claim: MomentaryClaim;
+	readonly stretches: readonly TruthStretch[];
+	/** The events after a missed deadline, while the run waited for the recovery. There are none if it did not wait. */
+	readonly ranOn: readonly HistoryEvent[];
+};
+
+function stateAnswer(state: State): ClaimAnswer {
+	const {claim, stretches, events, span} = state;
+	const moment = events.length;
+	const atMoment = stretches.find(({to}) => moment < to) ?? bug('A history has a last stretch');
+	if (atMoment.status !== 'true') {
+		return atMoment.status === 'false' ? missed(state, atMoment) : unanswered(atMoment);
+	}
+	const lastGap = gapsUpTo(state, moment).at(-1) ?? bug('A history begins with a gap');
+	const answer = withAnyAssumedTime(state, met(state, atMoment, lastGap.toMs));
+	if (answer.status !== 'pass' || (answer.measured !== 0 && !span.watchesLateStates)) {
+		return answer;
+	}
+	const loss = findFirstLoss(state, {claim, stretches});
+	const end = moment + span.watchOf(claim).length;
+	const doubt = stretches.find(
+		({status, from}) => status === 'unknown' && moment < from && from <= end,
+	);
+	return loss === undefined && doubt !== undefined
+		? unanswered(doubt)
+		: judgeStateInWatch(answer, state, {claim, loss});
+}
+
+const unanswered = ({why, needsSimulator}: TruthStretch): ClaimAnswer => ({
+	status: 'unknown',
+	found: why,
+	...(needsSimulator && {needsSimulator}),
+});
+
+/** Answers a claim that is true at its moment, and has been since this time. */
+function met(state: State, {moveMs = 0}: TruthStretch, sinceMs: number): ClaimAnswer {
+	const {claim, events, mark} = state;
+	const ownMs = tookMs(state, sinceMs);
+	const measured = ownMs === 0 ? 0 : ownMs + moveMs;
+	const found =
+		measured === 0 ? 'it was so all the time' : `that took ${formatDurationMs(measured)}`;
+	const doubt = state.stretches.findLast(
+		({status, to}) => status === 'unknown' && to <= events.length,
+	);
+	const wasInterrupted = sinceMs > firstFaultMs(events) || mayHaveMissed(claim, events);
+	return unlessLate({status: 'pass', found, measured, wasInterrupted}, state, [
+		{atMs: mark.sinceMs + measured, late: {found, measured}},
+		...(doubt === undefined
+			? []
+			: [{atMs: doubt.toMs, late: {found: doubt.why}, isUncertain: true} as const]),
+	]);
+}
+
+/** Answers a claim that is false at its moment. */
+function missed(state: State, atMoment: TruthStretch): ClaimAnswer {
+	const {stretches, events, mark, ranOn} = state;
+	const {why: found, isDown = false, lacksMemory = false, someUsers} = atMoment;
+	const end = events.length + ranOn.length;
+	const {fromMs = -Infinity, to = Infinity, toMs = 0} = gapsUpTo(state, end).at(-1) ?? {};
+	// The row gives the reason at the moment, so it must not say that this lasted longer than it did.
+	const other = stretches.find(
+		stretch =>
+			stretch.from > atMoment.from && stretch.why !== found && lengthOf(stretch) >= HARM_MS.outage,
+	);
+	const untilMs = Math.min((ranOn.at(-1) ?? mark).atMs, other?.fromMs ?? Infinity);
+	const figure = to <= end ? {measured: tookMs(state, toMs)} : {watchedMs: untilMs - mark.sinceMs};
+	const answer = {
+		status: 'fail',
+		found,
+		failedAtMs: mark.atMs,
+		isDown,
+		lacksMemory,
+		someUsers,
+		...figure,
+	} as const;
+	return state.expectation.withinMs === null
+		? unlessFasterWouldHold(answer, [
+				waitBehindState(state, {heldUntilMs: fromMs, atMs: mark.atMs}),
+			])
+		: withAnyAssumedTime(state, answer);
+}
+
+/** The times in which the claim was false, and that had begun by a position. Something counts as down only once that is known. */
+function gapsUpTo({claim, stretches}: State, position: number): readonly TruthGap[] {
+	const isMissed = ({status}: TruthStretch): boolean =>
+		expectsHealth(claim) ? status === 'false' : status !== 'true';
+	return gapsIn(stretches.filter(isMissed)).filter(({from}) => from <= position);
+}
+
+const firstFaultMs = (events: readonly HistoryEvent[]): number =>
+	events.find(({kind}) => kind === 'fault')?.atMs ?? Infinity;
+
+/** The paths do not show whether users got through a fault that kept its links up. */
+const mayHaveMissed = ({kind}: MomentaryClaim, events: readonly HistoryEvent[]): boolean =>
+	kind === 'users' && events.some(event => event.kind === 'fault' && event.action === 'heal');
+
+const endsLateWait = (event: HistoryEvent): boolean =>
+	event.kind === 'waited' && event.condition === WAITED.ranOn;
+
+/** The time that a fault may take to affect its own target. */
+const AT_ONCE_MS = 1;
+
+/** How long after the last change a claim held, if it came true at this time. */
+function tookMs(state: State, toMs: number): number {
+	const ms = readyMs(state, {fromMs: firstFaultMs(state.events), toMs}) - state.mark.sinceMs;
+	return (ms < AT_ONCE_MS ? 0 : ms) + migrationByHandMs(state);
+}
+
+/** The time of the migration by hand that the last change made, if the claim is about that guest's place. */
+function migrationByHandMs({network, run, claim, mark}: State): number {
+	if (!isAboutGuest(claim) || typeof claim.at === 'string') {
+		return 0;
+	}
+	const migration = listRunMigrations(network, run).find(
+		({guest, to, fromMs}) =>
+			guest.name === claim.name &&
+			claim.at.includes(to) &&
+			mark.sinceMs <= fromMs &&
+			fromMs <= mark.atMs,
+	);
+	return migration?.uncountedMs ?? 0;
+}
+
+/** Returns the end of the span, or of the stated boot of a guest that stopped in it. */
+function readyMs({network, run, claim}: State, within: Span): number {
+	const bootMs = timeMs(network, 'guest-boot');
+	if (bootMs === 0 || !isAboutGuest(claim) || claim.at === 'none') {
+		return within.toMs;
+	}
+	const guest = downtimeOf(network, run).guests.find(({name}) => name === claim.name);
+	const stop = (guest === undefined ? [] : stopsOf(guest)).findLast(
+		span =>
+			within.fromMs <= span.fromMs &&
+			span.fromMs <= within.toMs &&
+			lengthOf(span) >= HARM_MS.outage,
+	);
+	return Math.max(within.toMs, Math.min(stop?.toMs ?? -Infinity, within.toMs) + bootMs);
+}
+
+/**
+ * Makes the answer unknown if it depends on the assumed time of a boot or a fence. The limit `within` counts from the last change,
+ * so only one that ends after that change bears on it.
+ */
+function withAnyAssumedTime(state: State, answer: ClaimAnswer): ClaimAnswer {
+	const {claim, mark, events, ranOn} = state;
+	const {withinMs} = state.expectation;
+	const {measured = 0} = answer;
+	if (withinMs === null || measured === 0) {
+		return answer;
+	}
+	const outage = {
+		span: {fromMs: mark.sinceMs, toMs: mark.sinceMs + measured},
+		spareMs: withinMs - measured,
+		...(isAboutGuest(claim) && {guest: claim.name}),
+	};
+	const gaps = gapsUpTo(state, events.length + ranOn.length);
+	if (answer.status === 'fail') {
+		const heldUntilMs = Math.max(...gaps.map(({fromMs}) => fromMs));
+		const took = {...answer, found: `that took ${formatDurationMs(measured)}`};
+		const wait = waitBehindOutage(state, outage) ?? waitBehindHarm(state, heldUntilMs);
+		const open = unlessFasterWouldHold(took, [wait]);
+		return open === took ? answer : open;
+	}
+	// A claim that held while a machine was still booting has not waited for it.
+	const waiting = clip(gaps, outage.span).map(span => ({...outage, span}));
+	// A guest runs from its start on, so only a limit that is itself shorter than a boot is in doubt.
+	const booting = 'at' in claim && claim.at !== 'none' ? [{...outage, spareMs: withinMs}] : [];
+	return unlessSlowerWouldMiss(answer, state, {outages: waiting, booting});
+}
