@@ -45,3 +45,30 @@ stack:
   preset: proxmox-ve-9
   corosync: {links: [{over: eth1}]}
 `;
+
+/** Two nodes at one hoster and the third at another, with corosync in a WireGuard mesh. */
+export const TWO_HOSTERS = `schemaVersion: 2
+name: hobby
+providers:
+  hetzner: {preset: routed}
+  netcup: {preset: routed}
+sites:
+  one: {place: nbg1}
+  two: {place: Nuremberg}
+servers:
+  node1..2:
+    site: one
+    interfaces: {eth0: {address: 198.18.$n.2/24, gateway: 198.18.$n.1}}
+  node3:
+    site: two
+    interfaces: {eth0: {address: 198.18.3.2/24, gateway: 198.18.3.1}}
+uplinks:
+  node1..2-public: {from: node$n.eth0, to: hetzner}
+  node3-public: {from: node3.eth0, to: netcup}
+overlays:
+  vpn: {kind: wireguard, members: [node1..3], subnet: 10.2.0.0/24, addresses: {node1..3: 10.2.0.1..3}, underlay: eth0, mtu: 1400}
+stack:
+  preset: proxmox-ve-9
+  corosync: {links: [{over: vpn}]}
+requirements: {purpose: home}
+`;

@@ -6,7 +6,7 @@
  * as partitioned when no corosync link joins them, so each keeps its path to a QDevice.
  *
  * A server in no group keeps all its cables, and may see both sides. There is no answer if the groups would have to
- * share a switch.
+ * share a switch, or the internet, on which public providers reach each other without a cable.
  */
 import {difference, uniq} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../core/ids.ts';
@@ -14,6 +14,7 @@ import {intersects, unorderedPairs} from '../../core/lists.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {mlagState, switchGroups} from '../../model/network/queries/mlag.ts';
+import {peersOf} from '../../model/network/queries/peering.ts';
 import {canExchangeMessages, memberReach} from '../../model/network/queries/reach.ts';
 import {type Removal, removal} from '../../model/network/queries/removal.ts';
 import {memoize} from '../../core/memoize.ts';
@@ -166,14 +167,14 @@ function withEachActivePart(network: Network, cut: Removal): readonly Removal[] 
 	);
 }
 
-/** Whether frames still find a way between two devices through switches and routers only. */
+/** Whether frames still find a way between two devices through switches, routers and the internet only. */
 const isConnected = (
 	network: Network,
 	[from, to]: readonly [DeviceId, DeviceId],
 	cut: ReadonlySet<CableId>,
 ): boolean => reachedFrom(network, [from], cut).has(to);
 
-/** The devices that frames from these reach through switches and routers only, the nearest first. */
+/** The devices that frames from these reach through switches, routers and the internet only, the nearest first. */
 function reachedFrom(
 	network: Network,
 	devices: readonly DeviceId[],
@@ -190,6 +191,7 @@ function reachedFrom(
 				reached.add(next);
 			}
 		}
+		peersOf(network, device).forEach(peer => reached.add(peer));
 	}
 	return reached;
 }

@@ -1,13 +1,17 @@
 /** Parts groups of servers: by cutting cables, or by firewall rules where no cables give exactly these sides. */
-import {intersection, isSubset} from 'es-toolkit/array';
+import {difference, intersection, isSubset} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {intersects, unorderedPairs} from '../../core/lists.ts';
 import {slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
+import {pathTo} from '../../model/network/queries/path.ts';
+import type {Path} from '../../model/network/queries/path.types.ts';
+import {joinsProviders} from '../../model/network/queries/peering.ts';
 import {plugsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import {canExchangeMessages} from '../../model/network/queries/reach.ts';
 import {NOTHING_REMOVED, removal} from '../../model/network/queries/removal.ts';
+import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {deviceAddressesOf} from '../interface/effective.ts';
 import {cuts} from './_effects.ts';
@@ -41,7 +45,8 @@ export function parting(
 	wanted: Separation,
 	{mode, isOwnTest, isNamed}: Means,
 ): readonly Effect[] | undefined {
-	const cables = findSeparation(wanted);
+	const found = findSeparation(wanted);
+	const cables = found === undefined || isRelayed(wanted, found) ? undefined : found;
 	if (
 		isOwnTest === true &&
 		(cables === undefined || partsOthers(wanted, cables) || sharesOutSwitches(wanted, cables))
@@ -51,7 +56,33 @@ export function parting(
 	if (cables !== undefined && (isOwnTest === true || !breaksUpSide(wanted, cables, mode))) {
 		return cuts(cables, mode);
 	}
-	return isNamed === true ? firewallRules(wanted) : undefined;
+	return isNamed === true || areAtDifferentProviders(wanted) ? firewallRules(wanted) : undefined;
+}
+
+/** Whether packets still cross between the groups after these cuts, because a third server passes them on in a mesh or a tunnel. */
+export function isRelayed(wanted: Separation, cables: readonly CableId[]): boolean {
+	const {network, groups} = wanted;
+	const cut = removal({cables});
+	return acrossGroups(groups).some(([from, to]) =>
+		difference(addressesBetween(wanted, [from, to]), deviceAddressesOf(network, from)).some(
+			address => pathTo(network, {from, address}, cut) !== null,
+		),
+	);
+}
+
+/** Providers lose each other without any broken cable, so a proof tries that too. */
+function areAtDifferentProviders({network, groups}: Separation): boolean {
+	const isAcrossProviders = (path: Path | null): boolean =>
+		path !== null &&
+		joinsProviders(
+			network,
+			cablesOf(path).map(id => cableOf(network, id)),
+		);
+	return acrossGroups(groups).every(([from, to]) =>
+		difference(deviceAddressesOf(network, to), deviceAddressesOf(network, from)).some(address =>
+			isAcrossProviders(pathTo(network, {from, address})),
+		),
+	);
 }
 
 /** Whether the cuts leave more sides than were asked for. The nodes that a single isolated one relayed for do not count. */
@@ -121,16 +152,18 @@ function sharesOutSwitches({network, groups}: Separation, cables: readonly Cable
 	);
 }
 
-export function firewallRules({network, groups, networks}: Separation): readonly Effect[] {
-	const members = memberIds(network);
-	const ringEnds = (network.cluster?.rings ?? []).flatMap(({addresses}) => addresses);
-	const addressesBetween = (servers: readonly DeviceId[]): string[] =>
-		networks === 'corosync' && isSubset(members, servers)
-			? ringEnds.filter(({device}) => servers.includes(device)).map(({address}) => address)
-			: servers.flatMap(server => deviceAddressesOf(network, server));
-	return acrossGroups(groups).map(servers => ({
+export function firewallRules(wanted: Separation): readonly Effect[] {
+	return acrossGroups(wanted.groups).map(servers => ({
 		kind: 'drop',
 		servers,
-		addresses: addressesBetween(servers),
+		addresses: addressesBetween(wanted, servers),
 	}));
+}
+
+/** The addresses of these servers on the networks that are to be parted. */
+function addressesBetween({network, networks}: Separation, servers: readonly DeviceId[]): string[] {
+	const ringEnds = (network.cluster?.rings ?? []).flatMap(({addresses}) => addresses);
+	return networks === 'corosync' && isSubset(memberIds(network), servers)
+		? ringEnds.filter(({device}) => servers.includes(device)).map(({address}) => address)
+		: servers.flatMap(server => deviceAddressesOf(network, server));
 }

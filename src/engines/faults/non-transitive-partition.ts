@@ -15,7 +15,7 @@ import {cuts, twoNodesOf} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
 import {acrossGroups, findSeparation, type Separation} from './_separation.ts';
-import {firewallRules, inFixedOrder, type Means, partsOthers} from './_sides.ts';
+import {firewallRules, inFixedOrder, isRelayed, type Means, partsOthers} from './_sides.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
 
 /**
@@ -27,7 +27,8 @@ function partingOfPair(
 	wanted: Separation,
 	{mode, isOwnTest, isNamed}: Means,
 ): readonly Effect[] | undefined {
-	const isExact = (cables: readonly CableId[]): boolean => partsOnlyPair(wanted, cables);
+	const isExact = (cables: readonly CableId[]): boolean =>
+		partsOnlyPair(wanted, cables) && !isRelayed(wanted, cables);
 	const fewest = findSeparation(wanted);
 	if (isOwnTest === true) {
 		return fewest && isExact(fewest) && !partsOthers(wanted, fewest)

@@ -16,7 +16,7 @@ export const partition = defineFault({
 	description:
 		'Splits the servers into sides. A node, a site, a range of nodes or a nested list is one side, and a single side is cut off from all other nodes. ' +
 		'The order of the sides changes nothing, and the largest stays plugged in. ' +
-		'Where no cables separate the sides, a proof skips it, and a test drops the packets between them.',
+		'Where no cables separate the sides, a test drops the packets between them. A proof does so only between providers, and else skips it.',
 	accepts: ['node', 'group', 'site'],
 	unseen: OF_SILENT_OUTAGE,
 	params: z.strictObject({

@@ -1,7 +1,12 @@
 /** A partition is the one that was written, and the result says what it was. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
+import {sideSentences} from '../../../src/engines/readings/faults/partition-sides.ts';
+import {planRuns} from '../../../src/engines/scenario/plan.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {CEPH_CLUSTER, chaosTest} from '../../_support/chaos.ts';
+import {networkOf} from '../../_support/networks.ts';
+import {TWO_HOSTERS} from '../../_support/rented-design.ts';
 import {smallCluster, TWO_RACKS} from '../../_support/small-clusters.ts';
 
 const gallery = (name: string) => readFileSync(`topology/gallery/${name}.yaml`, 'utf8');
@@ -89,4 +94,28 @@ test('a bare name is a node, and a misspelt word is still corrected', async t =>
 	t.is((await expecting(['n1', 'n2..3'])).outcome, 'passed');
 	await t.throwsAsync(expecting('othres'), {message: /Did you mean `others`/});
 	await t.throwsAsync(expecting('memebrs'), {message: /Did you mean `members`/});
+});
+
+test('a node at another hoster is cut off, however it is named', async t => {
+	for (const target of ['node3', 'minority', 'site:two', ['site:one', 'site:two']]) {
+		const steps = [{fault: 'partition', target}];
+		const tested = await chaosTest(TWO_HOSTERS, {steps, expect: {quorate: 'members'}});
+		t.like(tested, {outcome: 'failed', sides: ['1+2', '3']}, tested.lines);
+	}
+});
+
+test('a proof parts two hosters with two nodes each, although no cable lies between them', t => {
+	const design = TWO_HOSTERS.replaceAll('node3:', 'node3..4:')
+		.replaceAll('198.18.3.', '198.18.$n.')
+		.replace('node3-public: {from: node3', 'node3..4-public: {from: node$n')
+		.replaceAll('1..3', '1..4');
+	const network = networkOf(design);
+	const [plan] = planRuns([findShippedScenario('halves-apart')], {network, seed: 1});
+	const effects = plan?.steps.find(step => step.kind === 'fault')?.fault.effects ?? [];
+	t.is(sideSentences(network, effects)[0], 'Sides: node1, node2 | node3, node4');
+});
+
+test('two nodes of a routed mesh are parted, although the third would relay', async t => {
+	const design = readFileSync('test/fixtures/designs/routed-mesh.yaml', 'utf8');
+	t.regex((await parted(design, ['n1', 'n3'])).lines, /Sides: n1 \| n3, and each still reaches n2/);
 });
