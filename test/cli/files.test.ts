@@ -186,6 +186,24 @@ test('an edit keeps line ends and the letters of comments, and is written as UTF
 	t.is(await edit(Buffer.from(text, 'latin1')), expected);
 });
 
+test('an edit that changes the encoding keeps a copy, because the code page may have been another', async t => {
+	const folder = await ownFolder(t);
+	const [design, ping] = [join(folder, 'design.yaml'), join(folder, 'ping.txt')];
+	await writeFile(ping, 'rtt min/avg/max/mdev = 0.200/0.300/0.500/0.050 ms\n');
+	// This is “główny” in Windows-1250.
+	const text = `# g\u00B3\u00F3wny\n${await readFile('topology/gallery/three-mini-pcs.yaml', 'utf8')}`;
+	const original = Buffer.from(text, 'latin1');
+	await writeFile(design, original);
+	for (const peer of ['pc2', 'pc3']) {
+		await ringproofHere(['ping', design, ping, '--between', 'pc1', peer]);
+	}
+	t.deepEqual(await readFile(`${design}.bak`), original);
+	t.deepEqual(
+		(await readdir(folder)).filter(name => name.endsWith('.bak')),
+		['design.yaml.bak'],
+	);
+});
+
 test('a replaced file keeps its owner and its mode', async t => {
 	const file = join(await ownFolder(t), 'd.yaml');
 	await writeFile(file, 'old');

@@ -1,4 +1,5 @@
 /** Runs `advise` with the given flags. */
+import {isUtf8} from 'node:buffer';
 import {advise} from '../../app/advise/advise.ts';
 import type {Advice} from '../../app/advise/advice.types.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
@@ -83,10 +84,13 @@ async function writeChanged(
 	{file, original, apply}: Files,
 	writer: {readonly force: boolean | undefined; readonly terminal: Terminal},
 ): Promise<void> {
-	const write = (design: string) => writeAsItIs(apply, design, {...writer, command: 'advice'});
+	const write = (design: string, force = writer.force) =>
+		writeAsItIs(apply, design, {...writer, force, command: 'advice'});
 	if (!(await isSameFile(file, apply))) return write(asCopy(text));
+	// Another code page may have been taken for Windows-1252. Then only the copy has the right letters.
+	const force = writer.force === true && isUtf8(original);
 	// A design that is changed in place stays the user's own file, so nothing is added to it.
-	if (await rewriteIfUnchanged(apply, original, () => write(text))) return;
+	if (await rewriteIfUnchanged(apply, original, () => write(text, force))) return;
 	const message = `\`${apply}\` was edited during the search, so it is left as it is.`;
 	throw unavailable('cannot-write', message, {remedy: 'Run the same command again.'});
 }

@@ -1,4 +1,5 @@
 /** Runs `ping`: reads the output, rewrites the design, and prints what the replies show and the new answer on latency. */
+import {isUtf8} from 'node:buffer';
 import {isIP} from 'node:net';
 import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import {check} from '../../app/check/check.ts';
@@ -77,8 +78,8 @@ async function writePing(
 		const original = await readBytes(file, 'design');
 		const text = readText(original, file);
 		const pinged = addPing(text, output, options);
-		// A copy is kept only if a line of the design is gone, so that a series of pings leaves no pile of them.
-		const force = keepsEveryLine(text, pinged.design.text);
+		// A copy is kept only if a line of the design is gone or its encoding changes, so that a series of pings leaves no pile of them.
+		const force = isUtf8(original) && keepsEveryLine(text, pinged.design.text);
 		const write = () => writeAsItIs(file, pinged.design.text, {command: 'ping', force, terminal});
 		if (await rewriteIfUnchanged(file, original, write)) return pinged;
 	}
