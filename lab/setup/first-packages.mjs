@@ -33,7 +33,6 @@ export const FIRST_PACKAGES = [
 	'papaparse',
 	'preact',
 	'proper-lockfile',
-	'read-excel-file',
 	'sax',
 	'tar-stream',
 	'tinyglobby',

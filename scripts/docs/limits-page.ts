@@ -13,6 +13,7 @@ import {IMPORT_LIMITS, JSON_LIMITS, TEXT_LIMITS} from '../../src/core/input.ts';
 import {LOG_BYTES_MAX} from '../../src/app/prove/lab-files.ts';
 import {SETTING_KEYS_MAX} from '../../src/app/design/settings.ts';
 import {COUNT_LIMITS} from '../../src/cli/runs/limits.ts';
+import {WORKBOOK_LIMITS} from '../../src/operations/import/guest-list/limits.ts';
 import {section} from './reference-page.ts';
 
 export type LimitRow = {
@@ -36,8 +37,8 @@ This page is generated: change the limit where it stands and run \`npm run gener
 
 const TEXTS = `## Every file
 
-A file may be in UTF-8, UTF-16 with its byte order mark, or Windows-1252, with any line ends. A design that Ringproof edits is written as UTF-8.
-Other encodings are refused as \`unreadable-encoding\`, and so is a mix of two. Node.js 20 cannot read the euro sign, dashes and curly quotes in Windows-1252, so they are refused there too.
+A file may be in UTF-8, UTF-16 with its byte order mark, or Windows-1252, with any line ends. A design that Ringproof edits is written as UTF-8. If that changes its encoding, the earlier file is kept as a \`.bak\` file.
+Save a file in any other encoding as UTF-8 first. Most are refused as \`unreadable-encoding\`, as is a mix of two, but some code pages pass for Windows-1252 and give wrong letters. Node.js 20 cannot read the euro sign, dashes and curly quotes in Windows-1252, so they are refused there too.
 A design, scenario or report in RTF is refused as \`rich-text\`.
 A pasted design or scenario may have a prompt, line numbers, colour codes, a code fence or a forum’s tags.
 
@@ -139,6 +140,20 @@ const PING_ROWS: readonly LimitRow[] = [
 	{what: 'entries of `pings`', limit: count(PINGS_MAX), code: 'out-of-range'},
 ];
 
+const WORKBOOK_ROWS: readonly LimitRow[] = [
+	{what: 'the file', limit: mebibytes(FILE_LIMITS.imported), code: 'file-too-large'},
+	{
+		what: 'a sheet that is read, or the texts of all sheets, unpacked',
+		limit: mebibytes(WORKBOOK_LIMITS.partBytes),
+		code: 'file-too-large',
+	},
+	{
+		what: 'rows with content in the sheet of guests',
+		limit: count(WORKBOOK_LIMITS.rows),
+		code: 'file-too-large',
+	},
+];
+
 export const OPTION_ROWS: readonly LimitRow[] = [
 	{what: '`--seed`', limit: count(COUNT_LIMITS.seed), code: null},
 	{what: '`explore --random`', limit: count(COUNT_LIMITS.schedules), code: null},
@@ -161,6 +176,8 @@ export function limitsPage(): string {
 		table('A scenario', SCENARIO_ROWS),
 		table('Saved runs and searches', KEPT_ROWS),
 		table('Pings', PING_ROWS),
+		table('A workbook of guests', WORKBOOK_ROWS),
+		`Only the first ${count(WORKBOOK_LIMITS.columns)} columns of a sheet are read.\n`,
 		table('Options', OPTION_ROWS),
 		OUTPUT,
 		CLOSING,

@@ -1,6 +1,7 @@
-import {readFile} from 'node:fs/promises';
+import {readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
+import {guestsIn} from '../../src/cli/init/init-guests.ts';
 import {check} from '../../src/app/check/check.ts';
 import {EXIT} from '../../src/core/errors.ts';
 import {ringproof, ringproofHere} from '../_support/cli.ts';
@@ -48,6 +49,22 @@ test('init starts from a design of the gallery, and keeps its comments', async t
 	t.regex(created ?? '', /^# Made by `ringproof init --like two-rooms`/);
 	t.is(exitCode, EXIT.ready);
 	t.regex(stdout, /Two rooms/i);
+});
+
+test('init needs `--cluster` for a list with several, and asks for it in a dialogue', async t => {
+	const folder = await ownFolder(t);
+	const [list, file] = [join(folder, 'vInfo.csv'), join(folder, 'cluster.yaml')];
+	await writeFile(list, 'Name,RAM GB,Cluster\ndb,16,Main\nproxy,2,DMZ\n');
+	const command = ['init', '--yes', '--guest-list', list, '-o', file];
+	const refused = await ringproofHere(command);
+	t.regex(refused.stderr.replaceAll(/\s+/g, ' '), /Main \(1 guest, 16 GiB\) and DMZ .*--cluster/);
+	await ringproofHere([...command, '--cluster', 'DMZ']);
+	t.deepEqual(
+		check(await readFile(file, 'utf8')).network.workload.services.map(({name}) => name),
+		['proxy'],
+	);
+	const answered = await guestsIn(list, undefined, async () => Promise.resolve('2, 1'));
+	t.deepEqual(answered.clusters, ['DMZ', 'Main']);
 });
 
 test('init drafts the guests of a workbook, which import points to', async t => {

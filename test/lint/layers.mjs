@@ -145,7 +145,6 @@ const BUNDLED = [
 	'netmask',
 	'papaparse',
 	'proper-lockfile',
-	'read-excel-file',
 	'sax',
 	'tar-stream',
 	'tinyglobby',

@@ -14,11 +14,23 @@ test('a spreadsheet opens the form for a new cluster, which drafts its guests (l
 	await chooseFiles(page, {
 		name: 'a.csv',
 		mimeType: 'text/csv',
-		buffer: Buffer.from('Name;RAM\na;512'),
+		buffer: Buffer.from('Name;RAM;Cluster\na;512;Main\nb;256;DMZ'),
 	});
-	await page.getByText('may be MiB or GiB').waitFor();
+	const status = page.getByRole('dialog').getByRole('status');
+	await page.getByText('leaves a question open').waitFor();
 	await button(page, 'Create').click();
-	await page.getByRole('dialog').getByRole('status').getByText('may be MiB or GiB').waitFor();
+	await status.getByText('MiB or GiB').waitFor();
+	await page.getByRole('combobox', {name: 'MiB or GiB'}).selectOption('GiB');
+	await page.getByRole('combobox', {name: 'Which cluster'}).selectOption('DMZ');
+	await page.getByText('1 guest with 256 GiB').waitFor();
+	t.notRegex(await status.innerText(), /MiB or GiB/);
+	t.deepEqual(await flaws(page), []);
+
+	await page.keyboard.press('Escape');
+	await page.getByRole('button', {name: /new cluster/i}).click();
+	await page.getByText('1 guest with 256 GiB').waitFor();
+	await button(page, 'Remove the list').click();
+	await page.getByText('an export of RVTools').waitFor();
 
 	await page
 		.getByLabel('Choose a list of guests')

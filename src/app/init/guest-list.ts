@@ -7,7 +7,11 @@ export const readGuestList = checkedAsync(
 	'readGuestList',
 	{
 		content: z.union([z.string(), z.instanceof(Uint8Array)], 'expected a file’s bytes or its text'),
-		options: options<GuestListOptions>({askUnit: callback}),
+		options: options<GuestListOptions>({
+			askUnit: callback,
+			clusters: z.array(z.string()),
+			askClusters: callback,
+		}),
 	},
 	async (content: Uint8Array | string, given?: GuestListOptions) =>
 		(await import('../../operations/import/guest-list/read-guest-list.ts')).readGuestList(

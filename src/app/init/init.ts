@@ -57,6 +57,16 @@ const listedGuest = z.object({
 	memoryMib: z.int().min(1),
 	cpuCores: z.int().min(1).optional(),
 	diskMib: z.int().min(1).optional(),
+	highlyAvailable: z.boolean().optional(),
+});
+
+const guestList = z.object({
+	file: z.string(),
+	clusters: z.array(z.string()).optional(),
+	guests: z.array(listedGuest).min(1).max(GUESTS_MAX),
+	rules: z
+		.array(z.object({name: z.string(), keepsApart: z.boolean(), guests: z.array(z.int().min(0))}))
+		.optional(),
 });
 
 const answersSchema = z
@@ -69,7 +79,7 @@ const answersSchema = z
 		title: z.string().refine(isTitle, `expected ${TITLE_RULE}`),
 		places: z.array(z.string().refine(isTitle, `expected ${TITLE_RULE}`)),
 		guests: z.int().min(1).max(GUESTS_MAX),
-		guestList: z.object({file: z.string(), guests: z.array(listedGuest).min(1).max(GUESTS_MAX)}),
+		guestList,
 		thirdMachine: z.enum(YES_OR_NO),
 		accept: z.array(z.enum(Object.keys(RISKS))),
 		guestCores: z.int().min(1),
@@ -120,7 +130,8 @@ export function draftFrom(given: Partial<Answers>, awaitsPlaces: boolean): Draft
 	if (mistake !== null) {
 		throw usage('usage', ...mistake);
 	}
-	const flags = Object.entries({...answers, guestList: answers.guestList?.file ?? []}).flatMap(
+	const {file = [], clusters = []} = answers.guestList ?? {};
+	const flags = Object.entries({...answers, guestList: file, cluster: clusters}).flatMap(
 		([name, value]) => flagWords(name, [value].flat().map(String)),
 	);
 	const command = shellLine(['ringproof', 'init', ...flags]);

@@ -29,6 +29,7 @@ import type {Terminal} from '../text/terminal.ts';
 
 export type InitFlags = Partial<Omit<Answers, 'guestList'>> & {
 	readonly guestList?: string;
+	readonly cluster?: readonly string[];
 	readonly like?: GalleryName;
 	readonly yes?: true;
 	readonly output: string;
@@ -80,9 +81,19 @@ async function firstDraft(flags: InitFlags, terminal: Terminal, ask: AskUser): P
 		}
 		return {draft: await galleryDraft(like), answers: {}};
 	}
-	const {guestList: file, ...others} = options;
-	const askUnit = yes !== true && process.stdin.isTTY ? ask : null;
-	const given = {...others, ...(file !== undefined && {guestList: await guestsIn(file, askUnit)})};
+	const {guestList: file, cluster, ...others} = options;
+	if (cluster !== undefined && file === undefined) {
+		throw usage(
+			'usage',
+			'`--cluster` chooses among the clusters of a guest list.',
+			'Add `--guest-list`, or leave it out.',
+		);
+	}
+	const askAboutList = yes !== true && process.stdin.isTTY ? ask : null;
+	const given = {
+		...others,
+		...(file !== undefined && {guestList: await guestsIn(file, cluster, askAboutList)}),
+	};
 	if (yes === true) {
 		return {draft: init(given), answers: given};
 	}

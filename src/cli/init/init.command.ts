@@ -154,8 +154,9 @@ const withSizeOptions = (command: Program): Program =>
 		.option('--node-disk <size>', 'disk space for guests in a node that you own', size)
 		.option(
 			'--guest-list <file>',
-			'the real guests: an export of RVTools, or any table with a name and memory (.xlsx or CSV)',
+			'the real guests: an export of RVTools, the output of pvesh, or any table with a name and memory',
 		)
+		.option('--cluster <name...>', 'which clusters of the guest list to take, or `all`')
 		.option('--guests <count>', 'number of guests (default: one on each node)', upTo(GUESTS_MAX, 1))
 		.option(
 			'--guest-cores <count>',

@@ -11,6 +11,7 @@ import {
 	sizedGuests,
 	spreadByMemory,
 } from './guest-list.ts';
+import {draftRules} from './guest-rules.ts';
 import {isHa, isStretched, survivesSite} from './machines.ts';
 import {diskFor, formatMib, parseSizeGib, roundUp} from './sizes.ts';
 import {DRAFT_OSDS_PER_NODE} from './storage.ts';
@@ -33,6 +34,8 @@ type Placement = {readonly node: number; readonly replica: number};
 type DraftGuest = Placement & {
 	readonly name: string;
 	readonly title?: string;
+	readonly highlyAvailable?: boolean;
+	readonly apartFrom?: readonly string[];
 	readonly size: {readonly cpuCores: number; readonly memory: string; readonly disk: string};
 };
 
@@ -53,7 +56,8 @@ export function draftGuests(
 		? listedGuests(answers, guestNames(guestList, taken))
 		: equalGuests(answers);
 	return Object.fromEntries(
-		guests.map(({name, title, size, ...placement}) => {
+		guests.map(({name, title, size, highlyAvailable, apartFrom = [], ...placement}) => {
+			const isManaged = isHa(answers) && highlyAvailable !== false;
 			const server = `node${placement.node + 1}`;
 			const replica = storage === 'zfs' ? `node${placement.replica + 1}` : undefined;
 			const guest = {
@@ -61,8 +65,9 @@ export function draftGuests(
 				server,
 				...(disk !== null && {storage: disk}),
 				...(replica !== undefined && {replication: {to: [replica], every: '15min'}}),
-				...(isHa(answers) && {highlyAvailable: true}),
-				...(isHa(answers) && replica !== undefined && nodes > 2 && {group: [server, replica]}),
+				...(isManaged && {highlyAvailable: true}),
+				...(isManaged && replica !== undefined && nodes > 2 && {group: [server, replica]}),
+				...(apartFrom.length > 0 && {apartFrom: [...apartFrom]}),
 				...size,
 				...structuredClone(access),
 			};
@@ -82,18 +87,21 @@ function equalGuests(answers: Answers): readonly DraftGuest[] {
 }
 
 /** A guest whose name had to change keeps the old one as its title. */
-const listedGuests = (answers: Answers, names: readonly string[]): readonly DraftGuest[] =>
-	placedGuests(answers).map(({name, cpuCores, memoryMib, diskMib, ...placement}, index) => ({
+function listedGuests(answers: Answers, names: readonly string[]): readonly DraftGuest[] {
+	const {apart} = draftRules(answers);
+	return placedGuests(answers).map(({name, cpuCores, memoryMib, diskMib, ...placement}, index) => ({
 		name: names[index] ?? name,
 		...(names[index] !== name && {title: name}),
 		size: {cpuCores, memory: formatMib(memoryMib), disk: formatMib(diskMib)},
+		apartFrom: [...(apart.get(index) ?? [])].flatMap(other => names[other] ?? []),
 		...placement,
 	}));
+}
 
 /** Spreads the guests of a list over the nodes, and those of each node over the nodes that may take their replicas. */
 function placedGuests(answers: Answers): readonly (SizedGuest & Placement)[] {
 	const guests = sizedGuests({...GUEST_SIZE, ...answers});
-	const homes = spreadByMemory(guests, range(answers.nodes));
+	const homes = spreadByMemory(guests, range(answers.nodes), draftRules(answers).apart);
 	const replicas = new Map(
 		[...groupBy(guests, guest => homes.get(guest) ?? 0)].flatMap(([node, own]) => [
 			...spreadByMemory(own, replicaTargets(answers, node)),

@@ -7,6 +7,7 @@ import {createNotes, type Question} from './import-notes.ts';
 import {byWeight, writeDesign} from './write.ts';
 import {type Answers, flagOf, type RiskName} from './answers.types.ts';
 import {guestListQuestions, guestListText} from './guest-list.ts';
+import {keptRulesText, leftOutRuleQuestions} from './guest-rules.ts';
 import {withGuestSize} from './guest-size.ts';
 import {draftGuests, nodeResources} from './draft-guests.ts';
 import {
@@ -85,7 +86,11 @@ export function draftDesign(
 	);
 	const host = qdeviceHost(answers);
 	const services = draftGuests(answers, {disk: storage.disk, access, taken: partNames(hardware)});
-	notes.questions.push(...guestListQuestions(answers), ...nodeSizeQuestions(answers));
+	notes.questions.push(
+		...guestListQuestions(answers),
+		...leftOutRuleQuestions(answers),
+		...nodeSizeQuestions(answers),
+	);
 	const {requirements, openRisks, offer} = draftRequirements(answers, hardware, mayMissTwoMs);
 	const unanswered = byWeight(unansweredIn(stated, awaitsPlaces));
 	const questions = byWeight([...unanswered, ...notes.questions]);
@@ -146,13 +151,16 @@ const partNames = (hardware: Partial<DesignSpec>): readonly string[] => [
 ];
 
 function guestsText(
-	{guestList}: Answers,
+	answers: Answers,
 	services: NonNullable<DesignSpec['services']>,
 ): Pick<Draft, 'guests'> {
 	const {length} = Object.values(services).filter(({title}) => title !== undefined);
 	const renamed =
-		length === 0 ? '' : ` ${counted(length, 'name')} had to change; \`title\` keeps the original.`;
-	return guestList ? {guests: guestListText(guestList) + renamed} : {};
+		length === 0 ? [] : [`${counted(length, 'name')} had to change; \`title\` keeps the original.`];
+	const {guestList} = answers;
+	return guestList
+		? {guests: [guestListText(guestList), ...keptRulesText(answers), ...renamed].join(' ')}
+		: {};
 }
 
 /** The runbook makes the nodes' ports on a switch with RSTP edge ports. */

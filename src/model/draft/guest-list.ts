@@ -15,11 +15,42 @@ export type ListedGuest = {
 	readonly memoryMib: number;
 	readonly cpuCores?: number | undefined;
 	readonly diskMib?: number | undefined;
+	/** `false` if the guest is not to restart by itself, whatever the purpose says. */
+	readonly highlyAvailable?: boolean;
 };
+
+/** A rule for the placement of guests. */
+export type ListedRule = {
+	readonly name: string;
+	/** Whether it is known to be an anti-affinity rule. */
+	readonly keepsApart: boolean;
+	/** Their places in the list, from 0. */
+	readonly guests: readonly number[];
+};
+
+/** One of several clusters in a list, with its running guests. */
+export type ListedCluster = {
+	readonly name: string;
+	readonly guestCount: number;
+	readonly memoryMib: number;
+};
+
+/** Chooses every cluster of a list. */
+export const ALL_CLUSTERS = 'all';
+
+const memoryText = (mib: number): string => formatGiB(mib * 2 ** 20);
+
+export const clusterText = ({name, guestCount, memoryMib}: ListedCluster): string =>
+	`${name} (${counted(guestCount, 'guest')}, ${memoryText(memoryMib)})`;
 
 export type GuestList = {
 	readonly file: string;
+	/** The clusters that were chosen from it. */
+	readonly clusters?: readonly string[];
 	readonly guests: readonly ListedGuest[];
+	readonly rules?: readonly ListedRule[];
+	/** How many of the guests are in rows that a workbook hides. */
+	readonly hiddenCount?: number;
 	/** The columns that the sizes were read from. */
 	readonly columns?: readonly string[];
 	/** A phrase for each kind of row that is no running guest, such as `1 template (base)`. */
@@ -33,9 +64,8 @@ type SizeAnswers = {
 	readonly guestDisk: string;
 };
 
-export type SizedGuest = {readonly name: string} & Readonly<
-	Record<'memoryMib' | 'cpuCores' | 'diskMib', number>
->;
+export type SizedGuest = Pick<ListedGuest, 'name' | 'highlyAvailable'> &
+	Readonly<Record<'memoryMib' | 'cpuCores' | 'diskMib', number>>;
 
 export const sizedGuests = ({
 	guestList,
@@ -55,19 +85,27 @@ export const disksGibOf = (guests: readonly SizedGuest[]): number =>
 
 /**
  * Returns the bin of each guest. The largest goes first, each into the bin with the least memory. The bins also get equal numbers of
- * guests, because the HA manager sends those of a lost node to the node with the fewest.
+ * guests, because the HA manager sends those of a lost node to the node with the fewest. `apart` has the guests that must not share a
+ * bin with a guest, all by their places in `guests`. Each has fewer of them than there are bins.
  */
 export function spreadByMemory<Guest extends ListedGuest>(
 	guests: readonly Guest[],
 	ids: readonly number[],
+	apart: ReadonlyMap<number, ReadonlySet<number>> = new Map(),
 ): ReadonlyMap<Guest, number> {
 	const bins = ids.map(id => ({id, count: 0, mib: 0}));
 	const share = Math.floor(guests.length / ids.length);
 	const spread = new Map<Guest, number>();
-	for (const guest of guests.toSorted((a, b) => b.memoryMib - a.memoryMib)) {
+	for (const [index, guest] of [...guests.entries()].sort(
+		([, a], [, b]) => b.memoryMib - a.memoryMib,
+	)) {
+		const taken = [...(apart.get(index) ?? [])]
+			.flatMap(other => guests[other] ?? [])
+			.map(other => spread.get(other));
+		const allowed = bins.filter(({id}) => !taken.includes(id));
 		const mayExceed = bins.filter(({count}) => count > share).length < guests.length % ids.length;
-		const open = bins.filter(({count}) => count < share + Number(mayExceed));
-		const bin = minBy(open, ({mib}) => mib) ?? bug('No node is left.');
+		const open = allowed.filter(({count}) => count < share + Number(mayExceed));
+		const bin = minBy(open.length > 0 ? open : allowed, ({mib}) => mib) ?? bug('No node is left.');
 		bin.count += 1;
 		bin.mib += guest.memoryMib;
 		spread.set(guest, bin.id);
@@ -100,9 +138,14 @@ export function guestNames({guests}: GuestList, devices: readonly string[]): rea
 
 /** Says what was read, and what was left out. */
 export function guestListText({file, guests, columns = [], leftOut = []}: GuestList): string {
-	const memory = formatGiB(sumBy(guests, ({memoryMib}) => memoryMib) * 2 ** 20);
+	const memory = memoryText(sumBy(guests, ({memoryMib}) => memoryMib));
+	const largest = guests
+		.toSorted((a, b) => b.memoryMib - a.memoryMib)
+		.slice(0, 3)
+		.map(({name, memoryMib}) => `${name} (${memoryText(memoryMib)})`);
 	return [
 		`From ${file}: ${counted(guests.length, 'guest')} with ${memory} of memory.`,
+		guests.length > 1 && `The largest are ${joined(largest)}.`,
 		columns.length > 0 && `Sizes are from ${joined(columns)}.`,
 		leftOut.length > 0 && `Left out: ${joined(leftOut)}.`,
 	]
@@ -116,7 +159,7 @@ export function guestListQuestions({
 	guestCores,
 	guestDisk,
 }: SizeAnswers): readonly Question[] {
-	const {guests = [], leftOut = []} = guestList ?? {};
+	const {guests = [], leftOut = [], hiddenCount = 0} = guestList ?? {};
 	const ask = (weight: number, count: number, text: string) =>
 		count === 0 ? [] : {weight, text, path: ['services']};
 	const lacking = (key: keyof ListedGuest, what: string, assumed: string) => {
@@ -135,6 +178,11 @@ export function guestListQuestions({
 			2,
 			repeated.length,
 			`Is each row another guest? That is assumed, although the list repeats ${listed(repeated)}.`,
+		),
+		ask(
+			2,
+			hiddenCount,
+			`Do the guests in hidden rows move too? That is assumed for ${hiddenCount}; delete their rows if not.`,
 		),
 		lacking('cpuCores', 'cores', `${guestCores} vCPU`),
 		lacking('diskMib', 'disk', guestDisk),

@@ -4,7 +4,7 @@ import {NewClusterDialog} from './dialogs/index.tsx';
 import {Header} from './header.tsx';
 import {Panel} from './panel.tsx';
 import {VerdictBar} from './verdict/bar.tsx';
-import {guestFile, showsNewCluster, showsWelcome} from './store.ts';
+import {showsNewCluster, showsWelcome} from './store.ts';
 import {Welcome} from './welcome/welcome.tsx';
 
 export function App() {
@@ -18,7 +18,6 @@ export function App() {
 
 function closeNewCluster(): void {
 	showsNewCluster.value = false;
-	guestFile.value = null;
 }
 
 function Workspace() {

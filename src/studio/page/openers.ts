@@ -5,7 +5,7 @@ import {formatErrorForPage, NOT_LOADED} from '../play/error-text.ts';
 import type {IncidentFile, Incident} from '../play/incident.ts';
 import {firstDesign, gallery} from './examples.ts';
 import {setMode, setSimulationPaused} from './simulation.ts';
-import {complain, guestFile, notice, showsNewCluster} from './store.ts';
+import {chooseGuestFile, complain, notice, showsNewCluster} from './store.ts';
 import {openExample, sendFilesToWorker} from './work/opening.ts';
 import {openLink} from './work/start.ts';
 
@@ -52,7 +52,7 @@ export async function openFiles(files: Iterable<File>): Promise<void> {
 	const all = [...files];
 	const [first] = all;
 	if (first !== undefined && all.length === 1 && isTableName(first.name)) {
-		guestFile.value = first;
+		chooseGuestFile(first);
 		showsNewCluster.value = true;
 		return;
 	}

@@ -69,6 +69,14 @@ export const showsNewCluster = signal(false);
 /** The spreadsheet of guests that was chosen in that form, or dropped on the page. */
 export const guestFile = signal<File | null>(null);
 
+/** The replies to the questions about that file, by question. */
+export const guestListReplies = signal<Readonly<Record<string, string>>>({});
+
+export function chooseGuestFile(file: File | null): void {
+	guestListReplies.value = {};
+	guestFile.value = file;
+}
+
 /** How far the simulation has got. */
 export const nowMs = signal(0);
 /** The past moment that is shown, or `null` for the present. */

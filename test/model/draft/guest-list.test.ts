@@ -113,3 +113,50 @@ test('a draft records what the list leaves open, and its command names the file'
 	t.false(unanswered.some(({answer}) => answer.startsWith('guest')));
 	t.throws(() => init({guestList, guests: 4}), {message: /Leave out `--guests`/});
 });
+
+const RULED = {
+	file: 'vInfo.csv',
+	clusters: ['Main Site'],
+	guests: [
+		{name: 'erp', memoryMib: 64 * 1024},
+		{name: 'DC 1', memoryMib: 4096},
+		{name: 'dc2', memoryMib: 4096},
+		{name: 'sql', memoryMib: 64 * 1024},
+		{name: 'test', memoryMib: 2048, highlyAvailable: false},
+	],
+	rules: [
+		{name: 'DCs', keepsApart: true, guests: [1, 2]},
+		{name: 'ERP', keepsApart: false, guests: [0, 3]},
+		{name: 'Too many', keepsApart: true, guests: [0, 1, 2, 3]},
+	],
+};
+
+test('anti-affinity and disabled HA reach the draft, and the other rules are named', t => {
+	const {text, questions, command, guests} = init({
+		...COMPANY,
+		nodes: 3,
+		storage: 'ceph',
+		guestList: RULED,
+	});
+	const {network, result} = check(text);
+	t.like(network.workload.services, [
+		{name: 'erp', apartFrom: []},
+		{name: 'DC-1', apartFrom: ['dc2']},
+		{name: 'dc2', apartFrom: ['DC-1']},
+	]);
+	t.is(specOf(text).services?.['test']?.highlyAvailable, undefined);
+	t.is(result.checks.find(({id}) => id === 'ha-rules-valid')?.status, 'pass');
+	t.true(questions.some(question => question.text.includes('(ERP and Too many)')));
+	t.regex(command, /--cluster ["']Main Site["']/);
+	t.regex(guests ?? '', /largest are erp \(64 GiB\), sql \(64 GiB\) and DC 1 \(4 GiB\)/);
+});
+
+test('without HA, every rule is named as left out', t => {
+	const {text, questions} = init({guestList: RULED});
+	t.true(
+		loadNetwork(text, 'cluster.yaml').workload.services.every(
+			({apartFrom}) => apartFrom.length === 0,
+		),
+	);
+	t.true(questions.some(question => question.text.includes('(DCs, ERP and Too many)')));
+});

@@ -1,7 +1,8 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {zipSync} from 'fflate';
+import {strToU8, zipSync} from 'fflate';
 import {readGuestList} from '../../../src/app/init/guest-list.ts';
+import {WORKBOOK_LIMITS} from '../../../src/operations/import/guest-list/limits.ts';
 import {EXIT, RingproofError} from '../../../src/core/errors.ts';
 
 const GUESTS = [
@@ -10,6 +11,34 @@ const GUESTS = [
 ];
 
 const fixture = (name: string) => readFileSync(`test/fixtures/guest-lists/${name}`);
+
+const lines = (...texts: readonly string[]): string => texts.join('\n');
+
+const RESOURCES = [
+	{id: 'node/pve1', maxcpu: 32, maxmem: 2 ** 38, status: 'online'},
+	{
+		id: 'qemu/100',
+		name: 'db',
+		cpu: 0.03,
+		maxcpu: 4,
+		disk: 0,
+		maxdisk: 100 * 2 ** 30,
+		mem: 2 ** 30,
+		maxmem: 16 * 2 ** 30,
+		status: 'running',
+	},
+	{
+		id: 'lxc/101',
+		name: 'web',
+		cpu: 0.5,
+		maxcpu: 2,
+		disk: 2 ** 30,
+		maxdisk: 2 * 2 ** 40,
+		mem: 2 ** 29,
+		maxmem: 1.5 * 2 ** 30,
+		status: 'running',
+	},
+];
 
 const SAME_GUESTS = {
 	RVTools:
@@ -34,7 +63,41 @@ const SAME_GUESTS = {
 	'a French sheet':
 		'Nom;vCPU;Mémoire (Mo);Disque (Go)\ndb;4;16\u202F384;100\nweb;2;1\u00A0536;2 048',
 	Markdown:
-		'| Name | Cores | RAM | Disk |\n| --- | --: | --- | --- |\n| db | 4 | 16G | 100G |\n| web | 2 | 1.5G | 2T |',
+		'| Name | Cores | RAM | Disk |\n| --- | --: | --- | --- |\n| db | 4 | 16G | 100G |\n| `web` | 2 | **1.5G** | 2T |',
+	'the JSON of pvesh': JSON.stringify(RESOURCES),
+	'the API of Proxmox VE': JSON.stringify({data: RESOURCES}),
+	'the table of pvesh': lines(
+		'root@pve1:~# pvesh get /cluster/resources --type vm',
+		'┌──────────┬───────┬──────────┬──────┬────────┬────────────┬───────────┬──────┬─────────┐',
+		'│ id       │   cpu │     disk │ lock │ maxcpu │    maxdisk │    maxmem │ name │ status  │',
+		'╞══════════╪═══════╪══════════╪══════╪════════╪════════════╪═══════════╪══════╪═════════╡',
+		'│ qemu/100 │ 2.93% │   0.00 B │      │      4 │ 100.00 GiB │ 16.00 GiB │ db   │ running │',
+		'├──────────┼───────┼──────────┼──────┼────────┼────────────┼───────────┼──────┼─────────┤',
+		'│ lxc/101  │ 1.50% │ 1.20 GiB │      │      2 │   2.00 TiB │  1.50 GiB │ web  │ running │',
+		'└──────────┴───────┴──────────┴──────┴────────┴────────────┴───────────┴──────┴─────────┘',
+		'root@pve1:~#',
+	),
+	'pvesh without borders': lines(
+		'id         cpu     disk lock maxcpu    maxdisk    maxmem name status',
+		'qemu/100 2.93%   0.00 B           4 100.00 GiB 16.00 GiB db   running',
+		'lxc/101  1.50% 1.20 GiB           2   2.00 TiB  1.50 GiB web  running',
+	),
+	'two tables of PowerShell': lines(
+		'PS C:\\> Get-VM db',
+		'',
+		'Name PowerState Num CPUs MemoryGB ProvisionedSpaceGB',
+		'---- ---------- -------- -------- ------------------',
+		'db   PoweredOn  4        16.000                  100',
+		'',
+		'Name        PowerState Num CPUs MemoryGB ProvisionedSpaceGB',
+		'----        ---------- -------- -------- ------------------',
+		'web         PoweredOn  2        1.500                  2048',
+		'Old Filer 2 PoweredOff 2        8.000                    10',
+	),
+	'Hyper-V with dynamic memory':
+		'Name,ProcessorCount,MemoryAssigned (MB),MemoryStartup (MB),Disk GB\ndb,4,16384,4096,100\nweb,2,700,1536,2048',
+	'a sheet that also names the hosts':
+		'Server,Hostname,# CPUs,RAM GB,Disk GB\nesx1,db,4,16,100\nesx1,web,2,1.5,2048',
 	'a workbook': fixture('rvtools.xlsx'),
 };
 
@@ -58,6 +121,200 @@ test('the output of qm list may come from several nodes, and a disk of 0 is not 
 	);
 });
 
+const sizesIn = async (content: string | Uint8Array) =>
+	(await readGuestList(content)).guests.map(({name, memoryMib}) => [name, memoryMib / 1024]);
+
+test('in a printed table, a name may have spaces, and in qm list it may push the other cells aside', async t => {
+	t.deepEqual(
+		await sizesIn(lines('Name      CPUs  Memory (GB)', 'Web 01    4     16', 'SQL 1     8     64')),
+		[
+			['Web 01', 16],
+			['SQL 1', 64],
+		],
+	);
+	const qmList = lines(
+		'      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID',
+		'       101 a-name-of-more-than-twenty-letters running    4096              32.00 17',
+		'       102 VM 102               running    2048              32.00 18',
+	);
+	t.deepEqual(await sizesIn(qmList), [
+		['a-name-of-more-than-twenty-letters', 4],
+		['VM 102', 2],
+	]);
+});
+
+test('a row of totals is left out in any language, above or below its rows', async t => {
+	const guests = ['dc01,2,8', 'mail,4,32', 'sql,8,64'];
+	const labels = [
+		'Total (3 VMs)',
+		'Production Total',
+		'Gesamtergebnis',
+		'Total général',
+		'Razem',
+		'Итого',
+		'合計',
+		'3',
+		'',
+	];
+	for (const label of labels) {
+		const total = `${label},14,104`;
+		for (const rows of [
+			[...guests, total],
+			[total, ...guests],
+		]) {
+			t.deepEqual(
+				await sizesIn(lines('Name,vCPU,RAM (GB)', ...rows)),
+				[
+					['dc01', 8],
+					['mail', 32],
+					['sql', 64],
+				],
+				total,
+			);
+		}
+	}
+	const grouped = 'Name,RAM GB\na,4\nb,16\nYhteensä,20\nc,8\nd,2\nYhteensä,10\nKaikki,30';
+	t.like(await readGuestList(grouped), {leftOut: ['3 totals (Yhteensä, Yhteensä and Kaikki)']});
+	t.deepEqual(await sizesIn('Group,Name,RAM GB\nx,a,4\nTotal,1,4'), [['a', 4]]);
+});
+
+test('a guest may be as large as those above it together', async t => {
+	const lists = [
+		'Name,vCPU,RAM GB\ndns,2,4\nweb,2,4\nmail,4,8',
+		'Name,RAM GB\nDC01,4\nDC02,16\nSQL01,20',
+		'Name,RAM GB\nPlex,4\nWiki,4\nMail,8\nShop,2',
+		'Name,RAM GB,State\nPlex,4,on\nWiki,16,on\nMail,20,on',
+		'Name,RAM GB,OS\nPlex,4,Debian\nWiki,16,Debian\nMail,20,Windows',
+		'Name,RAM GB\ntotal-erp,4\nsummer,16',
+	];
+	for (const list of lists) {
+		t.is((await sizesIn(list)).length, list.split('\n').length - 1, list);
+	}
+});
+
+const VCENTER = lines(
+	'VM,Powerstate,Memory,Datacenter,Cluster',
+	'a,poweredOn,8192,Berlin,Production',
+	'b,poweredOn,4096,Berlin,Production',
+	'c,poweredOn,2048,Paris,Production',
+	'd,poweredOn,4096,Berlin,DMZ',
+	'e,poweredOff,4096,Berlin,DMZ',
+	'f,poweredOn,4096,Berlin,',
+);
+
+test('of several clusters, only the chosen ones are read', async t => {
+	const error = await t.throwsAsync(readGuestList(VCENTER), {instanceOf: RingproofError});
+	t.like(error, {exitCode: EXIT.usage, problems: [{code: 'several-clusters'}]});
+	t.regex(
+		error.message,
+		/Berlin\/Production \(2 guests, 12 GiB\), Paris\/Production .*DMZ .*none /,
+	);
+	const namesIn = async (...clusters: string[]) =>
+		(await readGuestList(VCENTER, {clusters})).guests.map(({name}) => name).join('');
+	t.is(await namesIn('DMZ', 'Paris/Production'), 'cd');
+	t.is(await namesIn('all'), 'abcdf');
+	await t.throwsAsync(namesIn('Test'), {message: /no running guest in `Test`.*DMZ/s});
+	const asked = await readGuestList(VCENTER, {
+		askClusters: async clusters => Promise.resolve(clusters.slice(0, 1).map(({name}) => name)),
+	});
+	t.like(asked, {
+		clusters: ['Berlin/Production'],
+		leftOut: ['3 other clusters (Paris/Production, DMZ and none)'],
+	});
+});
+
+test('vSphere’s rules and disabled restarts are read', async t => {
+	const {guests, rules} = await readGuestList(
+		lines(
+			'VM,Powerstate,Memory,HA Restart Priority,Cluster rule(s),Cluster rule name(s)',
+			'dc1,poweredOn,4096,high,Anti Affinity,"DCs, apart"',
+			'dc2,poweredOn,4096,high,Anti Affinity,"DCs, apart"',
+			'app,poweredOn,4096,medium,"Affinity, Anti Affinity","ERP, Apps"',
+			'db,poweredOn,4096,disabled,Affinity,ERP',
+		),
+	);
+	t.deepEqual(rules, [
+		{name: 'DCs, apart', keepsApart: true, guests: [0, 1]},
+		{name: 'ERP', keepsApart: false, guests: [2, 3]},
+		{name: 'Apps', keepsApart: true, guests: [2]},
+	]);
+	t.deepEqual(
+		guests.map(({highlyAvailable}) => highlyAvailable),
+		[undefined, undefined, undefined, false],
+	);
+});
+
+/** A row whose cells have no addresses. */
+const rowOf = (...cells: readonly string[]): string =>
+	`<row>${cells.map(cell => `<c t="inlineStr"><is><t>${cell}</t></is></c>`).join('')}</row>`;
+
+/** Takes the rows of each sheet, or `null` for a chart. */
+function workbookOf(sheets: Readonly<Record<string, string | null>>): Uint8Array {
+	const entries = Object.entries(sheets);
+	const tabs = entries.map(([name]) => `<sheet name="${name}" r:id="${name}"/>`);
+	const relations = entries.map(
+		([name, rows]) =>
+			`<Relationship Id="${name}" Type="r/${rows === null ? 'chartsheet' : 'worksheet'}" Target="/xl/${name}.xml"/>`,
+	);
+	const parts = [
+		['workbook.xml', `<workbook><sheets>${tabs.join('')}</sheets></workbook>`],
+		[
+			'_rels/workbook.xml.rels',
+			`<Relationships>${relations.join('')}<Relationship Type="r/sharedStrings" Target="texts.xml"/></Relationships>`,
+		],
+		[
+			'texts.xml',
+			'<x:sst><x:si><x:r><x:t>R&amp;</x:t></x:r><x:r><x:t>D</x:t></x:r></x:si></x:sst>',
+		],
+		...entries.map(([name, rows]) => [
+			`${name}.xml`,
+			`<worksheet><sheetData>${rows ?? ''}</sheetData></worksheet>`,
+		]),
+	];
+	return zipSync(
+		Object.fromEntries(parts.map(([path = '', xml = '']) => [`xl/${path}`, strToU8(xml)])),
+		{level: 1},
+	);
+}
+
+const HEAD = rowOf('Name', 'RAM GB');
+
+test('a chart, a far cell and a damaged sheet that is not needed do not matter', async t => {
+	const far = '<row r="1048576"><c r="CV1048576"><v>1</v></c><c r="XFD1048576"><v>1</v></c></row>';
+	const hidden = '<row r="9" hidden="1"><c r="A9" t="s"><v>0</v></c><c r="B9"><v>8</v></c></row>';
+	const guests = HEAD + rowOf('a', '4') + hidden + far;
+	t.like(
+		await readGuestList(workbookOf({Chart: null, Notes: far, Guests: guests, Broken: '<row'})),
+		{
+			guests: [
+				{name: 'a', memoryMib: 4096},
+				{name: 'R&D', memoryMib: 8192},
+			],
+			hiddenCount: 1,
+			leftOut: ['the other sheets (Notes and Broken)'],
+		},
+	);
+});
+
+test('RVTools’ hosts are never read in place of its guests', async t => {
+	const vHost = rowOf('Host', '# Memory', '# VMs') + rowOf('esx1', '524288', '9');
+	const vCluster = rowOf('Name', 'TotalMemory') + rowOf('Production', '524288');
+	for (const sheets of [{vHost}, {vInfo: rowOf('VM', 'CPUs'), vCluster}]) {
+		t.like(await t.throwsAsync(readGuestList(workbookOf(sheets))), {
+			problems: [{code: 'no-guest-list'}],
+		});
+	}
+});
+
+test('a sheet beyond a limit is refused (long)', async t => {
+	const tooLong = HEAD + rowOf('a', '4').repeat(WORKBOOK_LIMITS.rows);
+	for (const vInfo of [tooLong, ' '.repeat(WORKBOOK_LIMITS.partBytes)]) {
+		t.like(await t.throwsAsync(readGuestList(workbookOf({vInfo}))), {
+			problems: [{code: 'file-too-large'}],
+		});
+	}
+});
+
 test('a workbook’s numbers are exact, and its other sheets are named', async t => {
 	t.like(await readGuestList(fixture('own.xlsx')), {
 		guests: [{name: '101', memoryMib: 1.125 * 1024, diskMib: 8.125 * 1024}],
@@ -65,7 +322,7 @@ test('a workbook’s numbers are exact, and its other sheets are named', async t
 	});
 });
 
-test('every row that is left out is counted, and a guest in an unknown state is kept', async t => {
+test('every row that is left out is counted, and a paused guest is kept', async t => {
 	const {guests, leftOut} = await readGuestList(
 		[
 			'VM,Powerstate,Template,SRM Placeholder,Memory',
@@ -73,6 +330,8 @@ test('every row that is left out is counted, and a guest in an unknown state is 
 			'b,paused,False,False,4096',
 			'c,poweredOff,False,False,',
 			'd,suspended,False,False,4096',
+			'g,Offline,False,False,4096',
+			'h,FALSCH,False,False,4096',
 			'e,poweredOff,WAHR,False,4096',
 			'f,poweredOff,False,True,4096',
 			'vCLS-4c4c4544-0042,poweredOn,False,False,128',
@@ -83,7 +342,7 @@ test('every row that is left out is counted, and a guest in an unknown state is 
 		['a', 'b'],
 	);
 	t.deepEqual(leftOut, [
-		'2 stopped guests (c and d)',
+		'4 stopped guests (c, d, g and h)',
 		'1 template (e)',
 		'1 SRM placeholder (f)',
 		'1 vCLS agent (vCLS-4c4c4544-0042)',
@@ -113,6 +372,24 @@ const MISTAKES = {
 	'half a core': ['Name,RAM GB,CPUs\na,4,1.5', 2, 3],
 	'a dot that may separate thousands': ['Name;RAM GB;Disk GB\na;4;8.192', 2, 3],
 	'a decimal comma without quotes': ['Name,RAM GB\na,1,5', 2, 1],
+	'a decimal comma before an empty cell': ['Name,RAM GB,vCPU,Notes\ndns,1,5,2,', 2, 1],
+	'a missing cell': ['Name,vCPU,RAM GB,Disk GB\na,2,4,50\nb,8,100', 3, 1],
+	'a long name that takes a tab': ['Name\t\tRAM GB\tDisk GB\na\t\t4\t50\nlong-name\t8\t100', 3, 1],
+	'a row that is out of line': [
+		'Name    CPUs  RAM GB\na       2     4\nWeb 01 new  8     64',
+		3,
+		1,
+	],
+	'a second table in another unit': [
+		'Name,RAM GB,Disk GB\na,4,50\nName,RAM GB,Disk TB\nb,8,8',
+		3,
+		1,
+	],
+	'a state that is not known': ['Name,RAM GB,Status\na,4,running\nb,8,retired', 3, 3],
+	'a row for several guests': ['Name,Qty,RAM GB\na,1,4\nweb,3,8', 3, 2],
+	'two names in one cell': ['Name,RAM GB\nweb1 / web2,4', 2, 1],
+	'a list of clusters': ['Name,NumHosts,TotalMemory\nProduction,4,524288', 2, 2],
+	'a row that may be a total or a guest': ['Name,RAM GB\nPlex,4\nWiki,4\nRazem,8', 4, 1],
 	'an open quotation mark': ['Name,RAM GB,Note\na,4,"open\nb,8,', 2, 1],
 } as const;
 
@@ -131,6 +408,7 @@ for (const [mistake, [text, line, column]] of Object.entries(MISTAKES)) {
 test('a file that gives no draft is refused with its cause', async t => {
 	const files = [
 		['no-guest-list', 'Name,Host Mem\na,4 GB'],
+		['no-guest-list', '[{"name": "a", "maxmem": 4294967296},'],
 		['guest-count', 'Name,State,RAM GB\na,off,4'],
 		['guest-count', `Name,RAM GB\n${'a,4\n'.repeat(1001)}`],
 		['unreadable-workbook', fixture('rvtools.xlsx').subarray(0, 500)],

@@ -1,31 +1,42 @@
-/** Finds the row of headings in a table, and the columns of a guest list in it. */
+/** Finds the columns of a guest list by their headings. */
 import {deburr} from 'es-toolkit/string';
 import {UNIT} from './sizes.ts';
-import type {Table} from './table.types.ts';
 
 /**
  * The headings of RVTools, vCenter, PowerCLI, Hyper-V and Proxmox VE, and those that people write. They are compared in lower case, without
- * spaces, punctuation and a unit. The first that a table has counts: `Provisioned` also includes swap files and snapshots.
+ * spaces, punctuation and a unit. The first that a table has counts: `Provisioned` also includes swap files and snapshots, and beside
+ * Proxmox VE's `maxmem`, `maxdisk` and `cpus`, its `mem`, `disk` and `cpu` are what is in use.
  */
 const HEADINGS = {
 	name:
 		'(?:vm|guest|virtualmachine)name vms? name virtualmachine guest displayname servername server ' +
 		'hostname machine maschine rechner bezeichnung nom nombre',
 	memory:
-		'(?:configured|allocated|assigned|provisioned|total)?(?:memory|v?ram)(?:size)? maxmem mem ' +
+		'maxmem #?(?:configured|allocated|assigned|provisioned|total)?(?:memory|v?ram)(?:size)? mem ' +
 		'memoryassigned memorystartup (?:arbeits|haupt)speicher memoire memoria speicher',
 	cores:
-		'maxcpu (?:num|numberof|anzahl)?v?cpus?(?:count)? (?:v?cpu)?(?:cores|kerne) processor(?:s|count) prozessoren',
+		'maxcpu cpus (?:#|#of|num|numberof|anzahl)?v?cpus?(?:count|#)? (?:#|#of)?(?:v?cpu)?(?:cores|kerne) ' +
+		'processor(?:s|count) prozessoren',
 	disk:
-		'totaldiskcapacity provisioned(?:space|storage)? (?:total)?(?:disk|storage)(?:size|space|capacity)? ' +
-		'maxdisk bootdisk hdd (?:fest)?platten? speicher(?:platz)? disque disco',
+		'maxdisk totaldiskcapacity provisioned(?:space|storage)? (?:total)?(?:disk|storage)(?:size|space|capacity)? ' +
+		'bootdisk hdd (?:fest)?platten? speicher(?:platz)? disque disco',
+	/** Hyper-V's guests with dynamic memory may hold less now than they need to start. */
+	startupMemory: 'memorystartup',
 	state: 'power(?:state|status|edon)? state (?:betriebs)?zustand status running',
 	template: '(?:is)?template vorlage',
 	placeholder: 'srmplaceholder',
+	/** How many guests or hosts a row stands for. */
+	count:
+		'(?:#|#of|num|numberof|noof|anzahl)(?:vms|guests|hosts) (?:vm|guest|host)count vms quantity qty count anzahl menge',
+	id: 'id',
+	cluster: 'cluster(?:name)?',
+	datacenter: 'datacenter',
+	restartPriority: 'harestartpriority',
+	ruleKinds: 'clusterrules?',
+	ruleNames: 'clusterrulenames?',
 };
 
-/** The title rows above the headings are not more than this. */
-const ROWS_SEARCHED = 50;
+type Kind = keyof typeof HEADINGS;
 
 export type Column = {
 	readonly index: number;
@@ -34,46 +45,45 @@ export type Column = {
 	readonly unit: string | undefined;
 };
 
-export type Columns = Partial<Record<keyof typeof HEADINGS, Column>> &
-	Record<'name' | 'memory', Column>;
+export type Columns = Partial<Record<Kind, Column>> & Record<'name' | 'memory', Column>;
 
-export type GuestTable = Table & {readonly headRow: number; readonly columns: Columns};
-
-/** Returns an empty list if no row has the headings of a name and of memory. */
-export function asGuestTable(table: Table): readonly GuestTable[] {
-	for (const [headRow, row] of table.rows.slice(0, ROWS_SEARCHED).entries()) {
-		const {name, memory, ...others} = columnsIn(row);
-		if (name !== undefined && memory !== undefined) {
-			return [{...table, headRow, columns: {name, memory, ...others}}];
-		}
-	}
-	return [];
-}
+const SIZE_KINDS: ReadonlySet<string> = new Set<Kind>(['memory', 'disk', 'startupMemory']);
 
 const PATTERNS = Object.entries(HEADINGS).flatMap(([kind, headings]) => {
-	const unit = kind === 'memory' || kind === 'disk' ? `(${UNIT})?` : '';
+	const unit = SIZE_KINDS.has(kind) ? `(${UNIT})?` : '';
 	const patterns = headings.split(' ').map(heading => `^${unit}${heading}(?:in)?${unit}$`);
 	// Without a unit, `Disks` is their number.
 	return [...patterns, ...(kind === 'disk' ? [`^disks(${UNIT})$`] : [])].map(
-		pattern => [kind as keyof Columns, new RegExp(pattern)] as const,
+		pattern => [kind as Kind, new RegExp(pattern)] as const,
 	);
 });
 
-function columnsIn(row: readonly string[]): Partial<Columns> {
+/** Returns all columns whose heading is of that kind, the best first. */
+export function columnsOfKind(wanted: Kind, headings: readonly string[]): readonly Column[] {
 	// RVTools can write its internal names, such as `vInfoMemory`.
-	const keys = row.map(cell =>
+	const keys = headings.map(cell =>
 		deburr(cell)
 			.toLowerCase()
-			.replaceAll(/^vinfo|[^a-z\d%]/g, ''),
+			.replaceAll(/^vinfo|[^a-z\d%#]/g, ''),
 	);
-	const columns: Partial<Columns> = {};
-	for (const [kind, pattern] of PATTERNS) {
-		const index = keys.findIndex(key => pattern.test(key));
-		if (index !== -1 && columns[kind] === undefined) {
-			const [, before, after] = pattern.exec(keys[index] ?? '') ?? [];
-			columns[kind] = {index, heading: row[index] ?? '', unit: after ?? before};
-			keys[index] = '';
-		}
-	}
-	return columns;
+	return PATTERNS.filter(([kind]) => kind === wanted).flatMap(([, pattern]) =>
+		keys.flatMap((key, index) => {
+			const match = pattern.exec(key);
+			return match ? {index, heading: headings[index] ?? '', unit: match[2] ?? match[1]} : [];
+		}),
+	);
 }
+
+/** Returns `null` unless the row has the headings of a name and of memory. */
+export function columnsIn(headings: readonly string[]): Columns | null {
+	const [[name], [memory]] = [columnsOfKind('name', headings), columnsOfKind('memory', headings)];
+	if (name === undefined || memory === undefined) return null;
+	// The German `Speicher` is the disk only beside another column for memory.
+	const others = (Object.keys(HEADINGS) as Kind[]).map(kind => [
+		kind,
+		columnsOfKind(kind, headings).find(({index}) => index !== memory.index),
+	]);
+	return {...(Object.fromEntries(others) as Partial<Columns>), name, memory};
+}
+
+export const hasGuestHeadings = (cells: readonly string[]): boolean => columnsIn(cells) !== null;

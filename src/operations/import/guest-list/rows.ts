@@ -1,58 +1,97 @@
-/** Sorts the rows below a table's headings into guests and what is left out. */
+/** Sorts the rows of a table into running guests and what is left out. */
 import {groupBy} from '../../../core/group-by.ts';
 import {counted, listed} from '../../../core/text.ts';
-import type {Column, GuestTable} from './columns.ts';
+import {cellAt, type GuestTable, mistakeAt} from './guest-table.ts';
+import type {Row} from './table.types.ts';
+import {findTotals} from './totals.ts';
 
-/** `number` counts from 1, as a spreadsheet does. */
-export type Row = {readonly number: number; readonly cells: readonly string[]};
+const YES = /^(?:true|yes|y|x|1|wahr|ja|vrai|oui|verdadero|vero|waar|s[ií])$/i;
 
-/** The ways to leave a cell empty, and the lines around a table in Markdown. */
-const NOTHING = /^(?:[-–—:?`]*|n\/a|null)$/i;
+const NO = /^(?:false|no|n|0|falsch|nein|faux|non|falso|onwaar|nee)$/i;
 
-const YES = /^(?:true|yes|y|x|1|wahr|ja|vrai|oui|verdadero|vero|waar)$/i;
+/** A paused guest still has its memory. */
+const ON =
+	/^(?:(?:power(?:ed)?|turned)[ _-]?)?(?:on|up)$|^(?:running|started|starting|online|active|paused|prelaunch|an|ein|eingeschaltet|gestartet|aktiv|läuft|wird ausgeführt|allumée?|démarrée?|sous tension|encendid[ao])$/i;
 
-/** A guest in any other state is kept. A paused one still has its memory. */
 const OFF =
-	/^(?:(?:power(?:ed)?|shut|turned)[ _-]?)?(?:off|down)$|^(?:stopped|suspended|saved|false|no|nein|aus|(?:aus|ab)geschaltet|gestoppt|arrêtée?|apagad[ao])$/i;
+	/^(?:(?:power(?:ed)?|shut|turned)[ _-]?)?(?:off|down)$|^(?:stopped|halted|offline|inactive|suspended|saved|deallocated|aus|(?:aus|ab)geschaltet|gestoppt|gespeichert|inaktiv|arrêtée?|éteinte?|hors tension|apagad[ao])$/i;
 
-const TOTAL = /^(?:(?:grand |sub)?totals?|sum|(?:gesamt|zwischen)?summe|gesamt):?$/i;
+/** A name such as `web1 / web2`, `web (x3)` or `3x web`. */
+const SEVERAL = /^([^\d ]+)\d+ ?[/,&+] ?\1\d|[ (][x×] ?\d{1,2}\)$|^\d{1,2} ?[x×] /;
 
-export const cellAt = ({cells}: Row, column: Column | undefined): string =>
-	(cells[column?.index ?? -1] ?? '').replace(NOTHING, '');
+/** Why a row is no running guest, with the column and the words that show it. */
+const REASONS = [
+	// Unless it is told otherwise, `pvesh` lists these among the guests.
+	['other resource', 'id', /^\/?(?:node|storage|pool|sdn|network)\//],
+	['template', 'template', YES],
+	['template', 'state', /^(?:template|vorlage)$/i],
+	['SRM placeholder', 'placeholder', YES],
+	// vSphere runs these for its own cluster services.
+	['vCLS agent', 'name', /^vCLS(?:$|-[\da-f]{8}-| \(\d+\)$)/],
+	['stopped guest', 'state', OFF],
+	['stopped guest', 'state', NO],
+] as const;
 
-/** Returns the rows that say something about a guest. Lists that were pasted together repeat their headings. */
-export function filledRows({rows, headRow, columns}: GuestTable): readonly Row[] {
-	const {name, memory, cores, disk} = columns;
-	return rows
-		.map((cells, index) => ({number: index + 1, cells}))
-		.slice(headRow)
-		.filter(row => cellAt(row, memory) !== memory.heading)
-		.filter(row => [name, memory, cores, disk].some(column => cellAt(row, column) !== ''));
+/** The rows of running guests under `undefined`, and the others under the word for what they are. */
+export type SortedRows = ReadonlyMap<string | undefined, readonly Row[]>;
+
+/** @throws RingproofError (65) for a row that may be something else than one running guest */
+export function sortRows(table: GuestTable): SortedRows {
+	const reasonOf = (row: Row) =>
+		REASONS.find(([, kind, words]) => words.test(cellAt(row, table.columns[kind])))?.[0];
+	const totals = findTotals(table, row => reasonOf(row) === undefined);
+	const sorted = groupBy(table.rows, row => (totals.has(row) ? 'total' : reasonOf(row)));
+	for (const row of sorted.get(undefined) ?? []) requireOneGuest(row, table);
+	return sorted;
 }
 
-/** Returns the rows of running guests, and a phrase such as `2 templates (a and b)` for each kind of other row. */
-export function runningRows(
-	rows: readonly Row[],
+function requireOneGuest(row: Row, table: GuestTable): void {
+	const {name, state, count} = table.columns;
+	const [stateText, countText] = [cellAt(row, state), cellAt(row, count)];
+	if (/^\d+$/.test(countText) && countText !== '1') {
+		throw mistakeAt(
+			table,
+			[row, count],
+			[
+				`it counts ${countText}, so the row is not one guest.`,
+				'Give each guest a row of its own. From RVTools, take the sheet vInfo.',
+			],
+		);
+	}
+	if (stateText !== '' && !ON.test(stateText) && !YES.test(stateText)) {
+		throw mistakeAt(
+			table,
+			[row, state],
+			[
+				`\`${stateText}\` does not say whether the guest runs.`,
+				'Write `running` or `stopped`. If the column means something else, give it another heading.',
+			],
+		);
+	}
+	if (SEVERAL.test(cellAt(row, name))) {
+		throw mistakeAt(
+			table,
+			[row, name],
+			['it names several guests.', 'Give each guest a row of its own.'],
+		);
+	}
+	if (cellAt(row, name) === '') {
+		throw mistakeAt(table, [row, name], ['it is empty.', 'Name the guest, or delete the row.']);
+	}
+}
+
+/** Returns a phrase such as `2 templates (a and b)` for each kind of row that is left out, among those that `matter`. */
+export function leftOutPhrases(
+	sorted: SortedRows,
 	{columns}: GuestTable,
-): {readonly running: readonly Row[]; readonly leftOut: readonly string[]} {
-	const {name, state, template, placeholder} = columns;
-	const reasons = [
-		['template', template, YES],
-		['template', state, /^(?:template|vorlage)$/i],
-		['SRM placeholder', placeholder, YES],
-		// vSphere runs these for its own cluster services.
-		['vCLS agent', name, /^vCLS(?:$|-[\da-f]{8}-| \(\d+\)$)/],
-		['stopped guest', state, OFF],
-		['total', name, TOTAL],
-	] as const;
-	const byReason = groupBy(
-		rows,
-		row => reasons.find(([, column, words]) => words.test(cellAt(row, column)))?.[0],
-	);
-	const leftOut = [...byReason].flatMap(([reason, group]) =>
-		reason === undefined
+	matters: (row: Row) => boolean,
+): readonly string[] {
+	const labelOf = (row: Row): string =>
+		cellAt(row, columns.name) || cellAt(row, columns.id) || `row ${row.number}`;
+	return [...sorted].flatMap(([reason, all]) => {
+		const rows = reason === 'total' ? all : all.filter(matters);
+		return reason === undefined || rows.length === 0
 			? []
-			: `${counted(group.length, reason)} (${listed(group.map(row => cellAt(row, name)))})`,
-	);
-	return {running: byReason.get(undefined) ?? [], leftOut};
+			: `${counted(rows.length, reason)} (${listed(rows.map(labelOf))})`;
+	});
 }

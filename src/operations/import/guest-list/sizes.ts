@@ -50,16 +50,25 @@ export function readSizes(
 	unit: string,
 ): readonly (readonly number[])[] {
 	const figures = cells.map(figureOf);
-	const fitsColumn = SPELLINGS.map((_, index) =>
-		figures.every(({numbers}) => (numbers[index] ?? 0) >= 0 || numbers.every(Number.isNaN)),
+	const factorOf = (figure: Figure): number =>
+		1024 ** ('bkmgt'.indexOf((figure.unit ?? unit).charAt(0).toLowerCase()) - 2);
+	const fitting = [...SPELLINGS.keys()].filter(spelling =>
+		figures.every(({numbers}) => (numbers[spelling] ?? 0) >= 0 || numbers.every(Number.isNaN)),
 	);
-	return figures.map(({numbers, unit: own = unit}) => {
-		const factor = 1024 ** ('bkmgt'.indexOf(own.charAt(0).toLowerCase()) - 2);
+	// PowerCLI writes `2.000` and `12.000`. No guest has 12,000 GiB, so the other has decimals too.
+	const inDoubt = figures.filter(
+		({numbers: [point = 0, comma = 0]}) => Math.abs(point - comma) > 0,
+	);
+	const plausible = fitting.filter(spelling =>
+		inDoubt.every(figure =>
+			isWithin((figure.numbers[spelling] ?? 0) * factorOf(figure), SIZES[kind].usual),
+		),
+	);
+	const spellings = [plausible, fitting].find(({length}) => length > 0) ?? [...SPELLINGS.keys()];
+	return figures.map(figure => {
+		const factor = factorOf(figure);
 		const readings = uniq(
-			numbers.filter(
-				(number, index) =>
-					number >= 0 && (fitsColumn[index] === true || !fitsColumn.includes(true)),
-			),
+			figure.numbers.filter((number, spelling) => number >= 0 && spellings.includes(spelling)),
 		).map(number => Math.round(number * factor));
 		// Nobody writes three decimals of a MiB.
 		const likely =
@@ -69,6 +78,9 @@ export function readSizes(
 		return readings.length > 1 && likely.length === 1 ? likely : readings;
 	});
 }
+
+/** Writes a number that a program stored. With three decimals it gets a fourth, so that its point is not taken for a separator of thousands. */
+export const exactNumber = (text: string): string => text.replace(/\.\d{3}$/, '$&0');
 
 /** Returns the units in which the plain numbers of a column are usual sizes, or `null` if it has no such number. */
 export function likelyUnits(cells: readonly string[], kind: SizeKind): readonly SizeUnit[] | null {

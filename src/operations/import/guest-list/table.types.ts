@@ -1,9 +1,22 @@
-/** A workbook's numbers stay numbers, so that their decimal point is never in doubt. */
+/** What all forms of a guest list have in common. */
 
-/** A sheet of a workbook, or a text that is split at one separator. */
+/** What is wrong, and how to correct it. */
+export type Mistake = readonly [what: string, remedy: string];
+
+export type Row = {
+	/** Counts from 1, as a spreadsheet does. */
+	readonly number: number;
+	readonly cells: readonly string[];
+	/** Why the cells cannot be trusted. It matters only below the headings. */
+	readonly flaw?: Mistake | undefined;
+	/** Whether a workbook hides the row, as its filters do. */
+	readonly isHidden?: boolean;
+};
+
+/** A sheet of a workbook, or one way to split a text. Its rows are read only as far as they are asked for. */
 export type Table = {
 	readonly sheet?: string;
-	readonly rows: readonly (readonly string[])[];
-	/** The index of the first row with a quotation mark that does not pair up. */
-	readonly brokenRow?: number | undefined;
+	readonly rows: Iterable<Row>;
+	/** Set if the rows are the entries of a list in JSON, and not lines of the file. */
+	readonly isJson?: true;
 };

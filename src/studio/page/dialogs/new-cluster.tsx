@@ -1,6 +1,6 @@
 /** The questions of `ringproof init`, as a form. */
 import {compact, dropRightWhile} from 'es-toolkit/array';
-import {useState} from 'preact/hooks';
+import {useEffect, useState} from 'preact/hooks';
 import {capital} from '../../../core/text.ts';
 import {
 	type Answers,
@@ -23,6 +23,7 @@ import {impliedBy} from '../../../model/draft/mesh.ts';
 import {PORT_FORMS, readPorts} from '../../../model/draft/ports.ts';
 import {distanceKmOf} from '../../../model/network/places/distances.ts';
 import {Prose} from '../prose.tsx';
+import {chooseGuestFile} from '../store.ts';
 import {createCluster} from '../work/opening.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 import {GuestListField, useGuestList} from './guest-list.tsx';
@@ -154,14 +155,18 @@ export function NewCluster({onClose}: DialogProps) {
 	const [choices, setChoices] = useState<Partial<Answers>>({});
 	const [refusal, setRefusal] = useState('');
 	const kept = useKeptForm('new-cluster');
-	const {guestList, refusal: listRefusal} = useGuestList();
+	const list = useGuestList();
+	const {guestList} = list;
+	// A refusal may have been that of an earlier list.
+	useEffect(() => setRefusal(''), [list.refusal, guestList]);
 	const create = async (form: FormData): Promise<void> => {
 		const why =
-			listRefusal ??
+			list.refusal ??
 			findMistake(form) ??
 			(await createCluster({...answersIn(form), ...(guestList && {guestList})}));
 		if (why === null) {
 			kept.forget();
+			chooseGuestFile(null);
 			onClose();
 		} else {
 			setRefusal(why);
@@ -185,7 +190,7 @@ export function NewCluster({onClose}: DialogProps) {
 					void create(new FormData(event.currentTarget));
 				}}
 			>
-				<GuestListField guestList={guestList} refusal={listRefusal} />
+				<GuestListField {...list} />
 				<Numbers hasList={guestList !== undefined} />
 				<Hardware />
 				<div class="columns">
