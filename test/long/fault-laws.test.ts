@@ -269,10 +269,10 @@ test('no test passes on a step that the cluster did not carry out', async t => {
 	for (const order of [STOP, MIGRATE, EVACUATE, DISARM]) {
 		t.like(await withGuests([order]), {outcome: 'passed', faults: [{touchedNothing: false}]});
 	}
-	t.like(await withGuests(noPath, {services: {web: 'node1'}}), {
-		outcome: 'passed',
-		faults: [{touchedNothing: false}, {touchedNothing: true}],
-	});
+	const meant = await withGuests(noPath, {services: {web: 'node1'}});
+	t.is(meant.outcome, 'passed');
+	t.regex(meant.lines, /was not carried out\. There was no path to migrate web/);
+	t.is((await withGuests(noPath, {services: {vm3: 'node3'}})).outcome, 'could-not-tell');
 	const sameMtu = {fault: 'interface-mtu', target: 'node1', interface: 'eth1', mtu: 1500};
 	t.like(await withGuests([sameMtu]), {faults: [{touchedNothing: true}]});
 });

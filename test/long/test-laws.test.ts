@@ -154,7 +154,7 @@ law('a leading wait, or an earlier test, changes no outcome', async (t, {design,
 });
 
 law(
-	'a fault that has to show does, or is reported to touch nothing',
+	'a fault that has to show does, or is reported to hit nothing in use',
 	async (t, {nodes, network, run}) => {
 		const target = `node:${nodes.at(-1)}`;
 		const ramp = {ramp: 'impairment', target};

@@ -1,4 +1,5 @@
 /** Judges a saved run again. The verdict stays the same unless the checks have changed. */
+import {unlessSavedFaultMissed} from '../../engines/scenario/missed-faults.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -20,9 +21,8 @@ export function recheck(kept: ReportInput): Rechecked {
 		text: kept.designText,
 		network: kept.network,
 	});
-	const judgement = capScore(
-		withRemedies(design, judge({network: design.network, runs: kept.runs})),
-	);
+	const runs = kept.runs.map(run => unlessSavedFaultMissed(design.network, run));
+	const judgement = capScore(withRemedies(design, judge({network: design.network, runs})));
 	const {
 		afterNeededSteps: _after,
 		afterAcceptingLatency: _accepted,

@@ -96,10 +96,11 @@ function noAnswerError(
 ): RingproofError {
 	const message =
 		run?.reason ?? notes.at(-1) ?? 'The cluster was not healthy before the first fault.';
-	const hasRun = run !== undefined && run.status !== 'not-applicable';
+	const mayBeDesign =
+		run !== undefined && run.status !== 'not-applicable' && run.hasMissedFault !== true;
 	const remedy = `Run \`${formatCommand('check', network)}\` to look for the cause in the design.`;
 	return new RingproofError(EXIT.inconclusive, [
-		{code: 'no-answer', message, ...(hasRun && {remedy})},
+		{code: 'no-answer', message, ...(mayBeDesign && {remedy})},
 	]);
 }
 

@@ -2,6 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {clusterDaemons, isHaManaged} from '../interface/cluster-daemons.ts';
+import type {DaemonTarget} from '../interface/daemon-targets.ts';
 import type {DaemonName, Effect} from '../interface/effect.types.ts';
 import {workloadDaemons} from '../interface/workload-daemons.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -93,38 +94,34 @@ export const DAEMON_WORDS = [
 	'overlay',
 ] as const;
 
-export type DaemonFaultRequest = {
+export type DaemonTargets = {
 	readonly network: Network;
 	readonly targets: readonly Target[];
 	readonly daemon: (typeof DAEMON_WORDS)[number];
-	readonly action: Action;
 };
 
-export function onEachDaemon({
-	network,
-	targets,
-	daemon,
+export const onEachDaemon = ({
 	action,
-}: DaemonFaultRequest): readonly Effect[] {
+	...aimed
+}: DaemonTargets & {readonly action: Action}): readonly Effect[] =>
+	listDaemons(aimed).map(daemon => ({kind: 'daemon', ...daemon, action}));
+
+/** Finds the daemons that a word means at the targets, and throws if a target has none. */
+export function listDaemons({network, targets, daemon}: DaemonTargets): readonly DaemonTarget[] {
 	return targets.flatMap(target => {
-		const effects = target.devices.flatMap(device =>
-			daemonsOf(network, {target, device, daemon}).map(name => ({
-				kind: 'daemon' as const,
-				device,
-				daemon: name,
-				action,
-			})),
+		const found = target.devices.flatMap(device =>
+			daemonsOf(network, {target, device, daemon}).map(name => ({device, daemon: name})),
 		);
-		if (effects.length === 0) {
+		if (found.length === 0) {
 			throw notRealisable(`No ${daemon} daemon runs at "${target.selector}".`);
 		}
-		return effects;
+		return found;
 	});
 }
 
 function daemonsOf(
 	network: Network,
-	asked: {target: Target; device: DeviceId; daemon: DaemonFaultRequest['daemon']},
+	asked: {target: Target; device: DeviceId; daemon: DaemonTargets['daemon']},
 ): readonly DaemonName[] {
 	const {target, device, daemon} = asked;
 	if (daemon === 'overlay') {

@@ -1,8 +1,9 @@
-/** Defines a fault: a named way to break a network, and the effects that do it. The engine ends effects by their id. */
+/** Defines a fault: a named way to break a network, the effects that do it, and what is true then. The engine ends effects by their id. */
 import * as z from 'zod';
 
 import {EXIT, invalidInput, RingproofError} from '../../core/errors.ts';
 import type {Effect} from '../interface/effect.types.ts';
+import type {Postcondition} from '../interface/postcondition.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 import type {Target, TargetKind} from './_target.types.ts';
@@ -15,6 +16,8 @@ export type Fault = {
 	readonly title: string;
 	/** Set if the targets are sides. It replaces `title` if there are several. */
 	readonly titleOfSides?: string;
+	/** Set if a step may leave the target out. It is the whole title then. */
+	readonly titleWithoutTarget?: string;
 	readonly description: string;
 	/** The kinds of target that the fault accepts. Any other is an error in the scenario. */
 	readonly accepts: readonly TargetKind[];
@@ -22,6 +25,8 @@ export type Fault = {
 	readonly params: z.ZodObject;
 	/** Throws a `fault-not-realisable` problem where this network cannot be broken in this way. */
 	readonly start: (request: FaultRequest<Params>) => readonly Effect[];
+	/** States what must be true while the fault is in force. A run in which it is not has no answer. */
+	readonly ensures: (request: FaultRequest<Params>) => readonly Postcondition[];
 	/** Returns the time after which the fault ends by itself, or `null` if it lasts until it is repaired. */
 	readonly healsAfterMs: (params: Params, network: Network) => number | null;
 	/** The same as far as the parameters alone say it. */
@@ -44,7 +49,7 @@ export type Params = Readonly<Record<string, unknown>>;
 
 export type FaultRequest<P> = {
 	readonly network: Network;
-	/** There is at least one target, and each is of a kind that the fault accepts. */
+	/** Each is of a kind that the fault accepts. Only a fault with `titleWithoutTarget` may get none. */
 	readonly targets: readonly Target[];
 	readonly params: P;
 	/** Whether a user wrote the step, so that it is no part of a proof or a search. */
@@ -61,11 +66,12 @@ export type FaultRequest<P> = {
 
 type Definition<S extends z.ZodObject> = Omit<
 	Fault,
-	'params' | 'start' | 'healsAfterMs' | 'statedMs' | 'rhythm' | 'details' | 'targets'
+	'params' | 'start' | 'ensures' | 'healsAfterMs' | 'statedMs' | 'rhythm' | 'details' | 'targets'
 > & {
 	readonly params?: S;
 	readonly unseen: readonly BlindSpotId[];
 	readonly start: (request: FaultRequest<z.output<S>>) => readonly Effect[];
+	readonly ensures: (request: FaultRequest<z.output<S>>) => readonly Postcondition[];
 	readonly statedMs?: (params: z.output<S>) => number | undefined;
 	readonly rhythm?: (params: z.output<S>) => Rhythm;
 	readonly details?: (params: z.output<S>) => readonly string[];

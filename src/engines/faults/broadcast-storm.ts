@@ -11,7 +11,7 @@ import {directionsOf, waitingMs} from './_queues.ts';
 import {OF_BAD_PATH} from './_unseen.ts';
 import {cablesOfDevices} from '../../model/network/queries/cable-ends.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import {devicesOfTargets} from './_effects.ts';
+import {cablesOfTargets, devicesOfTargets} from './_effects.ts';
 
 /** The share of frames that a storm pushes out of the queues. This is a guess, as reports only say that almost nothing passes. */
 const LOSS_RATIO = 0.5;
@@ -42,6 +42,8 @@ export const broadcastStorm = defineFault({
 				fills: {queueBytes: null},
 			})),
 		),
+	ensures: ({targets}) =>
+		cablesOfTargets(targets).map(cable => ({kind: 'congested-cable', cable, direction: 'both'})),
 });
 
 /** Returns every cable of the broadcast domain. */

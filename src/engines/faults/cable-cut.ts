@@ -1,8 +1,10 @@
 import * as z from 'zod';
 
+import {cablesOfTargets} from './_effects.ts';
 import {defineFault, Mistake} from './_fault.ts';
 import {directionSchema, linkLossSchema} from './_params.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 export const cableCut = defineFault({
 	kind: 'cable-cut',
@@ -23,4 +25,6 @@ export const cableCut = defineFault({
 			cables.map(cable => ({kind: 'cut' as const, cable, direction, mode})),
 		);
 	},
+	ensures: ({targets, params: {mode, direction}}) =>
+		cablesAreDead(cablesOfTargets(targets), mode, direction),
 });

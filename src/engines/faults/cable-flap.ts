@@ -3,10 +3,11 @@ import * as z from 'zod';
 import {wholeNumber} from '../../core/fields.ts';
 import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {cuts} from './_effects.ts';
+import {cablesOfTargets, cuts} from './_effects.ts';
 import {defineFault, Mistake} from './_fault.ts';
 import {linkLossSchema} from './_params.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 /** The lab needs some milliseconds for each change, and the history has an event for each. */
 const PHASE_MS_MIN = 100;
@@ -39,4 +40,5 @@ export const cableFlap = defineFault({
 	},
 	rhythm: ({down, up}) => ({onMs: down, offMs: up}),
 	statedMs: ({down, up, times}) => times * (down + up) - up,
+	ensures: ({targets, params: {mode}}) => cablesAreDead(cablesOfTargets(targets), mode),
 });

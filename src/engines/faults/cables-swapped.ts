@@ -20,6 +20,8 @@ export const cablesSwapped = defineFault({
 	accepts: ['cable', 'node'],
 	unseen: OF_SILENT_OUTAGE,
 	start: ({network, targets}) => [{kind: 'swap', cables: pairOf(network, targets)}],
+	ensures: ({network, targets}) =>
+		pairOf(network, targets).map(cable => ({kind: 'moved-cable', cable})),
 });
 
 type Pair = readonly [CableId, CableId];

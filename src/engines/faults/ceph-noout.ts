@@ -1,5 +1,6 @@
 import {defineFault, notRealisable} from './_fault.ts';
 import {devicesOfTargets} from './_effects.ts';
+import {orderIsCarriedOut} from './_postconditions.ts';
 
 export const cephNoout = defineFault({
 	kind: 'ceph-noout',
@@ -20,4 +21,5 @@ export const cephNoout = defineFault({
 		}
 		return hosts.map(({device}) => ({kind: 'noout', device}));
 	},
+	ensures: orderIsCarriedOut,
 });

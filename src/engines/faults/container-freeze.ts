@@ -1,5 +1,6 @@
 import {onEachContainer} from './_effects.ts';
 import {defineFault} from './_fault.ts';
+import {containersAre} from './_postconditions.ts';
 
 export const containerFreeze = defineFault({
 	kind: 'container-freeze',
@@ -9,4 +10,5 @@ export const containerFreeze = defineFault({
 	accepts: ['container'],
 	unseen: ['containers'],
 	start: ({targets}) => onEachContainer(targets, 'freeze'),
+	ensures: ({targets}) => containersAre(targets, 'frozen'),
 });

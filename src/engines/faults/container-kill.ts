@@ -1,5 +1,6 @@
 import {onEachContainer} from './_effects.ts';
 import {defineFault} from './_fault.ts';
+import {containersAre} from './_postconditions.ts';
 
 export const containerKill = defineFault({
 	kind: 'container-kill',
@@ -9,4 +10,5 @@ export const containerKill = defineFault({
 	accepts: ['container'],
 	unseen: ['containers'],
 	start: ({targets}) => onEachContainer(targets, 'kill'),
+	ensures: ({targets}) => containersAre(targets, 'killed'),
 });

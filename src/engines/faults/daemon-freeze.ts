@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {DAEMON_WORDS, onEachDaemon} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {daemonsAre} from './_postconditions.ts';
 
 export const daemonFreeze = defineFault({
 	kind: 'daemon-freeze',
@@ -13,4 +14,6 @@ export const daemonFreeze = defineFault({
 	params: z.strictObject({daemon: z.enum(DAEMON_WORDS)}),
 	start: ({network, targets, params: {daemon}}) =>
 		onEachDaemon({network, targets, daemon, action: 'freeze'}),
+	ensures: ({network, targets, params: {daemon}}) =>
+		daemonsAre({network, targets, daemon}, 'frozen'),
 });

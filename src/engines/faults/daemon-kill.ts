@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {DAEMON_WORDS, onEachDaemon} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {daemonsAre} from './_postconditions.ts';
 
 export const daemonKill = defineFault({
 	kind: 'daemon-kill',
@@ -14,4 +15,6 @@ export const daemonKill = defineFault({
 	params: z.strictObject({daemon: z.enum(DAEMON_WORDS)}),
 	start: ({network, targets, params: {daemon}}) =>
 		onEachDaemon({network, targets, daemon, action: 'kill'}),
+	ensures: ({network, targets, params: {daemon}}) =>
+		daemonsAre({network, targets, daemon}, 'killed'),
 });

@@ -4,6 +4,7 @@ import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {DAEMON_WORDS, onEachDaemon} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {daemonsAre} from './_postconditions.ts';
 
 export const daemonRestart = defineFault({
 	kind: 'daemon-restart',
@@ -19,4 +20,6 @@ export const daemonRestart = defineFault({
 	start: ({network, targets, params: {daemon, graceful}}) =>
 		onEachDaemon({network, targets, daemon, action: graceful ? 'stop' : 'kill'}),
 	statedMs: ({downFor}) => downFor,
+	ensures: ({network, targets, params: {daemon, graceful}}) =>
+		daemonsAre({network, targets, daemon}, graceful ? 'stopped' : 'killed'),
 });

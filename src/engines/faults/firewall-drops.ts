@@ -30,6 +30,12 @@ export const firewallDrops = defineFault({
 		}
 		return pairs.flatMap(servers => [{kind: 'part', servers}, ...dropsInTunnels(network, servers)]);
 	},
+	ensures: ({network, targets}) =>
+		devicesOfTargets(targets).map(device => ({
+			kind: 'apart',
+			sides: [[device], difference(nodesOf(network), [device])],
+			networks: 'all',
+		})),
 });
 
 /** A server that is no node has no such rule, and relays between the two inside a tunnel. So the rule covers their addresses in it too. */

@@ -41,6 +41,8 @@ export const fullQueue = defineFault({
 		const cables = cablesOfTargets(targets);
 		return cables.flatMap(cable => filled(network, cable, settings));
 	},
+	ensures: ({targets, params: {direction}}) =>
+		cablesOfTargets(targets).map(cable => ({kind: 'congested-cable', cable, direction})),
 });
 
 function filled(

@@ -6,6 +6,7 @@ import {startObstacle} from '../../model/workload/ha-rules.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {guestNames, guestsNamed} from './_named-guests.ts';
+import {orderIsCarriedOut} from './_postconditions.ts';
 
 export const guestsMigrate = defineFault({
 	kind: 'guests-migrate',
@@ -43,4 +44,5 @@ export const guestsMigrate = defineFault({
 			return {kind: 'guests-moved', guests: guests.map(guest => guest.name), to};
 		});
 	},
+	ensures: orderIsCarriedOut,
 });

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import {defineFault, notRealisable} from './_fault.ts';
 import {guestNames, guestsNamed} from './_named-guests.ts';
 import {devicesOfTargets} from './_effects.ts';
+import {orderIsCarriedOut} from './_postconditions.ts';
 
 export const guestsStop = defineFault({
 	kind: 'guests-stop',
@@ -33,4 +34,5 @@ export const guestsStop = defineFault({
 			),
 		];
 	},
+	ensures: orderIsCarriedOut,
 });

@@ -1,5 +1,6 @@
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {defineFault, notRealisable} from './_fault.ts';
+import {orderIsCarriedOut} from './_postconditions.ts';
 
 export const haDisarm = defineFault({
 	kind: 'ha-disarm',
@@ -19,4 +20,5 @@ export const haDisarm = defineFault({
 		}
 		return [{kind: 'ha-disarmed'}];
 	},
+	ensures: orderIsCarriedOut,
 });

@@ -94,6 +94,14 @@ export const impairment = defineFault({
 		}
 		return effects;
 	},
+	ensures: ({targets, params: {direction, extraDelay: extraDelayMs = 0, ...written}}) =>
+		cablesOfTargets(targets).map(cable => ({
+			kind: 'impaired-cable',
+			cable,
+			direction,
+			settings: settingsOf(written),
+			extraDelayMs,
+		})),
 });
 
 const burstText = (burst: NonNullable<z.output<typeof params>['burstLoss']>): string =>

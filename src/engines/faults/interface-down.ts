@@ -1,9 +1,10 @@
 import * as z from 'zod';
 
 import {cablesBeneath} from '../../model/network/queries/cables-beneath.ts';
-import {cuts} from './_effects.ts';
+import {devicesOfTargets, cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 export const interfaceDown = defineFault({
 	kind: 'interface-down',
@@ -36,4 +37,9 @@ export const interfaceDown = defineFault({
 			}
 			return effects;
 		}),
+	ensures: ({network, targets, params}) =>
+		cablesAreDead(
+			devicesOfTargets(targets).flatMap(device => cablesBeneath(network, device, params.interface)),
+			'no-carrier',
+		),
 });

@@ -28,4 +28,6 @@ export const interfaceMtu = defineFault({
 			}
 			return {kind: 'mtu', device, port, mtuBytes};
 		}),
+	ensures: ({targets, params: {interface: port, mtu: mtuBytes}}) =>
+		devicesOfTargets(targets).map(device => ({kind: 'mtu', device, port, mtuBytes})),
 });

@@ -60,4 +60,5 @@ export const load = defineFault({
 		}
 		return [{kind: 'load', flows: chosen.flows, ...(lacksGuests && {lacksGuests})}];
 	},
+	ensures: ({targets}) => [{kind: 'traffic', devices: devicesOfTargets(targets)}],
 });

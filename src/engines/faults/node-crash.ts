@@ -1,6 +1,7 @@
 import {defineFault} from './_fault.ts';
 import {onEachDevice} from './_effects.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesAre} from './_postconditions.ts';
 
 export const nodeCrash = defineFault({
 	kind: 'node-crash',
@@ -10,4 +11,5 @@ export const nodeCrash = defineFault({
 	accepts: ['node', 'group'],
 	unseen: OF_OUTAGE,
 	start: ({targets}) => onEachDevice(targets, 'kill'),
+	ensures: ({targets}) => devicesAre(targets, 'killed'),
 });

@@ -1,6 +1,7 @@
 import {defineFault} from './_fault.ts';
 import {powerCuts} from './_effects.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesAre} from './_postconditions.ts';
 
 export const nodeKill = defineFault({
 	kind: 'node-kill',
@@ -10,4 +11,5 @@ export const nodeKill = defineFault({
 	accepts: ['node', 'group'],
 	unseen: OF_OUTAGE,
 	start: ({network, targets}) => powerCuts(network, targets),
+	ensures: ({targets}) => devicesAre(targets, 'killed'),
 });

@@ -1,6 +1,7 @@
 import {isHaManaged} from '../interface/cluster-daemons.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {devicesOfTargets} from './_effects.ts';
+import {orderIsCarriedOut} from './_postconditions.ts';
 
 export const nodeMaintenance = defineFault({
 	kind: 'node-maintenance',
@@ -21,4 +22,5 @@ export const nodeMaintenance = defineFault({
 		}
 		return devices.map(device => ({kind: 'maintenance', device}));
 	},
+	ensures: orderIsCarriedOut,
 });

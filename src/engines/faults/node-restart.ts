@@ -4,6 +4,7 @@ import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesAre} from './_postconditions.ts';
 
 export const nodeRestart = defineFault({
 	kind: 'node-restart',
@@ -20,4 +21,5 @@ export const nodeRestart = defineFault({
 	start: ({targets, params: {graceful}}) => onEachDevice(targets, graceful ? 'reboot' : 'kill'),
 	bootTime: 'reset-time',
 	statedMs: ({downFor}) => downFor,
+	ensures: ({targets, params: {graceful}}) => devicesAre(targets, graceful ? 'stopped' : 'killed'),
 });

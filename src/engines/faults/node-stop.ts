@@ -1,6 +1,7 @@
 import {defineFault} from './_fault.ts';
 import {onEachDevice} from './_effects.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesAre} from './_postconditions.ts';
 
 export const nodeStop = defineFault({
 	kind: 'node-stop',
@@ -9,4 +10,5 @@ export const nodeStop = defineFault({
 	accepts: ['node', 'group'],
 	unseen: [...OF_OUTAGE, 'migration-data'],
 	start: ({targets}) => onEachDevice(targets, 'stop'),
+	ensures: ({targets}) => devicesAre(targets, 'stopped'),
 });

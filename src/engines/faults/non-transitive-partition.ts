@@ -11,7 +11,7 @@ import {NOTHING_REMOVED, removal, type Removal} from '../../model/network/querie
 import {nodesOf} from '../../model/workload/participants.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {deviceAddressesOf} from '../interface/effective.ts';
-import {cuts, twoNodesOf} from './_effects.ts';
+import {devicesOfTargets, cuts, twoNodesOf} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
 import {acrossGroups, findSeparation, type Separation} from './_separation.ts';
@@ -98,5 +98,12 @@ export const nonTransitivePartition = defineFault({
 			);
 		}
 		return effects;
+	},
+	ensures({network, targets, params: {networks}}) {
+		const pair = devicesOfTargets(targets);
+		return [
+			{kind: 'apart', sides: pair.map(server => [server]), networks},
+			{kind: 'in-contact', pairs: acrossGroups([pair, difference(nodesOf(network), pair)])},
+		];
 	},
 });

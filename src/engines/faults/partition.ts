@@ -55,6 +55,9 @@ export const partition = defineFault({
 		}
 		return effects;
 	},
+	ensures: request => [
+		{kind: 'apart', sides: groupsOf(request), networks: request.params.networks},
+	],
 });
 
 const ONE_SIDE =

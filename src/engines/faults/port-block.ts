@@ -5,6 +5,9 @@ import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
 import {devicesOfTargets} from './_effects.ts';
 
+const protocolsOf = (written: 'tcp' | 'udp' | 'both') =>
+	written === 'both' ? (['tcp', 'udp'] as const) : [written];
+
 export const portBlock = defineFault({
 	kind: 'port-block',
 	title: 'Blocked port at',
@@ -29,12 +32,16 @@ export const portBlock = defineFault({
 	],
 	start: ({targets, params: {port, protocol, mode}}) =>
 		devicesOfTargets(targets).flatMap(device =>
-			(protocol === 'both' ? (['tcp', 'udp'] as const) : [protocol]).map(blocked => ({
+			protocolsOf(protocol).map(blocked => ({
 				kind: 'block-port',
 				device,
 				protocol: blocked,
 				portNumber: port,
 				mode,
 			})),
+		),
+	ensures: ({targets, params: {port: portNumber, protocol: written}}) =>
+		devicesOfTargets(targets).flatMap(device =>
+			protocolsOf(written).map(protocol => ({kind: 'blocked-port', device, protocol, portNumber})),
 		),
 });

@@ -1,6 +1,7 @@
-import {cuts, endsAtSwitch} from './_effects.ts';
+import {cablesOfTargets, cuts, endsAtSwitch} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 export const portShut = defineFault({
 	kind: 'port-shut',
@@ -18,4 +19,5 @@ export const portShut = defineFault({
 			}
 			return cuts(cables, 'no-carrier');
 		}),
+	ensures: ({targets}) => cablesAreDead(cablesOfTargets(targets), 'no-carrier'),
 });

@@ -1,6 +1,7 @@
-import {silentCuts} from './_effects.ts';
+import {cablesOfTargets, silentCuts} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 export const providerDown = defineFault({
 	kind: 'provider-down',
@@ -10,4 +11,5 @@ export const providerDown = defineFault({
 	accepts: ['provider'],
 	unseen: OF_SILENT_OUTAGE,
 	start: ({targets}) => silentCuts(targets),
+	ensures: ({targets}) => cablesAreDead(cablesOfTargets(targets), 'silent'),
 });

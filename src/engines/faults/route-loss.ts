@@ -1,6 +1,6 @@
 import {defineFault} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
-import {twoNodesOf} from './_effects.ts';
+import {devicesOfTargets, twoNodesOf} from './_effects.ts';
 
 export const routeLoss = defineFault({
 	kind: 'route-loss',
@@ -13,6 +13,13 @@ export const routeLoss = defineFault({
 		{
 			kind: 'part',
 			servers: twoNodesOf(targets, 'A route is lost between exactly two different nodes.'),
+		},
+	],
+	ensures: ({targets}) => [
+		{
+			kind: 'apart',
+			sides: devicesOfTargets(targets).map(server => [server]),
+			networks: 'outside-tunnels',
 		},
 	],
 });

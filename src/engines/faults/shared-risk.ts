@@ -1,7 +1,8 @@
 import {dualSuppliedBy} from '../../model/network/queries/power.ts';
-import {cuts, powerCuts} from './_effects.ts';
+import {cablesOfTargets, cuts, powerCuts} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {cablesAreDead, devicesAre} from './_postconditions.ts';
 
 export const sharedRisk = defineFault({
 	kind: 'shared-risk',
@@ -21,5 +22,12 @@ export const sharedRisk = defineFault({
 		...network.failureDomains
 			.filter(({id}) => targets.some(({selector}) => selector === id))
 			.flatMap(({cables}) => cuts(cables, 'no-carrier')),
+	],
+	ensures: ({network, targets}) => [
+		...devicesAre(targets, 'killed'),
+		...cablesAreDead(cablesOfTargets(targets), 'no-carrier'),
+		...targets.flatMap(({selector}) =>
+			dualSuppliedBy(network, selector).map(device => ({kind: 'one-supply', device}) as const),
+		),
 	],
 });

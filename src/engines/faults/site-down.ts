@@ -1,6 +1,7 @@
 import {powerCuts} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesAre} from './_postconditions.ts';
 
 export const siteDown = defineFault({
 	kind: 'site-down',
@@ -9,4 +10,5 @@ export const siteDown = defineFault({
 	accepts: ['site'],
 	unseen: OF_OUTAGE,
 	start: ({network, targets}) => powerCuts(network, targets),
+	ensures: ({targets}) => devicesAre(targets, 'killed'),
 });

@@ -1,6 +1,7 @@
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesAre} from './_postconditions.ts';
 
 export const switchDown = defineFault({
 	kind: 'switch-down',
@@ -9,4 +10,5 @@ export const switchDown = defineFault({
 	accepts: ['switch'],
 	unseen: OF_OUTAGE,
 	start: ({targets}) => onEachDevice(targets, 'kill'),
+	ensures: ({targets}) => devicesAre(targets, 'killed'),
 });

@@ -1,6 +1,7 @@
 import {defineFault} from './_fault.ts';
-import {silentCuts} from './_effects.ts';
+import {cablesOfTargets, silentCuts} from './_effects.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 export const switchHang = defineFault({
 	kind: 'switch-hang',
@@ -10,4 +11,5 @@ export const switchHang = defineFault({
 	accepts: ['switch'],
 	unseen: OF_SILENT_OUTAGE,
 	start: ({targets}) => silentCuts(targets),
+	ensures: ({targets}) => cablesAreDead(cablesOfTargets(targets), 'silent'),
 });

@@ -5,6 +5,7 @@ import {switchGroups} from '../../model/network/queries/mlag.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
+import {devicesAre} from './_postconditions.ts';
 
 export const switchRestart = defineFault({
 	kind: 'switch-restart',
@@ -30,4 +31,5 @@ export const switchRestart = defineFault({
 	},
 	bootTime: 'switch-boot',
 	statedMs: ({downFor}) => downFor,
+	ensures: ({targets}) => devicesAre(targets, 'killed'),
 });

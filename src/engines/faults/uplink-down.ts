@@ -1,10 +1,11 @@
 import * as z from 'zod';
 
-import {cuts} from './_effects.ts';
+import {cablesOfTargets, cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema} from './_params.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 export const uplinkDown = defineFault({
 	kind: 'uplink-down',
@@ -25,4 +26,9 @@ export const uplinkDown = defineFault({
 			return cuts(targetUplinks, mode);
 		});
 	},
+	ensures: ({network, targets, params: {mode}}) =>
+		cablesAreDead(
+			cablesOfTargets(targets).filter(id => cableOf(network, id).kind === 'uplink'),
+			mode,
+		),
 });

@@ -1,6 +1,7 @@
 import {defineFault, notRealisable} from './_fault.ts';
 import {OF_SILENT_OUTAGE} from './_unseen.ts';
-import {endsAtSwitch, silentCuts} from './_effects.ts';
+import {cablesOfTargets, endsAtSwitch, silentCuts} from './_effects.ts';
+import {cablesAreDead} from './_postconditions.ts';
 
 export const wrongVlan = defineFault({
 	kind: 'wrong-vlan',
@@ -21,4 +22,5 @@ export const wrongVlan = defineFault({
 		}
 		return silentCuts(targets).map(cut => ({...cut, passesLinkLocal: true}));
 	},
+	ensures: ({targets}) => cablesAreDead(cablesOfTargets(targets), 'silent'),
 });

@@ -32,5 +32,6 @@ export const runHeadSchema = z.object({
 	test: testRunSchema.optional(),
 	skippedAsNotUp: flagSchema,
 	endedEarly: flagSchema,
+	hasMissedFault: flagSchema,
 	logs: keptLogsSchema.optional(),
 }) satisfies z.ZodType<Omit<ScenarioRun, 'events'>>;

@@ -36,6 +36,8 @@ export type ScenarioRun = {
 	readonly endedEarly?: true | undefined;
 	/** It was skipped because the cluster, or its storage, never came up in its lab. */
 	readonly skippedAsNotUp?: true | undefined;
+	/** It has `failed` because one of its faults did not do what it says. */
+	readonly hasMissedFault?: true | undefined;
 	/** The logs and files that a live lab recorded since its previous scenario. A finished proof has `logs` instead. */
 	readonly records?: readonly DeviceRecords[];
 	readonly logs?: KeptLogs | undefined;

@@ -171,7 +171,7 @@ function waiting(
 function enacting(engine: Engine, onEnacted: () => void) {
 	return {
 		apply: async (entry: Active): Promise<void> => {
-			const {rhythm, devices: _, ...fault} = entry.fault;
+			const {rhythm, devices: _devices, ensures: _ensures, ...fault} = entry.fault;
 			entry.count += 1;
 			const id = entry.count === 1 ? fault.id : `${fault.id}#${entry.count}`;
 			entry.appliedAs = id;
@@ -183,7 +183,7 @@ function enacting(engine: Engine, onEnacted: () => void) {
 			onEnacted();
 		},
 		lift: async (entry: Active): Promise<void> => {
-			const {rhythm, devices: _, ...fault} = entry.fault;
+			const {rhythm, devices: _devices, ensures: _ensures, ...fault} = entry.fault;
 			const id = entry.appliedAs;
 			if (id !== null) {
 				entry.appliedAs = null;

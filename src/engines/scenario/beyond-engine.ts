@@ -3,6 +3,7 @@ import {daemonTargets} from '../interface/daemon-targets.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Engine} from '../interface/engine.types.ts';
 import type {ScenarioLab} from './lab.ts';
+import {faultsOfSteps} from './missed-faults.ts';
 import type {PlannedRun} from './plan.types.ts';
 import {ofKind} from '../../core/of-kind.ts';
 import {effectsOfAll} from '../interface/effect-lists.ts';
@@ -17,13 +18,7 @@ export function whyEngineCannotRun(
 	if (compose !== undefined && engine.containers === undefined) {
 		return 'Only the live lab runs containers. Use `--engine docker`.';
 	}
-	const effects = steps.flatMap(step =>
-		step.kind === 'fault'
-			? step.fault.effects
-			: step.kind === 'ramp'
-				? effectsOfAll(step.faults)
-				: [],
-	);
+	const effects = effectsOfAll(faultsOfSteps(steps));
 	return (
 		missingDaemon(effects, engine) ??
 		unknownPort(effects, {engine, network}) ??

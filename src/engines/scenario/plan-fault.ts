@@ -1,4 +1,4 @@
-/** Turns a step's fault into its effects and its title. */
+/** Turns a step's fault into its effects, its postconditions and its title. */
 import {isSubset, uniq} from 'es-toolkit/array';
 import {RingproofError} from '../../core/errors.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
@@ -7,7 +7,7 @@ import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
-import {Mistake, NotModelled} from '../faults/_fault.ts';
+import {type Fault, Mistake, NotModelled} from '../faults/_fault.ts';
 import {groupTargets} from '../faults/_named-targets.ts';
 import {isNamedSelector, isVaryingSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
@@ -62,7 +62,7 @@ export function planFault(
 	aim: Aim,
 ): PlannedFault {
 	const {fault} = step;
-	const targets = targetsOf(step, aim);
+	const targets = step.targets.length === 0 ? [] : targetsOf(step, aim);
 	const wrong = targets.find(({kind}) => !fault.accepts.includes(kind));
 	if (wrong !== undefined) {
 		throw atStep(step, aim, {
@@ -74,12 +74,7 @@ export function planFault(
 	const details = words.detail === undefined ? fault.details(words.params) : [words.detail];
 	const {network, isOwnTest, isNamed} = aim;
 	const hit = fault.titleOfSides === undefined ? targets : sidesOf(step, aim);
-	const names = uniq(hit.map(({name}) => name));
-	const subject =
-		fault.titleOfSides === undefined || names.length === 1
-			? `${fault.title} ${names.join(', ')}`
-			: `${fault.titleOfSides} ${joined(names)}`;
-	const title = [subject, ...details].join(', ');
+	const title = [subjectOf(fault, hit), ...details].join(', ');
 	const request = {
 		network,
 		targets: hit,
@@ -100,7 +95,21 @@ export function planFault(
 		targets: uniq(targets.map(({name}) => name)),
 		devices: targets.flatMap(({devices}) => devices),
 		effects,
+		ensures: fault.ensures(request),
 	};
+}
+
+function subjectOf(
+	{title, titleOfSides, titleWithoutTarget}: Fault,
+	targets: readonly Target[],
+): string {
+	const names = uniq(targets.map(({name}) => name));
+	if (titleWithoutTarget !== undefined && names.length === 0) {
+		return titleWithoutTarget;
+	}
+	return titleOfSides === undefined || names.length === 1
+		? `${title} ${names.join(', ')}`
+		: `${titleOfSides} ${joined(names)}`;
 }
 
 /** A nested list is one side, and so is a range of nodes. A lone range of all nodes leaves no other side, so it isolates each. */

@@ -5,6 +5,7 @@ import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Expectation, WrittenClaim} from '../interface/expectation.types.ts';
 import type {FaultEvent} from '../interface/history.types.ts';
+import type {Postcondition} from '../interface/postcondition.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
 import type {TestRun} from '../interface/run.types.ts';
 import type {ConfigEdit} from './config/config-file.ts';
@@ -102,5 +103,7 @@ export type PlannedFault = {
 	/** The devices of those parts. */
 	readonly devices?: readonly DeviceId[];
 	readonly effects: readonly Effect[];
+	/** What must be true while it is in force. A fault that is replayed from a history has only its effects. */
+	readonly ensures?: readonly Postcondition[];
 	readonly rhythm?: Rhythm;
 } & Pick<FaultEvent, 'bootTime' | 'boots' | 'ramp' | 'hasNoTime'>;

@@ -3,7 +3,7 @@ import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import {MESSAGE_INTERVAL_MS} from '../interface/ring-traffic.ts';
 import {formingSinceMs} from '../interface/stuck-nodes.ts';
-import {blocksMulticast} from '../readings/faults/missed-targets.ts';
+import {blocksMulticast} from '../readings/faults/harmless-faults.ts';
 import {stuckUntilMs} from '../readings/retransmits.ts';
 import type {Agenda} from './agenda.ts';
 import type {MeshWatch} from './mesh-rest.ts';

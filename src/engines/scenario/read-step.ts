@@ -167,7 +167,7 @@ function readFault(reading: Reading): Step | null {
 	return fault === null || schema === undefined
 		? null
 		: validateStep(reading, schema, value => {
-				const {target, id, for: forMs} = value;
+				const {target = [], id, for: forMs} = value;
 				const params = Object.fromEntries(
 					Object.keys(fault.params.shape).map(name => [name, value[name as keyof typeof value]]),
 				);

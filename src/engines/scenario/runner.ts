@@ -32,6 +32,7 @@ import {type ScenarioLab, createLab, listedMembers} from './lab.ts';
 import {hasLostLink} from './lost-links.ts';
 import {fellApartReason, leftDownReason, notUpReason, skippedReason} from './not-up.ts';
 import {voteObserver} from './measurements.ts';
+import {endedByMiss, faultsOfSteps, unlessFaultMissed, whyFaultWouldMiss} from './missed-faults.ts';
 import {type Patience, patienceFor} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import {leavesTraces} from './spent-lab.ts';
@@ -124,7 +125,7 @@ export async function runOne(
 	session: Session,
 	signal: AbortSignal | undefined,
 ): Promise<ScenarioRun> {
-	const {engine} = session.lab;
+	const {engine, network} = session.lab;
 	const notUp = plan.refusal === null ? nothingToBreak(plan, session) : null;
 	const refusal = plan.refusal ?? notUp ?? whyEngineCannotRun(plan, session.lab);
 	if (refusal !== null) {
@@ -132,6 +133,11 @@ export async function runOne(
 			...outcomeOf(plan, session.lab, {status: 'not-applicable', reason: refusal, events: []}),
 			...(notUp !== null && {skippedAsNotUp: true}),
 		};
+	}
+	const faults = faultsOfSteps(plan.steps);
+	const missed = whyFaultWouldMiss(network, faults);
+	if (missed !== null) {
+		return outcomeOf(plan, session.lab, {...endedByMiss(missed), events: []});
 	}
 	const firstEvent = engine.history().length;
 	engine.record({kind: 'scenario', scenario: plan.id, state: 'begin'});
@@ -151,12 +157,16 @@ export async function runOne(
 	}
 	engine.record({kind: 'scenario', scenario: plan.id, state: 'end'});
 	const events = engine.history().slice(firstEvent);
-	return outcomeOf(plan, session.lab, {
-		status: ending.reason === null ? 'completed' : 'failed',
-		...ending,
-		events,
-	});
+	const status = ending.reason === null ? 'completed' : 'failed';
+	const run = outcomeOf(plan, session.lab, {status, ...ending, events});
+	return unlessFaultMissed(withSlowestTimers(network, plan.changes), run, faults);
 }
+
+/** The network with the longest timers that a run's configuration ever has. */
+const withSlowestTimers = (network: Network, changes: PlannedRun['changes']): Network =>
+	changes === undefined || network.cluster === null
+		? network
+		: {...network, cluster: {...network.cluster, totem: changes.slowest}};
 
 /** How a run ended. `reason` says why it could not be completed, and is `null` if it was. */
 type Ending = Pick<ScenarioRun, 'reason' | 'endedEarly'>;
@@ -349,8 +359,7 @@ async function writeFirstFiles({changes}: PlannedRun, session: Session): Promise
 	const {lab} = session;
 	const {engine, network, files} = lab;
 	if (changes !== undefined && network.cluster !== null) {
-		const cluster = {...network.cluster, totem: changes.slowest};
-		session.patience = patienceFor({...network, cluster}, lab);
+		session.patience = patienceFor(withSlowestTimers(network, changes), lab);
 		lab.files = await openClusterFiles(engine, network, changes.first);
 	} else if (files !== null) {
 		session.patience = patienceFor(network, lab);
@@ -447,7 +456,7 @@ export function needsHealthyCluster(
 function outcomeOf(
 	plan: PlannedRun,
 	{engine, reached}: ScenarioLab,
-	outcome: Ending & Pick<ScenarioRun, 'status' | 'events'>,
+	outcome: Ending & Pick<ScenarioRun, 'status' | 'events' | 'hasMissedFault'>,
 ): ScenarioRun {
 	const {events} = outcome;
 	const durationMs = (events.at(-1)?.atMs ?? 0) - (events.at(0)?.atMs ?? 0);

@@ -36,11 +36,12 @@ const sides = z
 	.transform(value => (typeof value === 'string' ? [value] : value))
 	.describe('One side, or a list of sides. A side is a selector, or a list of them.');
 
-export function targetSchemaOf({accepts, titleOfSides}: Fault) {
+export function targetSchemaOf({accepts, titleOfSides, titleWithoutTarget}: Fault) {
 	if (titleOfSides !== undefined) {
 		return sides;
 	}
 	// A site or an overlay stands for its nodes here.
 	const isOfNodes = accepts.includes('node') && !accepts.includes('cable');
-	return isOfNodes ? nodeSelectors : selectors;
+	const schema = isOfNodes ? nodeSelectors : selectors;
+	return titleWithoutTarget === undefined ? schema : schema.optional();
 }

@@ -2,7 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
-import {joined, oneOrMany} from '../../../core/text.ts';
+import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {TIME_ASSUMPTIONS} from '../../../model/network/times.ts';
@@ -15,7 +15,7 @@ import {spedUpNote} from '../../interface/sped-up.ts';
 import {type FaultSpan, runTimeline, type Span} from '../../interface/timeline.ts';
 import {effectClauses} from './effect-words.ts';
 import {stepIdOf} from './fault-words.ts';
-import {alreadyDown, keepsMtu, unusedByCorosync} from './missed-targets.ts';
+import {alreadyDown, keepsMtu, unusedByCorosync} from './harmless-faults.ts';
 import {isPartition, sideSentences} from './partition-sides.ts';
 import {findRefusedOrder} from './refused-orders.ts';
 import {formatNameList} from '../words.ts';
@@ -23,6 +23,7 @@ import {ofKind} from '../../../core/of-kind.ts';
 import {effectsOfAll} from '../../interface/effect-lists.ts';
 import {listUnstatedBoots} from '../unstated-boots.ts';
 
+/** A fault with `touchedNothing` was injected, and hit only what nothing uses or what was so already. */
 type FaultLine = {readonly title: string; readonly text: string; readonly touchedNothing: boolean};
 
 /** A step's fault. Of a ramp, or of a fault that comes and goes, `event` is the last start, and `span` covers them all. */
@@ -47,12 +48,12 @@ export function briefFaultsOf(network: Network, run: ScenarioRun) {
 	return listInjected(network, run).map(injected => {
 		const {event, count, span} = injected;
 		const length = count === 1 && span.toMs >= repairMs ? '' : `, ${lengthWords(injected)}`;
-		const {line, notes} = lineOf(injected, length);
+		const {line, notes, remark} = lineOf(injected, length);
 		const hint = plugHint(event) && `: its link stays up${plugHint(event)}`;
 		return {
 			...line,
 			atMs: Math.round(Math.max(0, span.fromMs - (faults[0]?.fromMs ?? 0))),
-			headline: line.title + length + (line.touchedNothing ? ': touched nothing' : hint),
+			headline: line.title + length + (remark === null ? hint : `: ${remark}`),
 			notes,
 		};
 	});
@@ -86,27 +87,33 @@ function listInjected(network: Network, run: ScenarioRun): readonly Injected[] {
 function lineOf(
 	injected: Injected,
 	length = `, ${lengthWords(injected)}`,
-): {readonly line: FaultLine; readonly notes: readonly string[]} {
+): {readonly line: FaultLine; readonly notes: readonly string[]; readonly remark: string | null} {
 	const {network, event} = injected;
 	const {title, effects} = event;
-	const clauses = effectClauses(network, effects);
 	const refused = findRefusedOrder(network, injected.run, event);
-	const touchedNothing =
-		clauses.length === 0 ||
-		(refused !== null && refused.isPartlyDone !== true) ||
-		effects.every(effect => keepsMtu(network, effect)) ||
-		wasAlreadyDown(injected) ||
-		isUnused(injected);
-	const first = `${title}${length}: ${touchedNothing ? 'touched nothing' : clauses.join('; ') + plugHint(event)}`;
+	const isRefused = refused !== null && refused.isPartlyDone !== true;
+	const harmless = isRefused ? null : whyHarmless(injected);
+	const remark = isRefused ? 'was not carried out' : harmless;
+	const first = `${title}${length}: ${remark ?? effectClauses(network, effects).join('; ') + plugHint(event)}`;
 	const notes = [
 		...(isPartition(event) ? sideSentences(network, effects) : []),
 		spedUpNote(network, injected.allEffects),
-		refused?.reason ?? null,
+		refused && capital(refused.reason),
 		downSentence(injected),
 		unusedByCorosync(network, effects),
-		touchedNothing ? null : bootSentence(injected),
+		remark === null ? bootSentence(injected) : null,
 	].filter(sentence => sentence !== null);
-	return {line: {title, text: `${[first, ...notes].join('. ')}.`, touchedNothing}, notes};
+	const text = `${[first, ...notes].join('. ')}.`;
+	return {line: {title, text, touchedNothing: harmless !== null}, notes, remark};
+}
+
+/** Says why a fault that is in force can do no harm, or returns `null`. */
+function whyHarmless(injected: Injected): string | null {
+	const {network, event} = injected;
+	if (wasAlreadyDown(injected) || event.effects.every(effect => keepsMtu(network, effect))) {
+		return 'changed nothing, as that was so already';
+	}
+	return isUnused(injected) ? 'in force, but nothing uses what it blocks' : null;
 }
 
 function lengthWords({event, count, span}: Injected): string {

@@ -1,5 +1,5 @@
 /** Works out from a partition's effects which nodes it parts, and over which networks they still reach each other. */
-import {difference, isSubset, uniq} from 'es-toolkit/array';
+import {difference, uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {unorderedPairs} from '../../../core/lists.ts';
@@ -7,17 +7,12 @@ import {nameRanges} from '../../../core/name-ranges.ts';
 import {memoizePair} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
-import {canExchangeMessages} from '../../../model/network/queries/reach.ts';
-import {removal} from '../../../model/network/queries/removal.ts';
 import {nodesOf} from '../../../model/workload/participants.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Effect} from '../../interface/effect.types.ts';
-import {droppedAddresses} from '../../interface/effective.ts';
+import type {ServerPair} from '../../interface/postcondition.types.ts';
+import {contactUnder} from './contact.ts';
 import {formatNameList} from '../words.ts';
-import {listCutCables} from '../../interface/effect-lists.ts';
-
-type Pair = readonly [DeviceId, DeviceId];
 
 type Parted = {
 	/** The nodes that have lost the same peers. */
@@ -33,22 +28,15 @@ export const isPartition = ({fault}: {readonly fault: string}): boolean =>
 	fault === 'partition' || fault === 'non-transitive-partition';
 
 export const partedBy = memoizePair((network: Network, effects: readonly Effect[]): Parted => {
-	const cut = removal({
-		cables: listCutCables(effects),
-	});
 	const nodes = nodesOf(network);
-	const dropped = new Map(nodes.map(node => [node, droppedAddresses(network, node, effects)]));
-	const reaches = (from: DeviceId, address: string): boolean =>
-		dropped.get(from)?.includes(address) !== true && pathTo(network, {from, address}, cut) !== null;
-	const openPorts = ([from, to]: Pair): readonly string[] =>
-		deviceOf(network, to)
-			.ports.filter(({addresses}) => addresses.some(({address}) => reaches(from, address)))
+	const reached = contactUnder(network, effects);
+	const openPorts = (pair: ServerPair): readonly string[] => {
+		const open = reached(pair, 'all');
+		return deviceOf(network, pair[1])
+			.ports.filter(({addresses}) => addresses.some(({address}) => open.includes(address)))
 			.map(({name}) => name);
-	const isLost = (pair: Pair): boolean =>
-		effects.some(effect => effect.kind === 'drop' && isSubset(effect.servers, pair)) ||
-		(network.cluster === null
-			? openPorts(pair).length === 0
-			: !canExchangeMessages(network, pair, cut));
+	};
+	const isLost = (pair: ServerPair): boolean => reached(pair, 'corosync').length === 0;
 	const lost = unorderedPairs(nodes).filter(isLost);
 	const lostBy = (node: DeviceId): readonly DeviceId[] =>
 		lost.flatMap(([a, b]) => (a === node ? b : b === node ? a : []));
@@ -56,7 +44,9 @@ export const partedBy = memoizePair((network: Network, effects: readonly Effect[
 	const sides = groupBy(difference(nodes, between), node => lostBy(node).join(' '));
 	const stores = storagePaths(network)
 		.filter(
-			({from, to}) => lostBy(from.device).includes(to.device) && reaches(from.device, to.address),
+			({from, to}) =>
+				lostBy(from.device).includes(to.device) &&
+				reached([from.device, to.device], 'all').includes(to.address),
 		)
 		.flatMap(({store}) => store ?? []);
 	const ports = lost.flatMap(openPorts);

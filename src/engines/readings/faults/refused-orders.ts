@@ -10,6 +10,7 @@ import {runTimeline} from '../../interface/timeline.ts';
 import {listChangesByHand} from '../guests-by-hand.ts';
 import {formatNameList} from '../words.ts';
 
+/** The `reason` is a clause. */
 type RefusedOrder = {readonly reason: string; readonly isPartlyDone?: boolean};
 
 /** Returns `null` if the fault that starts with this event took place, or is no order. */
@@ -31,15 +32,37 @@ export function findRefusedOrder(
 		return null;
 	}
 	if (clip(quorateSpans(timeline), span).length === 0) {
-		return {reason: 'The HA manager takes no orders without quorum'};
+		return {reason: 'the HA manager takes no orders without quorum'};
 	}
 	const isDisarmed = timeline.faults.some(
 		({effects, fromMs, toMs}) =>
 			effects[0]?.kind === 'ha-disarmed' && fromMs < span.fromMs && span.toMs <= toMs,
 	);
 	return effect?.kind === 'maintenance' && isDisarmed
-		? {reason: 'A disarmed HA manager evacuates no node'}
+		? {reason: 'a disarmed HA manager evacuates no node'}
 		: null;
+}
+
+/** Whether the test says on which nodes a guest of this order has to run. That claim then shows whether a refusal was meant. */
+export function isRefusalTested(
+	{workload}: Network,
+	{expectations = []}: ScenarioRun,
+	{effects}: FaultEvent,
+): boolean {
+	const concerns = (effect: Effect, name: string): boolean => {
+		if (effect.kind === 'maintenance') {
+			return workload.services.some(guest => guest.name === name && guest.server === effect.device);
+		}
+		return 'guests' in effect && effect.guests.includes(name);
+	};
+	return expectations
+		.flatMap(({claims}) => claims)
+		.some(
+			claim =>
+				claim.kind === 'service' &&
+				typeof claim.at !== 'string' &&
+				effects.some(effect => concerns(effect, claim.name)),
+		);
 }
 
 const isHaOrder = (network: Network, effect: Effect): boolean =>
@@ -55,13 +78,13 @@ function findRefusedMoves(
 	const moves =
 		listChangesByHand(network, run).find(({event}) => event === start)?.state.moves ?? [];
 	if (moves.length === 0) {
-		return {reason: 'The guests were there already'};
+		return {reason: 'the guests were there already'};
 	}
 	const stuck = moves.filter(({reach}) => reach === 'no').map(({guest}) => guest.name);
 	return stuck.length === 0
 		? null
 		: {
-				reason: `There was no path to migrate ${formatNameList(stuck)}`,
+				reason: `there was no path to migrate ${formatNameList(stuck)}`,
 				isPartlyDone: stuck.length < moves.length,
 			};
 }

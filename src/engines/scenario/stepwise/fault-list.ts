@@ -25,6 +25,8 @@ export type FaultList = {
 	/** The faults in force, oldest first. */
 	readonly active: () => readonly ActiveFault[];
 	readonly activeSteps: () => readonly Step[];
+	/** All faults so far, under their ids in the history. */
+	readonly all: () => readonly PlannedFault[];
 	/** The ids of all faults so far, also of those that have ended. */
 	readonly ids: () => readonly string[];
 	/** The history's ids of the faults with these ids, the newest first. */
@@ -55,6 +57,7 @@ export function openFaultList(engine: Engine, agenda: Agenda): FaultList {
 				leftMs: agenda.temporary().find(temporary => temporary.fault === fault)?.leftMs ?? null,
 			})),
 		activeSteps: () => inForce().map(({step}) => step),
+		all: () => entries.map(({fault}) => fault),
 		ids: () => uniq(entries.map(({id}) => id)),
 		keysOf: ids =>
 			entries

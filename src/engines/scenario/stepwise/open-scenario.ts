@@ -1,5 +1,5 @@
 /** A scenario whose steps arrive one at a time, from a user's test or from the shell. The driver runs them as it runs a file's. */
-import {invalid} from '../../../core/errors.ts';
+import {EXIT, invalid, RingproofError} from '../../../core/errors.ts';
 import {suggest} from '../../../core/nearest.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Engine} from '../../interface/engine.types.ts';
@@ -16,6 +16,7 @@ import {createDriver, type Driver, type TimeRules} from '../driver/driver.ts';
 import {AT_ONCE, STEP_KINDS} from '../driver/step-kinds.ts';
 import {BY_HAND, timeRules} from '../driver/time-rules.ts';
 import {createLab, type ScenarioLab} from '../lab.ts';
+import {faultsOfSteps, unlessFaultMissed, whyFaultWouldMiss} from '../missed-faults.ts';
 import {type Patience, patienceFor} from '../patience.ts';
 import {harmRules} from '../plan-tests.ts';
 import type {PlannedStep} from '../plan.types.ts';
@@ -195,6 +196,10 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 		containers,
 		earlier: earlierSteps(state, step),
 	});
+	const missed = whyFaultWouldMiss(state.network, faultsOfSteps([planned]));
+	if (missed !== null) {
+		throw new RingproofError(EXIT.inconclusive, [{code: 'no-answer', message: missed}]);
+	}
 	const reason = whyEngineCannotRun({steps: [planned]}, state) ?? deadTarget(planned, state.engine);
 	if (reason !== null) {
 		state.onNoEffect(reason);
@@ -359,7 +364,7 @@ async function runSoFar(state: State, goesOn: boolean): Promise<ScenarioRun> {
 	const ending = goesOn ? [] : await state.driver.watch.ending();
 	const nowMs = engine.nowMs();
 	const test = {source: NAME, title: TITLE, seed, target: null};
-	return {
+	const run: ScenarioRun = {
 		id: NAME,
 		scenario: NAME,
 		title: TITLE,
@@ -378,4 +383,5 @@ async function runSoFar(state: State, goesOn: boolean): Promise<ScenarioRun> {
 			{scenario: NAME, nowMs, repair},
 		),
 	};
+	return unlessFaultMissed(state.network, run, state.faults.all());
 }

@@ -8,6 +8,7 @@ import {withAcceptedChecks} from './accepted-checks.ts';
 import {compareFindingSeverity, type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
 import {withCausesFirst} from './explained.ts';
 import {withHarm} from './harm.ts';
+import {missedFaultDrafts} from './missed-faults.ts';
 import {deadLabDrafts, whatDidNotComeUp} from './not-up.ts';
 import {withChecks} from './of-checks.ts';
 import {delayDrafts} from './of-delays.ts';
@@ -60,6 +61,7 @@ export function listFindings(
 	const all = [
 		...withAcceptedChecks(found, results, network.requirements.survival.accepted),
 		...deadLabDrafts(input),
+		...missedFaultDrafts(input),
 		...strayAssumptionNotes(network),
 		...unjudgedLimitDrafts(network, results),
 		...gapDrafts(network, rows),

@@ -62,7 +62,11 @@ export function unusedByCorosync(network: Network, effects: readonly Effect[]): 
 		if (cluster.transport !== 'udp') {
 			return 'Corosync uses no multicast here';
 		}
-		return isTunnelled && mutedTaps(network, effects).length === 0
+		const mutesNoTap = mutedTaps(network, effects).length === 0;
+		if (mutesNoTap && effects.every(effect => 'overlay' in effect)) {
+			return 'This tunnel carries no multicast';
+		}
+		return isTunnelled && mutesNoTap
 			? 'Corosync’s multicast still passes inside its tunnel; to block it there, target a node or the overlay'
 			: null;
 	}
