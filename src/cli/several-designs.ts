@@ -1,12 +1,12 @@
 /** Runs one command on several designs. Each gets its own output, a table sums them up, and the worst outcome is the exit code. */
-import {EXIT, RingproofError} from '../core/errors.ts';
+import {EXIT, type ExitCode, RingproofError} from '../core/errors.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {columns} from './text/columns.ts';
 import {printFailure} from './text/failure.ts';
 import {answerCells} from './text/print-result.ts';
 import type {Terminal} from './text/terminal.ts';
 
-export type Concluded = {readonly exitCode: number; readonly result: Result};
+export type Concluded = {readonly exitCode: ExitCode; readonly result: Result};
 
 export type SeveralOptions = {
 	readonly terminal: Terminal;
@@ -16,26 +16,29 @@ export type SeveralOptions = {
 	readonly quiet: boolean;
 };
 
-/** The exit codes, from the most serious to the least. */
-const EXIT_CODES_BY_SEVERITY: readonly number[] = [
-	EXIT.interrupted,
-	EXIT.internal,
-	EXIT.unavailable,
-	EXIT.invalidInput,
-	EXIT.notReady,
-	EXIT.inconclusive,
-	EXIT.readyWithRisks,
-	EXIT.ready,
-];
+/** How serious each exit code is. Any error outranks any answer. */
+const SEVERITIES: Readonly<Record<ExitCode, number>> = {
+	[EXIT.ready]: 0,
+	[EXIT.readyWithRisks]: 1,
+	[EXIT.inconclusive]: 2,
+	[EXIT.notReady]: 3,
+	[EXIT.usage]: 4,
+	[EXIT.invalidInput]: 5,
+	[EXIT.unavailable]: 6,
+	[EXIT.internal]: 7,
+	[EXIT.interrupted]: 8,
+};
 
-type Row = {readonly file: string; readonly exitCode: number; readonly result: Result | null};
+const worseOf = (a: ExitCode, b: ExitCode): ExitCode => (SEVERITIES[b] > SEVERITIES[a] ? b : a);
+
+type Row = {readonly file: string; readonly exitCode: ExitCode; readonly result: Result | null};
 
 /** Returns the results in the designs' order, and the worst exit code. */
 export async function eachDesign(
 	files: readonly string[],
 	work: (file: string) => Promise<Concluded>,
 	options: SeveralOptions,
-): Promise<{readonly exitCode: number; readonly results: readonly Result[]}> {
+): Promise<{readonly exitCode: ExitCode; readonly results: readonly Result[]}> {
 	const rows: Row[] = [];
 	for (const file of files) {
 		try {
@@ -51,9 +54,8 @@ export async function eachDesign(
 	if (rows.length > 1 && !options.quiet) {
 		options.terminal.out(`\n${table(rows, options.terminal.columns)}`);
 	}
-	const worst = EXIT_CODES_BY_SEVERITY.find(code => rows.some(({exitCode}) => exitCode === code));
 	return {
-		exitCode: worst ?? EXIT.ready,
+		exitCode: rows.map(({exitCode}) => exitCode).reduce(worseOf, EXIT.ready),
 		results: rows.flatMap(({result}) => (result === null ? [] : [result])),
 	};
 }

@@ -29,6 +29,10 @@ test('compare: the other way round it became worse, and exits with 1', async t =
 	t.is(checks.find(({id}) => id === 'quorum-through-every-single-failure')?.change, 'worse');
 });
 
+test('compare: of two designs without a verdict, neither is known to be as ready', async t => {
+	t.is((await ringproofHere(['compare', THREE, THREE, '--static'])).exitCode, 2);
+});
+
 test('compare: a design that does not exist is refused', async t => {
 	const {exitCode, stderr} = await ringproofHere(['compare', TWO, 'none.yaml', '--static']);
 	t.is(exitCode, 65);

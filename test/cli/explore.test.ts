@@ -36,7 +36,8 @@ test('explore: three nodes on two networks lose their quorum to pairs only, and 
 	const out = await ownFolder(t);
 	const args = ['explore', THREE, '--simulate', 'none', '--json', '--out', out];
 	const {exitCode, stdout, stderr} = await ringproofHere(args);
-	t.is(exitCode, 0, stderr);
+	// The forecast alone leaves the verdict open, as it does in `check`.
+	t.is(exitCode, 2, stderr);
 	const found = explorationIn(stdout);
 	t.is(found.baseline.outcome, 'whole');
 	t.deepEqual(found.weakPoints, []);

@@ -1,10 +1,10 @@
 import test from 'ava';
 import {eachDesign, type Concluded} from '../../src/cli/several-designs.ts';
-import {EXIT, invalidInput} from '../../src/core/errors.ts';
+import {EXIT, type ExitCode, invalidInput, RingproofError} from '../../src/core/errors.ts';
 import {sampleResult} from '../_support/sample-result.ts';
 import {memoryTerminal} from '../_support/terminal.ts';
 
-const outcome = (exitCode: number): Concluded => ({exitCode, result: sampleResult()});
+const outcome = (exitCode: ExitCode): Concluded => ({exitCode, result: sampleResult()});
 const broken = invalidInput([{code: 'unknown-name', message: 'There is no such thing.'}]);
 
 test('the worst outcome is the exit code, whatever the order', async t => {
@@ -18,6 +18,19 @@ test('the worst outcome is the exit code, whatever the order', async t => {
 			{terminal, keepGoing: false, quiet: false},
 		);
 		t.is(exitCode, EXIT.notReady, 'not ready outweighs a question that stayed open');
+	}
+});
+
+test('no exit code is lost beside a design that is ready', async t => {
+	const {terminal} = memoryTerminal();
+	for (const code of Object.values(EXIT)) {
+		const error = new RingproofError(code, broken.problems);
+		const {exitCode} = await eachDesign(
+			['good', 'bad', 'good'],
+			file => (file === 'bad' ? Promise.reject(error) : Promise.resolve(outcome(EXIT.ready))),
+			{terminal, keepGoing: true, quiet: true},
+		);
+		t.is(exitCode, code);
 	}
 });
 

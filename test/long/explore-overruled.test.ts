@@ -24,7 +24,7 @@ test('explore: a doubled gateway is an outage, a doubled service address is unsa
 	const run = (...more: readonly string[]) =>
 		ringproofHere(['explore', file, '--depth', '1', '--out', out, '--quiet', ...more]);
 	const gateway = await run('--simulate', 'none');
-	t.is(gateway.exitCode, 0, gateway.stdout);
+	t.is(gateway.exitCode, 2, gateway.stdout);
 	t.regex(
 		gateway.stdout.replace(/\s+/g, ' '),
 		/harm in 2 rarer cases.* ! cable fw\d-lan .*? only: /,

@@ -57,7 +57,11 @@ export async function compareDesigns(
 		const ranked = await rankProofs([firstRun, secondRun], {signal: guard.signal});
 		await show(ranked, flags, terminal);
 		const isLessReady = listWorseChanges('verdict', firstRun.result, secondRun.result).length > 0;
-		return isLessReady ? EXIT.notReady : EXIT.ready;
+		if (isLessReady) {
+			return EXIT.notReady;
+		}
+		const isOpen = [firstRun, secondRun].every(({result}) => result.verdict === 'inconclusive');
+		return isOpen ? EXIT.inconclusive : EXIT.ready;
 	});
 }
 

@@ -14,7 +14,8 @@ Examples:
   ringproof compare cluster.yaml other.yaml -o quotes.html   # one page to hand over
   ringproof compare reports/runs/latest cluster.yaml --json
 
-Exit codes: 0 the second is at least as ready as the first · 1 it is less ready · 64 usage · 65 invalid design`;
+Exit codes: 0 the second is at least as ready as the first · 1 it is less ready · 2 both are inconclusive
+            64 usage · 65 invalid design`;
 
 export const compareCommand: CliCommand = (program, terminal) => {
 	program

@@ -36,5 +36,6 @@ export async function askForBorders(
 	const found = await findBorders(design, path, {...what, seed, every, onProgress});
 	const screen = {width: terminal.columns, colour: terminal.outColour, verbose};
 	terminal.out(json ? stableJson(found, 2) : bordersText(found, screen));
-	return EXIT.ready;
+	const hasAnswer = found.ranges.some(({effects: [worst]}) => worst?.isUndecided !== true);
+	return hasAnswer ? EXIT.ready : EXIT.inconclusive;
 }
