@@ -7,10 +7,11 @@ import {range} from 'es-toolkit/math';
 import type {DeviceId} from '../../src/core/ids.ts';
 import {createPrng} from '../../src/core/prng.ts';
 import {resolveSelector} from '../../src/engines/faults/_selectors.ts';
-import type {Effect} from '../../src/engines/interface/effect.types.ts';
 import {deviceAddressesOf} from '../../src/engines/interface/effective.ts';
+import {findUnmetByEffects} from '../../src/engines/readings/faults/unmet-by-effects.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
+import type {PlannedFault} from '../../src/engines/scenario/plan.types.ts';
 import type {Scenario} from '../../src/engines/scenario/scenario.types.ts';
 import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {echo} from '../../src/engines/simulator/probes/echo.ts';
@@ -31,7 +32,7 @@ type Partition = {
 	/** A proof skips a partition that no cables make. A user's test may not. */
 	readonly isOfProof?: true;
 	/** This is `undefined` if the partition is skipped on the design. */
-	readonly effects: readonly Effect[] | undefined;
+	readonly fault: PlannedFault | undefined;
 };
 
 /** Longer than any bond, spanning tree, routing protocol or tunnel needs to find another way. */
@@ -50,9 +51,9 @@ function partitionsOf(network: Network): readonly Partition[] {
 		nodesIn(first),
 		second === undefined ? difference(nodes, nodesIn(first)) : nodesIn(second),
 	];
-	const effectsOf = (scenario: Scenario) => {
+	const faultOf = (scenario: Scenario) => {
 		const [plan] = planRuns([scenario], {network, seed: 1, areNamed: scenario.isShipped !== true});
-		return plan?.steps.find(step => step.kind === 'fault')?.fault.effects;
+		return plan?.steps.find(step => step.kind === 'fault')?.fault;
 	};
 	const ends = ['representative', 'last-member'];
 	const sites = new Set(nodes.flatMap(node => deviceOf(network, node).site ?? []));
@@ -73,7 +74,7 @@ function partitionsOf(network: Network): readonly Partition[] {
 		title: JSON.stringify(step),
 		sides: sidesOf(step.target),
 		partsAllNetworks: 'networks' in step || step.fault === 'firewall-drops',
-		effects: effectsOf(
+		fault: faultOf(
 			parseScenario(scenarioText(`steps: [${JSON.stringify(step)}]\nexpect: {splitBrain: none}`)),
 		),
 	}));
@@ -86,7 +87,7 @@ function partitionsOf(network: Network): readonly Partition[] {
 		sides: sidesOf(target),
 		partsAllNetworks: false,
 		isOfProof: true as const,
-		effects: effectsOf(findShippedScenario(title)),
+		fault: faultOf(findShippedScenario(title)),
 	}));
 	return [...written, ...ofProof].filter(({sides}) => sides.every(side => side.length > 0));
 }
@@ -127,7 +128,7 @@ async function pingAcross(simulator: Simulator, {sides, partsAllNetworks}: Parti
 }
 
 async function ask(network: Network, partition: Partition) {
-	if (partition.effects === undefined) {
+	if (partition.fault === undefined) {
 		return partition.isOfProof ? 'skipped by a proof' : 'refused';
 	}
 	const simulator = createSimulator({network, seed: 1, onProgress: () => undefined});
@@ -135,17 +136,26 @@ async function ask(network: Network, partition: Partition) {
 	if ((await pingAcross(simulator, partition)).length === 0) {
 		return 'never in contact';
 	}
-	await simulator.apply('partition', partition.effects);
+	const {effects, ensures = []} = partition.fault;
+	await simulator.apply('partition', effects);
 	const atOnce = await pingAcross(simulator, partition);
 	await simulator.pass(DETOUR_MS);
 	const later = await pingAcross(simulator, partition);
-	return atOnce.length + later.length === 0 ? 'separated' : 'joined';
+	if (atOnce.length + later.length > 0) {
+		return 'joined';
+	}
+	// The runner's own check has to agree, or it takes the answer from a sound test.
+	const isDoubted = ensures.some(
+		wanted => wanted.kind === 'apart' && findUnmetByEffects(wanted, {network, effects}) !== null,
+	);
+	return isDoubted ? 'doubted' : 'separated';
 }
 
 async function holdsOn(t: ExecutionContext, designs: readonly string[]): Promise<void> {
 	const counts = {
 		separated: 0,
 		joined: 0,
+		doubted: 0,
 		refused: 0,
 		'skipped by a proof': 0,
 		'never in contact': 0,
@@ -155,7 +165,7 @@ async function holdsOn(t: ExecutionContext, designs: readonly string[]): Promise
 		for (const partition of partitionsOf(network)) {
 			const answer = await ask(network, partition);
 			counts[answer] += 1;
-			if (answer === 'joined' || answer === 'refused') {
+			if (['joined', 'doubted', 'refused'].includes(answer)) {
 				breaches.push(`${network.name}: ${partition.title} is ${answer}`);
 			}
 		}
