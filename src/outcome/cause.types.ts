@@ -47,8 +47,13 @@ export type GuestCause =
 				| 'pinned-to-disk'
 				| 'stopped-without-quorum'
 				| 'sbd-resets-survivor'
-				| 'lease-expires'
-				| 'runs-twice';
+				| 'lease-expires';
+	  }
+	/** A run shows the nodes, and whether they are those that run the guest or those that hold its sanlock lease. */
+	| {
+			readonly kind: 'runs-twice';
+			readonly holders?: readonly DeviceId[];
+			readonly heldAs?: 'service' | 'lease';
 	  }
 	| {
 			/** With `lease-lost`, sanlock kills the guest for it. */

@@ -6,6 +6,9 @@ import {maxOf} from '../core/lists.ts';
 import {memoize} from '../core/memoize.ts';
 import type {DataLost, Disruption, Outcome, Times, Topic} from './outcome.types.ts';
 import {getOrCreate} from '../core/get-or-create.ts';
+import type {Network} from '../model/network/network.types.ts';
+import type {Span} from '../engines/interface/timeline.ts';
+import {timeMs} from '../model/network/times.ts';
 
 export const NO_OUTCOME: Outcome = {disruptions: [], unseen: []};
 
@@ -37,6 +40,21 @@ export const hasState = (
 	id: string,
 	wanted: Disruption['state'],
 ): boolean => disruptions.some(({state, ids}) => state === wanted && ids.includes(id));
+
+export const inState = (
+	disruptions: readonly Disruption[],
+	...states: readonly Disruption['state'][]
+): readonly Disruption[] => disruptions.filter(({state}) => states.includes(state));
+
+/** One that lasts has no end. */
+export const spanOf = ({fromMs, toMs}: Pick<Times, 'fromMs' | 'toMs'>): Span => ({
+	fromMs,
+	toMs: toMs ?? Infinity,
+});
+
+/** The part at the end of a restart in which the guest boots. It is 0 unless the design states that time. */
+export const bootMsOf = (network: Network, {state, toMs, restartsOn}: Disruption): number =>
+	state === 'down' && toMs !== null && restartsOn !== undefined ? timeMs(network, 'guest-boot') : 0;
 
 export const isLasting = ({toMs}: Times): boolean => toMs === null;
 

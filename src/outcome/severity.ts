@@ -58,6 +58,11 @@ export const staysDown = (harmful: Harmful): boolean => consequenceOf(harmful) =
 
 export const damagesData = (harmful: Harmful): boolean => consequenceOf(harmful) === 'corrupts';
 
+/** Whether two sides act as if each were alone: they have quorum, run a guest, write their own copies, or answer for an address. */
+export const isSplitBrain = (entry: Disruption): boolean =>
+	['split-brain', 'runs-twice', 'diverged', 'held-twice'].includes(entry.state) &&
+	entry.cause.kind !== 'holder-cut-off';
+
 /** Whether somebody has to act. */
 export const needsRepair = (harmful: Harmful): boolean =>
 	isNoticed(harmful) && !recoversByItself(harmful);

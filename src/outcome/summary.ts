@@ -1,11 +1,19 @@
 /** Shortens an outcome to what a row of the table needs: for each subject, the worst time that it had in each state. */
 import {groupBy} from '../core/group-by.ts';
 import {memoizeByList} from '../core/memoize.ts';
-import {mergeSpans, overlapsSpan} from '../engines/interface/spans.ts';
-import type {Span} from '../engines/interface/timeline.ts';
-import {about, dataLostOf, isLasting, isRestart, shareAlike} from './disruptions.ts';
-import type {DataLost, Disruption, Outcome, Times} from './outcome.types.ts';
+import {mergeSpans, touching} from '../engines/interface/spans.ts';
+import {
+	about,
+	dataLostOf,
+	isLasting,
+	isRestart,
+	shareAlike,
+	inState,
+	spanOf,
+} from './disruptions.ts';
+import type {DataLost, Disruption, Outcome} from './outcome.types.ts';
 import {damagesData, worstFirst} from './severity.ts';
+import {minOf} from '../core/lists.ts';
 
 /** An outage in which a guest stops begins when its users lost it, such as a minute before the watchdog reset its node. */
 export function summarise({disruptions, unseen}: Outcome): Outcome {
@@ -35,25 +43,28 @@ export function summarise({disruptions, unseen}: Outcome): Outcome {
 const withoutUsersOfLost = (own: readonly Disruption[]): readonly Disruption[] =>
 	about(own, 'guests').some(isLasting) ? about(own, 'guests') : own;
 
-const spanOf = ({fromMs, toMs}: Times): Span => ({fromMs, toMs: toMs ?? Infinity});
+/** Groups one subject's disruptions that follow each other without a gap, each group in the order of time. Damage to data is in none. */
+export function groupOutages(own: readonly Disruption[]): readonly (readonly Disruption[])[] {
+	const entries = own.filter(entry => !damagesData(entry)).sort((a, b) => a.fromMs - b.fromMs);
+	return mergeSpans(entries.map(spanOf)).map(outage =>
+		entries.filter(({fromMs}) => touching(fromMs)(outage)),
+	);
+}
 
 /** A pause or a lost path that ends in a stop becomes a part of that stop. */
 function joinOutages(own: readonly Disruption[]): readonly Disruption[] {
-	const outages = mergeSpans(own.filter(entry => !damagesData(entry)).map(spanOf));
+	const outages = groupOutages(own);
 	return own.flatMap(entry => {
-		const outage = outages.findLast(({fromMs}) => fromMs <= entry.fromMs);
-		const stops = own.filter(
-			other =>
-				other.state === 'down' && outage !== undefined && overlapsSpan([spanOf(other)], outage),
-		);
-		if (outage === undefined || stops.length === 0 || damagesData(entry)) {
+		const parts = outages.find(outage => outage.includes(entry)) ?? [];
+		const stops = inState(parts, 'down');
+		if (stops.length === 0) {
 			return entry;
 		}
 		const isWithinStop =
 			entry.state !== 'down' &&
 			entry.toMs !== null &&
 			stops.some(stop => spanOf(entry).toMs <= spanOf(stop).toMs);
-		return isWithinStop ? [] : {...entry, fromMs: outage.fromMs};
+		return isWithinStop ? [] : {...entry, fromMs: minOf(parts.map(({fromMs}) => fromMs))};
 	});
 }
 

@@ -9,7 +9,7 @@ import type {Network} from '../model/network/network.types.ts';
 import {about, isLasting} from '../outcome/disruptions.ts';
 import type {Disruption} from '../outcome/outcome.types.ts';
 import {longestPassingMs} from '../outcome/rows.ts';
-import {damagesData, isNoticed, keepWorst, worstFirst} from '../outcome/severity.ts';
+import {isNoticed, keepWorst, worstFirst, isSplitBrain} from '../outcome/severity.ts';
 import {facts, table} from './document/blocks.ts';
 import {blockLines} from './document/terminal.ts';
 import {describeDisruption} from './failures/disruption.ts';
@@ -115,14 +115,7 @@ function describeQuorum(asked: Asked): string {
 
 function describeSplitBrain(asked: Asked): string {
 	const all = asked.outcomes
-		.map(({disruptions}) =>
-			disruptions.filter(
-				entry =>
-					entry.state === 'split-brain' ||
-					damagesData(entry) ||
-					(entry.state === 'held-twice' && isNoticed(entry)),
-			),
-		)
+		.map(({disruptions}) => disruptions.filter(isSplitBrain))
 		.filter(({length}) => length > 0);
 	const [found] = all;
 	if (found === undefined) {

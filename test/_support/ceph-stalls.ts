@@ -2,10 +2,11 @@
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import {runTimeline} from '../../src/engines/interface/timeline.ts';
 import type {Network} from '../../src/model/network/network.types.ts';
-import {downtimeOf, outageWithin} from '../../src/engines/readings/harm/downtime.ts';
+import {downtimeOf} from '../../src/outcome/history/spans/away.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../src/engines/scenario/runner.ts';
 import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
+import {clip, longestMsOf} from '../../src/engines/interface/spans.ts';
 
 export const CEPH_DESIGN = 'test/fixtures/designs/ceph-two-networks.yaml';
 
@@ -23,11 +24,8 @@ export async function stallsMs(engine: Engine, network: Network, ids: readonly s
 			if (steps === undefined) {
 				throw new Error(`${run.id}: ${String(run.reason)}`);
 			}
-			const {longestMs, isOpen} = outageWithin(
-				downtimeOf(network, run).stores[0]?.away ?? [],
-				steps,
-			);
-			return isOpen ? Infinity : longestMs;
+			const stalls = clip(downtimeOf(network, run).stores[0]?.away ?? [], steps);
+			return stalls.some(({toMs}) => toMs === steps.toMs) ? Infinity : longestMsOf(stalls);
 		});
 	} finally {
 		await engine.down();

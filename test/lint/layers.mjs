@@ -176,6 +176,11 @@ const FORBIDDEN = [
 			target => sibling.test(target),
 		);
 	}),
+	rule(
+		'These spans are the raw material of an outcome. Ask its reader, src/outcome/history/read.ts, so that a disruption has one meaning.',
+		/^src\/(?!outcome\/history\/)/,
+		target => target.startsWith('src/outcome/history/spans/'),
+	),
 	rule('The tool runs without its tests.', /^src\//, target => target.startsWith('test/')),
 	rule(
 		'What the tool needs at run time is bundled with it, and listed under BUNDLED in test/lint/layers.mjs.',

@@ -1,11 +1,11 @@
 /** The live lab acts out a watchdog and a guest's host, and passes nothing that it left out. */
 import test from 'ava';
 import {liveLab} from '../../src/app/node.ts';
-import {listResetNodes} from '../../src/engines/readings/harm/incidents.ts';
 import {chaos} from '../_support/chaos.ts';
 import {noteIfInconclusive} from '../_support/inconclusive.ts';
 import {ISCSI_ERRORS, WATCHDOG_DESIGN} from '../_support/left-out-designs.ts';
 import {withQdevice} from '../_support/small-clusters.ts';
+import {listResetNodes} from '../../src/engines/interface/resets.ts';
 
 test('without corosync’s switch, the armed node is reset and rejoins, as in the simulator', async t => {
 	const steps = `steps:

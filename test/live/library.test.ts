@@ -6,10 +6,10 @@ import {GenericContainer} from 'testcontainers';
 import {startLab} from '../../src/app/node.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {connectDocker} from '../../src/engines/docker/client.ts';
-import {listResetNodes} from '../../src/engines/readings/harm/incidents.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {WATCHDOG_DESIGN} from '../_support/left-out-designs.ts';
 import {warnings} from './_support/warnings.ts';
+import {listResetNodes} from '../../src/engines/interface/resets.ts';
 
 // The reaper is an image from a registry.
 process.env['TESTCONTAINERS_RYUK_DISABLED'] = 'true';

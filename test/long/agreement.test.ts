@@ -14,7 +14,6 @@ import {runWhatIf} from '../../src/app/what-if/what-if.ts';
 import type {WhatIfFault} from '../../src/app/what-if/what-if.types.ts';
 import {ifRefused} from '../../src/core/errors.ts';
 import {groupBy} from '../../src/core/group-by.ts';
-import {runTimeline} from '../../src/engines/interface/timeline.ts';
 import {HARM_MS} from '../../src/engines/readings/thresholds.ts';
 import {buildImpactTable} from '../../src/judge/impact/table.ts';
 import {findUnmentionedHarm} from '../../src/judge/scoring/tests/harm.ts';
@@ -26,6 +25,7 @@ import {summarise} from '../../src/outcome/summary.ts';
 import {sceneAt} from '../../src/studio/play/scene.ts';
 import {haGuest, smallCluster, TWO_NODE} from '../_support/small-clusters.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
+import type {Downtime} from '../../src/outcome/history/downtimes.ts';
 
 /** `FIRST_DRAW=5001 DRAWS=40` draws other designs. */
 const FIRST = Number(process.env['FIRST_DRAW'] ?? 1);
@@ -81,7 +81,6 @@ async function ask(design: Design, faults: readonly WhatIfFault[]): Promise<View
 		return null;
 	}
 	const {fromMs, toMs} = faultsSpanOf(network, run);
-	const sinceStepsMs = toMs - (runTimeline(network, run).steps?.fromMs ?? 0);
 	const harm = findUnmentionedHarm(network, withTestFields(run, {allowsSplitBrain: true}), []);
 	const beforeRepair = run.events.filter(({atMs}) => atMs < toMs);
 	return {
@@ -92,12 +91,15 @@ async function ask(design: Design, faults: readonly WhatIfFault[]): Promise<View
 		isPassing: faults.some(fault => 'for' in fault),
 		// A test also watches the recovery, in which diverged copies first show.
 		harm: harm
-			.flatMap(({outages = []}) => outages.flatMap(({entries}) => entries))
-			.filter(entry => entry.fromMs < Math.floor(sinceStepsMs) || entry.state === 'diverged'),
+			.flatMap(({entries = []}) => entries.flatMap(partsOf))
+			.filter(entry => entry.fromMs < toMs || entry.state === 'diverged'),
 		picture: sceneAt(network, beforeRepair, toMs - 1).disruptions,
 		endMs: toMs - fromMs - 1,
 	};
 }
+
+const partsOf = (entry: Disruption | Downtime): readonly Disruption[] =>
+	'parts' in entry ? entry.parts.map(part => ({...part, ids: entry.ids})) : [entry];
 
 const isOfRun = ({evidence}: Disruption): boolean => evidence !== 'static';
 

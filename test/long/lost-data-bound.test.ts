@@ -1,7 +1,7 @@
 /** The forecast's lost data is a bound: no test of the same single failure loses more. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
-import {listLostWrites} from '../../src/engines/readings/harm/lost-writes.ts';
+import {listLostWrites} from '../../src/outcome/history/lost-writes.ts';
 import {chaos} from '../_support/chaos.ts';
 import {networkOf} from '../_support/networks.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';

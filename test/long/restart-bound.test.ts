@@ -3,7 +3,7 @@ import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {clip, longestMsOf} from '../../src/engines/interface/spans.ts';
 import {runTimeline} from '../../src/engines/interface/timeline.ts';
-import {downtimeOf} from '../../src/engines/readings/harm/downtime.ts';
+import {downtimeOf} from '../../src/outcome/history/spans/away.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 import {DRAWS} from './_draws.ts';

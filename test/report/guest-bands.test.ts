@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {prove} from '../../src/app/prove/prove.ts';
 import {clip, longestMsOf} from '../../src/engines/interface/spans.ts';
-import {downtimeOf} from '../../src/engines/readings/harm/downtime.ts';
+import {downtimeOf} from '../../src/outcome/history/spans/away.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {bandsOf} from '../../src/report/drawing/bands.ts';
 import {shippedText} from '../_support/networks.ts';

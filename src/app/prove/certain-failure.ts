@@ -1,16 +1,17 @@
 /** Finds the failures of a run on a busy host that a second run must not overrule. The judge has already allowed for the host's load in them. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {splitBrainsIn} from '../../engines/readings/harm/split-brains.ts';
 import {readCheckFigures} from '../../judge/checks/_figures.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {assessRun, isTest} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {isCertainSplitBrain} from '../../judge/expectations/split-brain-answer.ts';
+import {readSplitBrains} from '../../outcome/history/lasting-harm.ts';
 
 export function hasCertainFailure(network: Network, run: ScenarioRun): boolean {
 	return (
 		run.events.some(isLastingDamage) ||
-		splitBrainsIn(network, run, {fromMs: 0, toMs: Infinity}).some(({isCertain}) => isCertain) ||
+		readSplitBrains(network, run).some(entry => isCertainSplitBrain(network, entry)) ||
 		assessRun(network, run).rows.some(({status}) => status === 'fail')
 	);
 }

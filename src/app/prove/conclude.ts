@@ -5,7 +5,6 @@ import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {EMULATED_WATCHDOG} from '../../engines/interface/stored-words.ts';
-import {isReset} from '../../engines/readings/harm/incidents.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {describeUntestedLines} from '../../report/summary/coverage.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
@@ -21,6 +20,7 @@ import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 import {describeScope} from '../../judge/scoring/scope.ts';
 import {capScore} from '../../judge/scoring/score.ts';
+import {isReset} from '../../engines/interface/resets.ts';
 
 /** What a proof or a forecast has produced, before it is judged. */
 export type Found = {

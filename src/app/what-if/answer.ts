@@ -2,11 +2,10 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {briefFaultsOf} from '../../engines/readings/faults/fault-lines.ts';
-import {listGuestStays} from '../../engines/readings/harm/memory.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {disruptionsOf, isLasting} from '../../outcome/disruptions.ts';
 import {faultsSpanOf} from '../../outcome/history/read.ts';
-import {outagesIn, timesOf} from '../../outcome/history/reading.ts';
+import {outagesIn, timesOf, countedFrom} from '../../outcome/history/reading.ts';
 import {nodeIds} from '../../outcome/forecast/guests.ts';
 import {listDeviceSpans} from '../../engines/interface/device-spans.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
@@ -18,8 +17,8 @@ import {identityOf} from '../design/identity.ts';
 import {judgeAskedFaults, type Runs} from './asked-row.ts';
 import {findLimits} from './limits.ts';
 import type {WhatIf} from './what-if.types.ts';
-import {staysByHand} from '../../engines/readings/harm/planned-outages.ts';
 import {keyEvents} from '../../report/failures/key-events.ts';
+import {listGuestStays, listStoppedOnPurpose} from '../../outcome/history/places.ts';
 
 export function answerOf(design: Design, runs: Runs) {
 	const {network} = design;
@@ -36,9 +35,7 @@ export function answerOf(design: Design, runs: Runs) {
 		faults: briefFaultsOf(network, run),
 		outcome: {...outcome, unseen: [...outcome.unseen, ...unseen]},
 		moved: listMoved(network, runs.at(-1) ?? run, outcome),
-		stoppedOnPurpose: [...staysByHand(network, run)].flatMap(([name, stays]) =>
-			stays.some(({host}) => host === null) ? name : [],
-		),
+		stoppedOnPurpose: listStoppedOnPurpose(network, run),
 		devices: listStoppedDevices(network, run),
 		isRebuilding: awaitsCopies(network, outcome) && findRebuilds(run).isUnderWay,
 		stops: row?.stops ?? [],
@@ -59,15 +56,14 @@ function listStoppedDevices(network: Network, run: ScenarioRun): WhatIf['devices
 		...guestMachines(network).map(({machine}) => machine),
 	]);
 	return listDeviceSpans(run).flatMap(({device, state, ...span}) =>
-		outagesIn(reading, told.has(device) ? [] : [span]).map(
-			outage =>
-				({
-					subject: 'node',
-					ids: [device],
-					state,
-					...timesOf(reading, outage),
-					cause: {kind: 'fault'},
-				}) as const,
+		outagesIn(reading, told.has(device) ? [] : [span]).map(outage =>
+			countedFrom(reading.within.fromMs, {
+				subject: 'node',
+				ids: [device],
+				state,
+				...timesOf(reading, outage),
+				cause: {kind: 'fault'},
+			}),
 		),
 	);
 }

@@ -29,12 +29,12 @@ import type {judgeAskedFaults, Runs} from './asked-row.ts';
 import {awaitsCopies} from './rebuild.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {listGuestStays} from '../../engines/readings/harm/memory.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {nodeIds} from '../../outcome/forecast/guests.ts';
+import {listGuestStays} from '../../outcome/history/places.ts';
 
 export function findLimits(
 	network: Network,

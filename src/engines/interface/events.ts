@@ -25,3 +25,14 @@ export function onNewEvents(see: (event: HistoryEvent) => unknown): (history: Ev
 		next = history.length;
 	};
 }
+
+/** Whether the driver recorded this event about its own steps. */
+export const isOfDriver = ({kind}: HistoryEvent): boolean =>
+	kind === 'scenario' || kind === 'phase' || kind === 'waited' || kind === 'expectation';
+
+/** Whether something became different with this event, and was not only looked at. */
+export const isChange = (event: HistoryEvent): boolean =>
+	!isOfDriver(event) && event.kind !== 'probe' && event.kind !== 'note';
+
+export const isFirstStep = (event: HistoryEvent): boolean =>
+	event.kind === 'phase' && event.phase === 'faults' && event.state === 'begin';

@@ -1,19 +1,9 @@
-/** Describes claims about a single moment, and checks them against the cluster's state. */
-import {difference, isSubset, uniq} from 'es-toolkit/array';
-import {isQuorate} from '../interface/beliefs.ts';
-import {memoize} from '../../core/memoize.ts';
-import type {DeviceId} from '../../core/ids.ts';
+/** The kinds of claim, and their names. */
 import {formatDurationMs} from '../../core/units.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
-import {disjointGroups} from '../interface/quorum-time.ts';
-import {sharedStoresOf} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {guestNamed} from '../../model/network/queries/moved-guests.ts';
-import {counted, oneOrMany} from '../../core/text.ts';
-import {startedOn} from './harm/guest-places.ts';
-import {type RunningGuest, whyCutOff} from './harm/reach.ts';
-import type {RunSituation} from './situation.ts';
+import {counted} from '../../core/text.ts';
 import {formatNameList} from './words.ts';
 import {commandWords} from './commands.ts';
 
@@ -71,164 +61,8 @@ export function describesOutage(network: Network, claim: Claim): boolean {
 		: 'at' in claim && claim.at !== 'any';
 }
 
-/** Describes how the situation contradicts the claim, or returns `null` if the claim holds. */
-export function describeContradiction(
-	network: Network,
-	claim: MomentaryClaim,
-	situation: RunSituation,
-): string | null {
-	switch (claim.kind) {
-		case 'quorate':
-			return quorumInstead(claim.nodes, situation);
-		case 'service':
-			return holdersInstead(claim, guestHosts(network, claim.name, situation), {
-				held: `${claim.name} runs on`,
-				free: whyNotRunning(claim.name, situation),
-			});
-		case 'address':
-			return holdersInstead(claim, holdersOf(`address:${claim.name}`, situation), {
-				held: `${claim.name} is held by`,
-				free: `nobody holds ${claim.name}`,
-			});
-		case 'storage':
-			return storageInstead(network, claim, situation);
-		case 'users':
-			return usersInstead(network, claim, situation);
-	}
-}
-
-function quorumInstead(
-	wanted: readonly DeviceId[],
-	{beliefs}: Pick<RunSituation, 'beliefs'>,
-): string | null {
-	const quorate = [...beliefs].filter(([, belief]) => isQuorate(belief));
-	const nodes = quorate.map(([node]) => node);
-	const [first, ...further] = new Set(quorate.map(([, {members}]) => idsOf(members)));
-
-	if (further.length > 0 && disjointGroups(quorate.map(([, belief]) => belief)).length > 1) {
-		return `${formatNameList(nodes)} have quorum in separate partitions`;
-	}
-	if (nodes.length !== wanted.length || !isSubset(wanted, nodes)) {
-		return nodes.length === 0
-			? 'no node has quorum'
-			: `${formatNameList(nodes)} ${oneOrMany(nodes, 'is', 'are')} quorate, but ${differenceOf(nodes, wanted)}`;
-	}
-	// A membership that still lists a dead or unreachable node has not noticed the fault yet.
-	const joined = [...beliefs.values()].filter(
-		({state, members}) => state === 'running' && idsOf(members) === first,
-	);
-	return further.length === 0 && joined.length === (quorate[0]?.[1].members.length ?? 0)
-		? null
-		: 'corosync has not noticed yet who is gone';
-}
-
-function differenceOf(quorate: readonly DeviceId[], wanted: readonly DeviceId[]): string {
-	const missing = difference(wanted, quorate);
-	return missing.length > 0
-		? `${formatNameList(missing)} ${oneOrMany(missing, 'is', 'are')} not`
-		: `${formatNameList(difference(quorate, wanted))} should not be`;
-}
-
-const idsOf = memoize((members: readonly number[]): string =>
-	members.toSorted((a, b) => a - b).join(' '),
-);
-
 /** A claim about something that is at a place. */
 export type PlacedClaim = Exclude<MomentaryClaim, {kind: 'quorate'}>;
-
-function holdersInstead(
-	{at}: PlacedClaim,
-	holders: readonly DeviceId[],
-	words: {readonly held: string; readonly free: string},
-): string | null {
-	if (holders.length === 0) {
-		return at === 'none' ? null : words.free;
-	}
-	const [holder] = holders;
-	const isRight =
-		holders.length === 1 &&
-		at !== 'none' &&
-		(at === 'any' || (holder !== undefined && at.includes(holder)));
-	return isRight ? null : `${words.held} ${formatNameList(holders)}`;
-}
-
-/** Returns the nodes on which a guest works. It does not while its disk does not answer, after a failed write, or while its node has booted without quorum. */
-export function guestHosts(
-	network: Network,
-	name: string,
-	situation: RunSituation,
-): readonly DeviceId[] {
-	const guest = guestNamed(network, name);
-	if (guest === undefined) {
-		return [];
-	}
-	const {workload, idle, failedWrites} = situation;
-	// A local disk has no views, and neither has a store that the engine leaves out.
-	const views = workload.stores.get(guest.storage);
-	const hasDisk = (host: DeviceId): boolean =>
-		views === undefined || views.get(host)?.state === 'available';
-	return startedOn(network, guest, situation).filter(
-		host => !idle.has(host) && hasDisk(host) && failedWrites.get(name) !== host,
-	);
-}
-
-function whyNotRunning(name: string, {failedWrites}: RunSituation): string {
-	return failedWrites.has(name)
-		? `${name}’s writes have failed, so its file system is read-only until it is restarted`
-		: `${name} does not run`;
-}
-
-/** A guest with its current node, or `null` if it does not run. */
-export function runningGuest(
-	network: Network,
-	name: string,
-	situation: RunSituation,
-): RunningGuest | null {
-	const guest = guestNamed(network, name);
-	const [server] = guestHosts(network, name, situation);
-	return guest === undefined || server === undefined ? null : {guest, server};
-}
-
-function usersInstead(
-	network: Network,
-	{name, at}: PlacedClaim,
-	situation: RunSituation,
-): string | null {
-	const guest = runningGuest(network, name, situation);
-	if (guest === null) {
-		return at === 'none' ? null : whyNotRunning(name, situation);
-	}
-	const why = whyCutOff(network, guest, situation);
-	if (at === 'none') {
-		return why === null ? `users reach ${name}` : null;
-	}
-	return why === null ? null : `users do not reach ${name}: ${why}`;
-}
-
-function holdersOf(of: string, {workload, idle}: RunSituation): readonly DeviceId[] {
-	return [...(workload.holders.get(of) ?? [])].filter(node => !idle.has(node)).sort();
-}
-
-function storageInstead(
-	network: Network,
-	{name, at}: PlacedClaim,
-	{workload, idle}: RunSituation,
-): string | null {
-	const views = workload.stores.get(name);
-	// Ceph also has clients on nodes without a monitor.
-	const daemons = sharedStoresOf(network).find(({store}) => store === name)?.nodes ?? [];
-	const users = uniq([...daemons, ...(views?.keys() ?? [])]);
-	const usable = users.filter(node => !idle.has(node) && views?.get(node)?.state === 'available');
-	if (at === 'none') {
-		return usable.length === 0 ? null : `${formatNameList(usable)} can use ${name}`;
-	}
-	const asked = at === 'any' ? users.filter(node => !idle.has(node)) : at;
-	const without = difference(asked, usable);
-	if (asked.length === 0) {
-		return `no server that uses ${name} is up`;
-	}
-	return without.length === 0 ? null : `${formatNameList(without)} cannot use ${name}`;
-}
 
 const PLACE_WORDS = {
 	service: ['runs', 'runs on', 'does not run'],

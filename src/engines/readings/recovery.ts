@@ -4,7 +4,7 @@ import {downDevices} from '../interface/down-devices.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import {aroundPhase, runTimeline} from '../interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {hasResetLoop, listResetNodes} from './harm/incidents.ts';
+import {hasResetLoop, listResetNodes} from '../interface/resets.ts';
 
 /** How long corosync needs to re-form after it has lost a node. */
 export const reformMsOf = (cluster: Network['cluster']): number =>

@@ -5,14 +5,21 @@ import {type Belief, followBeliefs, isQuorate} from '../interface/beliefs.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {followGuestsByHand, type GuestsByHand} from './guests-by-hand.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
-import {concernsWorkload, followWorkload, type WorkloadState} from '../interface/workload-state.ts';
+import {
+	concernsWorkload,
+	followWorkload,
+	type WorkloadState,
+	sharedStoresOf,
+} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds, portKey} from '../../model/network/queries/lookup.ts';
 import type {BrokenParts} from './tcp-paths.ts';
 import {type CephViews, withCephViews} from './ceph/views.ts';
-import {followFailedWrites} from './harm/guest-places.ts';
+import {followFailedWrites, startedOn} from './guest-places.ts';
 import {onNewEvents} from '../interface/events.ts';
 import {getOrCreate} from '../../core/get-or-create.ts';
+import {guestNamed} from '../../model/network/queries/moved-guests.ts';
+import {uniq} from 'es-toolkit/array';
 
 type IdlePorts = {
 	/** The NICs of bonds and the ports of bridges that are known not to forward, as `device.port`. */
@@ -150,3 +157,38 @@ function noteBoots(
 /** Returns the situation after these events, which must be sorted by time. */
 export const situationAfter = (network: Network, events: readonly HistoryEvent[]): RunSituation =>
 	followSituation(network).read(events);
+
+/** Returns the nodes on which a guest works. It does not while its disk does not answer, after a failed write, or while its node has booted without quorum. */
+export function guestHosts(
+	network: Network,
+	name: string,
+	situation: RunSituation,
+): readonly DeviceId[] {
+	const guest = guestNamed(network, name);
+	if (guest === undefined) {
+		return [];
+	}
+	const {workload, idle, failedWrites} = situation;
+	// A local disk has no views, and neither has a store that the engine leaves out.
+	const views = workload.stores.get(guest.storage);
+	const hasDisk = (host: DeviceId): boolean =>
+		views === undefined || views.get(host)?.state === 'available';
+	return startedOn(network, guest, situation).filter(
+		host => !idle.has(host) && hasDisk(host) && failedWrites.get(name) !== host,
+	);
+}
+
+/** The running servers that use a store. Ceph also has clients on nodes without a monitor. */
+export function storeUsers(
+	network: Network,
+	name: string,
+	{workload, idle}: RunSituation,
+): readonly DeviceId[] {
+	const daemons = sharedStoresOf(network).find(({store}) => store === name)?.nodes ?? [];
+	return uniq([...daemons, ...(workload.stores.get(name)?.keys() ?? [])]).filter(
+		node => !idle.has(node),
+	);
+}
+
+export const canUse = (store: string, node: DeviceId, {workload}: RunSituation): boolean =>
+	workload.stores.get(store)?.get(node)?.state === 'available';

@@ -3,6 +3,9 @@ import {folded, joined} from '../../core/text.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {resetterOf} from '../../model/network/queries/moved-guests.ts';
+import {formatDurationMs} from '../../core/units.ts';
+import {formatGiB} from '../../model/workload/capacity.ts';
+import {maxOf, minOf} from '../../core/lists.ts';
 
 /** The most names that are listed. Longer lists become a count. */
 const NAMES_MAX = 3;
@@ -51,3 +54,16 @@ export function resetText(network: Network, nodes: readonly string[]): string {
 /** Asks for times that are only assumed, by their keys. */
 export const askForTimes = (...keys: readonly string[]): string =>
 	`write the real time as \`${keys.join('` and `')}\` in the design`;
+
+/** Formats the longest outage, with "up to" if others were much shorter. */
+export function lengthText(outages: readonly {readonly longestMs: number}[]): string {
+	const lengths = outages.map(({longestMs}) => longestMs);
+	const longestMs = maxOf(lengths);
+	return `${minOf(lengths) < SIMILAR_LENGTH_RATIO * longestMs ? 'up to ' : ''}${formatDurationMs(longestMs)}`;
+}
+
+/** The share of the longest outage from which another counts as equally long. */
+const SIMILAR_LENGTH_RATIO = 0.8;
+
+export const shortageText = (node: string, lackingBytes: number): string =>
+	`${node} lacks ${formatGiB(lackingBytes)} of memory for the guests that moved there`;

@@ -4,13 +4,7 @@ import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ProbeResult} from '../interface/probe.types.ts';
 import {WAITED} from '../interface/stored-words.ts';
-import {
-	describeContradiction,
-	describesOutage,
-	isMomentary,
-	isRunStep,
-} from '../readings/claims.ts';
-import {isReset} from '../readings/harm/incidents.ts';
+import {describesOutage, isMomentary, isRunStep} from '../readings/claims.ts';
 import {needsHaManager} from '../readings/left-out/gaps.ts';
 import {followSituation} from '../readings/situation.ts';
 import {HARM_MS} from '../readings/thresholds.ts';
@@ -29,6 +23,8 @@ import {
 } from './last-moment.ts';
 import {measureClaims, measuringMs, wouldMiss} from './measurements.ts';
 import type {Patience} from './patience.ts';
+import {isReset} from '../interface/resets.ts';
+import {hasArrived} from './expected-state.ts';
 
 type Waiting = {
 	/** When the last step changed something. */
@@ -322,8 +318,6 @@ function whetherAllHold(
 	const situation = followSituation(network);
 	return history => {
 		const now = situation.read(history);
-		return (
-			areReset(history) && asked.every(claim => describeContradiction(network, claim, now) === null)
-		);
+		return areReset(history) && asked.every(claim => hasArrived(network, claim, now));
 	};
 }

@@ -6,7 +6,6 @@ import type {RunningCommand} from '../interface/containers.ts';
 import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import {followGuestsByHand, type GuestsByHand} from '../readings/guests-by-hand.ts';
-import {hasResetLoop} from '../readings/harm/incidents.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
 import {
@@ -32,6 +31,7 @@ import {untilSettled, type QuietWait} from './quiet.ts';
 import {watchBoots} from './timers/boots.ts';
 import {watchTimers} from './timers/index.ts';
 import {onNewEvents} from '../interface/events.ts';
+import {hasResetLoop} from '../interface/resets.ts';
 
 export type BackgroundJob = RunningCommand & {
 	/** When its process existed. A busy Docker daemon takes seconds for that, in which the job has not been silent. */

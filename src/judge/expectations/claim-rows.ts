@@ -13,9 +13,8 @@ import {judgedAfterWords, judgedWhileWords} from '../../engines/readings/faults/
 import {withinWords} from './judge-expectations.ts';
 import {cutShortWords} from './kept-answer.ts';
 import {missingDanger, missingPart} from '../../engines/readings/missing-parts.ts';
-import {lengthText} from '../../engines/readings/harm/outages.ts';
-import {assumedWords, whoseUsers} from '../../engines/readings/harm/reach.ts';
-import {guestsText, formatNameList, nodesText} from '../../engines/readings/words.ts';
+import {assumedWords, whoseUsers} from '../../engines/readings/reach.ts';
+import {guestsText, formatNameList, nodesText, lengthText} from '../../engines/readings/words.ts';
 
 export type ClaimRow = {
 	/** The moment, such as `step 3`. It is the same for all targets that are taken in turn. */

@@ -3,7 +3,6 @@ import {memoizePair} from '../../core/memoize.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Claim, Expectation, Mark} from '../../engines/interface/expectation.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {inTimeOrder} from '../../engines/interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {ClaimAnswer, Case, JudgedClaim} from './answer.types.ts';
 import {
@@ -33,6 +32,7 @@ import {isMeasured} from '../../engines/readings/measurements/measured-claims.ts
 import {unlessLeftOut} from './doubts/left-out.ts';
 import {noteUnpartedStores} from './doubts/unparted-stores.ts';
 import {doubtStuckRing} from './doubts/stuck-ring.ts';
+import {orderedEvents} from './positions.ts';
 
 const NOT_REACHED: ClaimAnswer = unknownAnswer('the scenario did not get that far');
 
@@ -131,7 +131,7 @@ function markOf(claim: Claim, {hasHeld = false}: ClaimAnswer, {mark, span}: Case
 }
 
 function caseOf(network: Network, run: ScenarioRun, expectation: Expectation): Case | null {
-	const all = inTimeOrder(run.events);
+	const all = orderedEvents(run);
 	const index = all.findIndex(
 		event => event.kind === 'expectation' && event.moment === expectation.moment,
 	);

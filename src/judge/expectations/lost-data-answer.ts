@@ -1,33 +1,32 @@
 /** Judges `dataLostMax`. A failover that began in the covered time counts, even if the guest starts only after it. */
 import {uniq} from 'es-toolkit/array';
 import {describeJobGuesses} from '../../model/workload/traffic/replica-age.ts';
-import type {Span} from '../../engines/interface/timeline.ts';
-import {downtimeOf} from '../../engines/readings/harm/downtime.ts';
-import {
-	listLostWrites,
-	type LostWrites,
-	lostWritesWords,
-} from '../../engines/readings/harm/lost-writes.ts';
-import {divergedCopies} from '../../engines/readings/harm/split-brains.ts';
+import {listLostWrites, type LostWrites} from '../../outcome/history/lost-writes.ts';
 import {guestsText} from '../../engines/readings/words.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import type {DataClaim} from '../../engines/readings/claims.ts';
 import {figuresByGuest} from './by-guest.ts';
 import {unknownAnswer} from '../../engines/readings/measurements/answers.ts';
 import {touching} from '../../engines/interface/spans.ts';
-
-type Covered = {readonly watched: Span; readonly isCounted: (outage: Span) => boolean};
+import {type Covered, beganIn} from './covered.ts';
+import type {Guest} from '../../model/network/workload.types.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {actedSpanOf} from '../../outcome/history/downtimes.ts';
+import {disruptionsOf} from '../../outcome/disruptions.ts';
+import {formatDurationMs} from '../../core/units.ts';
+import {groupBy} from '../../core/group-by.ts';
+import {readDisruptions} from '../../outcome/history/read.ts';
+import {readSplitBrains} from '../../outcome/history/lasting-harm.ts';
+import {toNames} from '../../core/named-items.ts';
 
 export function judgeLostData(
 	{lostWritesOf, durationMsMax}: DataClaim,
-	context: Case,
 	covered: Covered,
 ): ClaimAnswer {
-	const {network, run} = context;
-	const {isCounted} = covered;
+	const {network, run} = covered;
 	const asked = new Set(lostWritesOf);
 	const losses = listLostWrites(network, run).filter(
-		({name, failover}) => asked.has(name) && isCounted(failover),
+		({name, failover}) => asked.has(name) && beganIn(covered, failover),
 	);
 	// A send buffer holds something, but how much is not known.
 	const tooMuch = losses.filter(({leastMs}) => durationMsMax === 0 || leastMs > durationMsMax);
@@ -47,7 +46,7 @@ export function judgeLostData(
 		return {status: 'fail', found, ...figure, hit, ...byGuest, failedAtMs: worst.failover.fromMs};
 	}
 	const open = losses.filter(({mostMs}) => mostMs > durationMsMax);
-	const doubt = doubtAboutAmount(network, open) ?? doubtAboutData(asked, context, covered);
+	const doubt = doubtAboutAmount(network, open) ?? doubtAboutData(asked, covered);
 	return doubt === null ? {status: 'pass', found, ...figure} : unknownAnswer(doubt);
 }
 
@@ -65,23 +64,50 @@ function doubtAboutAmount(network: Case['network'], open: readonly LostWrites[])
 }
 
 /** Says why guests may lose more than their failovers show. */
-function doubtAboutData(
-	asked: ReadonlySet<string>,
-	{network, run}: Case,
-	{watched, isCounted}: Covered,
-): string | null {
-	const guests = downtimeOf(network, run).guests.filter(({name}) => asked.has(name));
-	const isOpen = touching(watched.toMs);
-	const stranded = guests
-		.filter(({guest, failovers}) => guest.storage === 'local' && !failovers.some(isOpen))
-		.filter(({away}) => away.some(span => isCounted(span) && isOpen(span)))
-		.map(({name}) => name);
+function doubtAboutData(asked: ReadonlySet<string>, covered: Covered): string | null {
+	const {network, run, watched} = covered;
+	const guests = network.workload.services.filter(({name}) => asked.has(name));
+	const restarts = listLostWrites(network, run);
+	const isStranded = ({name, storage}: Guest): boolean =>
+		storage === 'local' &&
+		!restarts.some(loss => loss.name === name && touching(watched.toMs)(loss.failover)) &&
+		disruptionsOf(readDisruptions(network, run), 'guests', name).some(
+			entry => beganIn(covered, entry) && touching(watched.toMs)(actedSpanOf(network, entry)),
+		);
+	const stranded = toNames(guests.filter(isStranded));
 	if (stranded.length > 0) {
 		return `${guestsText(network, stranded)} stayed down on a local disk, which may not come back`;
 	}
-	const isSplit =
-		guests.some(({twice}) => twice.some(isCounted)) ||
-		(guests.some(({guest}) => /^(drbd|gluster):/.test(guest.storage)) &&
-			divergedCopies(network, run, {...watched, toMs: Infinity}) !== null);
+	const isSplit = readSplitBrains(network, run).some(entry =>
+		entry.state === 'diverged'
+			? entry.fromMs >= watched.fromMs && guests.some(({storage}) => entry.ids.includes(storage))
+			: entry.state === 'runs-twice' &&
+				beganIn(covered, entry) &&
+				entry.ids.some(name => asked.has(name)),
+	);
 	return isSplit ? 'there was a split brain, and its repair decides what is lost' : null;
+}
+
+/** Says which guests lost writes, and how much the worst of them lost, in one clause for each kind of storage. */
+export function lostWritesWords(
+	network: Network,
+	losses: readonly LostWrites[],
+): readonly string[] {
+	return [...groupBy(losses, ({source}) => source).values()].map(group => {
+		const [{source, behindMs, lostMs}] = group;
+		const names = new Set(group.map(({name}) => name));
+		const who = guestsText(
+			network,
+			network.workload.services.flatMap(({name}) => (names.has(name) ? name : [])),
+		);
+		const amount = lostMs === Infinity ? 'any amount' : `up to ${formatDurationMs(lostMs)}`;
+		const why =
+			behindMs > 0
+				? ', as replication had fallen behind'
+				: source === 'drbd'
+					? ', which protocol A confirms before it sends them'
+					: '';
+		const copy = source === 'drbd' ? 'another DRBD copy' : 'a replica';
+		return `${who} restarted from ${copy}, losing ${amount} of writes${why}`;
+	});
 }

@@ -2,14 +2,12 @@
 import {bug} from '../../core/errors.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
-import type {Span} from '../../engines/interface/timeline.ts';
 import {timeMs} from '../../model/network/times.ts';
 import {clip, lengthOf} from '../../engines/interface/spans.ts';
 import {WAITED} from '../../engines/interface/stored-words.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import {expectsHealth, isAboutGuest, type MomentaryClaim} from '../../engines/readings/claims.ts';
 import {unlessLate} from './deadline.ts';
-import {downtimeOf, stopsOf} from '../../engines/readings/harm/downtime.ts';
 import {
 	unlessFasterWouldHold,
 	waitBehindHarm,
@@ -22,23 +20,24 @@ import {findFirstLoss} from './first-loss.ts';
 import {judgeStateInWatch} from './kept-answer.ts';
 import {type TruthGap, gapsIn, type TruthStretch, stretchesOf} from './truth.ts';
 import {unlessSlowerWouldMiss} from './doubts/slower-times.ts';
+import type {Disruption} from '../../outcome/outcome.types.ts';
+import {actedSpanOf} from '../../outcome/history/downtimes.ts';
+import {disruptionsBehind} from './misses.ts';
+import {isRestart, spanOf} from '../../outcome/disruptions.ts';
+import {maxOf} from '../../core/lists.ts';
 
 export function judgeStateClaims(
 	claims: readonly MomentaryClaim[],
 	context: Case,
 ): ReadonlyMap<MomentaryClaim, ClaimAnswer> {
-	const {network, events, mark, later, span} = context;
+	const {events, later, span} = context;
 	// After a missed deadline the run goes on, to measure how long the recovery takes.
 	const ranOn = later.slice(0, later.findIndex(endsLateWait) + 1);
-	const after = claims
-		.map(span.watchOf)
-		.reduce((longest, watch) => (watch.length > longest.length ? watch : longest), ranOn);
-	const history = claims.length === 0 ? [] : [...events, mark, ...after];
-	const all = stretchesOf(network, claims, {history});
+	const end = events.length + maxOf([ranOn, ...claims.map(span.watchOf)].map(({length}) => length));
 	return new Map(
-		[...all].map(([claim, stretches]) => [
+		claims.map(claim => [
 			claim,
-			stateAnswer({...context, claim, stretches, ranOn}),
+			stateAnswer({...context, claim, stretches: stretchesOf(context, claim, end), ranOn}),
 		]),
 	);
 }
@@ -58,7 +57,7 @@ function stateAnswer(state: State): ClaimAnswer {
 		return atMoment.status === 'false' ? missed(state, atMoment) : unanswered(atMoment);
 	}
 	const lastGap = gapsUpTo(state, moment).at(-1) ?? bug('A history begins with a gap');
-	const answer = withAnyAssumedTime(state, met(state, atMoment, lastGap.toMs));
+	const answer = withAnyAssumedTime(state, met(state, lastGap.toMs));
 	if (answer.status !== 'pass' || (answer.measured !== 0 && !span.watchesLateStates)) {
 		return answer;
 	}
@@ -79,10 +78,9 @@ const unanswered = ({why, needsSimulator}: TruthStretch): ClaimAnswer => ({
 });
 
 /** Answers a claim that is true at its moment, and has been since this time. */
-function met(state: State, {moveMs = 0}: TruthStretch, sinceMs: number): ClaimAnswer {
+function met(state: State, sinceMs: number): ClaimAnswer {
 	const {claim, events, mark} = state;
-	const ownMs = tookMs(state, sinceMs);
-	const measured = ownMs === 0 ? 0 : ownMs + moveMs;
+	const measured = tookMs(state, sinceMs);
 	const found =
 		measured === 0 ? 'it was so all the time' : `that took ${formatDurationMs(measured)}`;
 	const doubt = state.stretches.findLast(
@@ -148,7 +146,7 @@ const AT_ONCE_MS = 1;
 
 /** How long after the last change a claim held, if it came true at this time. */
 function tookMs(state: State, toMs: number): number {
-	const ms = readyMs(state, {fromMs: firstFaultMs(state.events), toMs}) - state.mark.sinceMs;
+	const ms = readyMs(state, toMs) - state.mark.sinceMs;
 	return (ms < AT_ONCE_MS ? 0 : ms) + migrationByHandMs(state);
 }
 
@@ -167,20 +165,24 @@ function migrationByHandMs({network, run, claim, mark}: State): number {
 	return migration?.uncountedMs ?? 0;
 }
 
-/** Returns the end of the span, or of the stated boot of a guest that stopped in it. */
-function readyMs({network, run, claim}: State, within: Span): number {
-	const bootMs = timeMs(network, 'guest-boot');
-	if (bootMs === 0 || !isAboutGuest(claim) || claim.at === 'none') {
-		return within.toMs;
-	}
-	const guest = downtimeOf(network, run).guests.find(({name}) => name === claim.name);
-	const stop = (guest === undefined ? [] : stopsOf(guest)).findLast(
-		span =>
-			within.fromMs <= span.fromMs &&
-			span.fromMs <= within.toMs &&
-			lengthOf(span) >= HARM_MS.outage,
-	);
-	return Math.max(within.toMs, Math.min(stop?.toMs ?? -Infinity, within.toMs) + bootMs);
+/** Returns this time, or the later one at which a guest that was started by then has booted, and its address has followed. */
+function readyMs(state: State, atMs: number): number {
+	const {network, claim} = state;
+	const restarts =
+		isAboutGuest(claim) && expectsHealth(claim) ? disruptionsBehind(state, claim) : [];
+	const hasStarted = (entry: Disruption): boolean => {
+		const startMs =
+			entry.cause.kind === 'address-moves'
+				? entry.fromMs - timeMs(network, 'guest-boot')
+				: actedSpanOf(network, entry).toMs;
+		return startMs <= atMs + AT_ONCE_MS;
+	};
+	return maxOf([
+		atMs,
+		...restarts
+			.filter(entry => isRestart(entry) && hasStarted(entry))
+			.map(entry => spanOf(entry).toMs),
+	]);
 }
 
 /**

@@ -1,14 +1,13 @@
 /** The harm in the runs that the table has no row for. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {listResetNodes} from '../../engines/readings/harm/incidents.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import {explainFaultOrigin} from '../../report/failures/fault-origin.ts';
 import {markDisruptions} from './demands.ts';
 import {type ObservedFault, observationsOf} from '../../outcome/history/single-fault.ts';
 import {statesUsers} from '../../model/network/queries/users.ts';
 import {failureFrom} from '../../outcome/catalogue/small-parts.ts';
-import {about, durationMs, onlyFor} from '../../outcome/disruptions.ts';
+import {about, durationMs, onlyFor, idsOf} from '../../outcome/disruptions.ts';
 import {readOutcome} from '../../outcome/history/read.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {longestPassingMs} from '../../outcome/rows.ts';
@@ -17,6 +16,7 @@ import {summariseRunOutcome} from './row.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {recoversByItself, severityOf, worstConsequence} from '../../outcome/severity.ts';
 import {toNames} from '../../core/named-items.ts';
+import {readResets} from '../../outcome/history/lasting-harm.ts';
 
 /** Lists the harm in runs without a row, the worst first. A node that is cut off and reset alone costs what its crash would, and is left out. */
 export function listHarmOutsideTable(
@@ -32,7 +32,7 @@ export function listHarmOutsideTable(
 }
 
 function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
-	const resets = listResetNodes(run.events).toSorted();
+	const resets = idsOf(readResets(network, run)).toSorted();
 	const notable = observationsOf(network, [run])
 		.filter(observation => !stopsEveryNode(network, observation))
 		.flatMap(observation => listNotable(network, observation, longMs))

@@ -1,10 +1,9 @@
 /** The writes that a guest lacks when it starts on another node. */
-import {hasReplicationPath} from '../../engines/readings/harm/replication-paths.ts';
-import {drbdBufferMs} from '../../engines/readings/harm/lost-writes.ts';
+import {hasReplicationPath} from '../../engines/readings/replication-paths.ts';
 import {memoize} from '../../core/memoize.ts';
 import {SLOWEST_RESET_MS} from '../../model/cluster/ha/times.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Guest} from '../../model/network/workload.types.ts';
+import type {Guest, DrbdResource} from '../../model/network/workload.types.ts';
 import {replicaAgeMs} from '../../model/workload/traffic/replica-age.ts';
 import {type FailureAftermath, fencedRecoveryMs} from './fenced.ts';
 import {toNextStepMs} from './lost-data-steps.ts';
@@ -44,3 +43,7 @@ const oldestReplicaMs = memoize((network: Network) =>
 );
 
 const inSteps = (lostMs: number): DataLost => toDataLost(toNextStepMs(lostMs));
+
+/** Protocol A confirms a write that is still in the send buffer. That is no older than the time in which DRBD drops a silent peer. */
+export const drbdBufferMs = (resource: DrbdResource): number =>
+	resource.isAsynchronous ? resource.pingIntervalMs + resource.pingTimeoutMs : 0;

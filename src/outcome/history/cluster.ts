@@ -15,9 +15,8 @@ import {
 import {listStalls} from '../../engines/interface/stalls.ts';
 import {WAITED} from '../../engines/interface/stored-words.ts';
 import {aroundPhase, runTimeline, type Span} from '../../engines/interface/timeline.ts';
-import {isReset, listResetNodes} from '../../engines/readings/harm/incidents.ts';
-import {lossesOfQuorum} from '../../engines/readings/harm/quorum-loss.ts';
-import {failingSplits, lastingSplits} from '../../engines/readings/harm/splits.ts';
+import {lossesOfQuorum} from './spans/quorum-loss.ts';
+import {failingSplits, lastingSplits} from './spans/splits.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import {awaitsFence} from '../../model/network/queries/fencing.ts';
 import {memberIds, serverIds} from '../../model/network/queries/lookup.ts';
@@ -30,6 +29,7 @@ import {endsInResetLoop, outagesIn, type Reading, timesOf} from './reading.ts';
 import type {Cause} from '../cause.types.ts';
 import {isNoticed} from '../severity.ts';
 import {effectsOfAll} from '../../engines/interface/effect-lists.ts';
+import {isReset, listResetNodes} from '../../engines/interface/resets.ts';
 
 export function readNodes(reading: Reading): readonly Disruption[] {
 	const {network, run} = reading;
@@ -132,7 +132,7 @@ export function readQuorum(reading: Reading): readonly Disruption[] {
 	];
 }
 
-function readSplits(reading: Reading): readonly Disruption[] {
+export function readSplits(reading: Reading): readonly Disruption[] {
 	const {network, run, within} = reading;
 	const lasting = lastingSplits(network, run, within);
 	return failingSplits(network, run, within).map(span => ({

@@ -5,16 +5,10 @@ import {memoize} from '../../core/memoize.ts';
 import {isQuorate} from '../../engines/interface/beliefs.ts';
 import {clip, complement, mergeSpans, overlapsSpan} from '../../engines/interface/spans.ts';
 import {runTimeline, type Span} from '../../engines/interface/timeline.ts';
-import {
-	downtimeOf,
-	type GuestInRun,
-	hasStoppedIn,
-	stopsOf,
-} from '../../engines/readings/harm/downtime.ts';
-import {listLostWrites, type LostWrites} from '../../engines/readings/harm/lost-writes.ts';
-import {type GuestStay, listGuestStays} from '../../engines/readings/harm/memory.ts';
-import {addressMoveMs} from '../../engines/readings/harm/reach.ts';
-import {listReadOnlySpans} from '../../engines/readings/harm/read-only.ts';
+import {downtimeOf, type GuestInRun, hasStoppedIn, stopsOf, twiceIn} from './spans/away.ts';
+import {listLostWrites, type LostWrites} from './lost-writes.ts';
+import {addressMoveMs} from '../../engines/readings/reach.ts';
+import {listReadOnlySpans} from './spans/read-only.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {fenceAgentOf} from '../../model/network/queries/fencing.ts';
 import {lastingTieAt} from '../../model/network/queries/guest-address.ts';
@@ -23,7 +17,7 @@ import {timeMs} from '../../model/network/times.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
 import {rootOf} from '../causes.ts';
-import {disruptionsOf, idsOf, isLasting, toDataLost} from '../disruptions.ts';
+import {disruptionsOf, idsOf, isLasting, toDataLost, spanOf} from '../disruptions.ts';
 import {hasOnlyLocalDisk, whyStoppedWithNode} from '../forecast/guests.ts';
 import {unreachable} from '../forecast/users.ts';
 import type {Disruption} from '../outcome.types.ts';
@@ -31,6 +25,9 @@ import type {CutOff} from './paths.ts';
 import {endsInResetLoop, outagesIn, type Reading, timesOf} from './reading.ts';
 import {latestEndMs} from './slowest-timing.ts';
 import type {Cause} from '../cause.types.ts';
+import {type GuestStay, listGuestStays} from './places.ts';
+import {HARM_MS} from '../../engines/readings/thresholds.ts';
+import {heldSpans, tellsHolders} from '../../engines/interface/guest-spans.ts';
 
 type Known = {
 	readonly nodes: readonly Disruption[];
@@ -57,24 +54,44 @@ export function readGuests(reading: Reading, {nodes, cutOffsOf}: Known): readonl
 	return withMovable(network, all);
 }
 
+/** A guest runs twice if the HA manager has started it on two nodes, or if two hold its lease. */
+export function readGuestsTwice(reading: Reading): readonly Disruption[] {
+	const {network, run, within} = reading;
+	return (['service', 'lease'] as const)
+		.filter(heldAs => tellsHolders(run, heldAs))
+		.flatMap(heldAs =>
+			network.workload.services.flatMap(({name}) =>
+				twiceIn(heldSpans(run, heldAs, name), HARM_MS.guestTwice).flatMap(({nodes, ...twice}) =>
+					clip([twice], within).map((span): Disruption => ({
+						subject: 'guest',
+						ids: [name],
+						state: 'runs-twice',
+						...timesOf(reading, span),
+						cause: {kind: 'runs-twice', holders: nodes, heldAs},
+					})),
+				),
+			),
+		);
+}
+
 /** A lab without an HA manager still shows whether users reach a guest that nothing would have moved. */
 const readUnwatched = (reading: Reading & Known, guest: Guest): readonly Disruption[] =>
 	disruptionsOf(reading.nodes, 'nodes', guest.server).length > 0
 		? []
 		: reading.cutOffsOf(guest, guest.server).map(cutOff => toUnreachable(reading, guest, cutOff));
 
-const toUnreachable = (reading: Reading, guest: Guest, {loss, ...span}: CutOff): Disruption => ({
-	...unreachable(guest, loss),
+const toUnreachable = (reading: Reading, guest: Guest, {found, ...span}: CutOff): Disruption => ({
+	...unreachable(guest, found),
 	...timesOf(reading, span, {latestMs: latestEndMs(reading, span, {guest: guest.name})}),
 });
 
 function readGuest(reading: GuestReading): readonly Disruption[] {
-	const {network, run, within, downtime, stays, cutOffsOf} = reading;
-	const {name, guest, away, hung, twice} = downtime;
+	const {network, run, downtime, stays, cutOffsOf} = reading;
+	const {name, guest, away, hung} = downtime;
 	const readOnly = outagesIn(reading, listReadOnlySpans(network, run).get(name) ?? []);
 	// Most guests notice nothing of a run.
 	if (
-		away.length + hung.length + twice.length + readOnly.length === 0 &&
+		away.length + hung.length + readOnly.length === 0 &&
 		stays.every(({host}) => cutOffsOf(guest, host).length === 0)
 	) {
 		return [];
@@ -82,10 +99,10 @@ function readGuest(reading: GuestReading): readonly Disruption[] {
 	const stops = outagesIn(reading, withRefusedStarts(reading));
 	const whileRunning = (span: Span) => outagesIn(reading, complement(stops, span));
 	const cutOffs = stays.flatMap(stay =>
-		cutOffsOf(guest, stay.host).flatMap(({loss, ...cutOff}) =>
+		cutOffsOf(guest, stay.host).flatMap(({found, ...cutOff}) =>
 			clip([cutOff], stay)
 				.flatMap(whileRunning)
-				.map(span => ({...span, loss})),
+				.map(span => ({...span, found})),
 		),
 	);
 	const hangs = hung.flatMap(whileRunning).flatMap(span => complement(readOnly, span));
@@ -93,15 +110,6 @@ function readGuest(reading: GuestReading): readonly Disruption[] {
 	const own = {subject: 'guest', ids: [name]} as const;
 	const cause = {kind: 'no-disk-path', store: guest.storage} as const;
 	return [
-		...clip(twice, within).map(
-			span =>
-				({
-					...own,
-					state: 'runs-twice',
-					...timesOf(reading, span),
-					cause: {kind: 'runs-twice'},
-				}) as const,
-		),
 		...stops.flatMap(stop => readStop(reading, stop, outages)),
 		...readOnly.map(
 			span => ({...own, state: 'read-only', ...timesOf(reading, span), cause}) as const,
@@ -230,12 +238,9 @@ function whyStopped(
 	stop: Span,
 	{node, kind}: {readonly node: DeviceId; readonly kind: 'node-lost' | 'local-disk' | 'no-ha'},
 ): Cause | null {
-	const {nodes, within} = reading;
+	const {nodes} = reading;
 	const end = disruptionsOf(nodes, 'nodes', node).find(
-		({state, fromMs, toMs}) =>
-			state !== 'without-quorum' &&
-			within.fromMs + fromMs < stop.toMs &&
-			within.fromMs + (toMs ?? Infinity) > stop.fromMs,
+		entry => entry.state !== 'without-quorum' && overlapsSpan([spanOf(entry)], stop),
 	);
 	return end === undefined
 		? null

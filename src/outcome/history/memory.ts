@@ -4,11 +4,12 @@ import {sum} from 'es-toolkit/math';
 import {groupBy} from '../../core/group-by.ts';
 import {minOf} from '../../core/lists.ts';
 import {mergeSpans, overlapsSpan, underWayAt} from '../../engines/interface/spans.ts';
-import {type GuestStay, listGuestStays} from '../../engines/readings/harm/memory.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {serverMemory} from '../../model/workload/capacity.ts';
 import type {Disruption} from '../outcome.types.ts';
 import {outagesIn, type Reading, timesOf} from './reading.ts';
+import {type GuestStay, listGuestStays} from './places.ts';
+import {shortageText} from '../../engines/readings/words.ts';
 
 type Stay = GuestStay & {readonly guest: Guest};
 
@@ -63,4 +64,14 @@ function listRefused({within}: Reading, stays: readonly Stay[], roomBytes: numbe
 			return [];
 		});
 	});
+}
+
+/** Finds the node that lacked most memory, and says how much. */
+export function findWorstShortage(disruptions: readonly Disruption[]) {
+	return disruptions
+		.flatMap(({state, cause}) =>
+			state === 'overfilled' && cause.kind === 'no-memory' ? cause : [],
+		)
+		.sort((a, b) => a.freeBytes - b.freeBytes)
+		.map(cause => ({cause, text: shortageText(cause.node, -cause.freeBytes)}))[0];
 }

@@ -6,11 +6,10 @@ import type {DeviceId} from '../../core/ids.ts';
 import {keyJoiner} from '../../core/key-joiner.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
-import {lengthOf} from '../../engines/interface/spans.ts';
+import {lengthOf, clip} from '../../engines/interface/spans.ts';
 import {inTimeOrder, type Span} from '../../engines/interface/timeline.ts';
-import {type GuestStay, listGuestStays} from '../../engines/readings/harm/memory.ts';
-import {measuredReach, visitOf} from '../../engines/readings/harm/reach.ts';
-import {directedRemoval, noticedRemoval} from '../../engines/readings/harm/remaining-network.ts';
+import {measuredReach, visitOf, type RunningGuest} from '../../engines/readings/reach.ts';
+import {directedRemoval, noticedRemoval} from '../../engines/readings/remaining-network.ts';
 import {followSituation, type RunSituation} from '../../engines/readings/situation.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {lastingTieAt} from '../../model/network/queries/guest-address.ts';
@@ -22,11 +21,15 @@ import {effectiveCable} from '../../engines/interface/effective.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
 import {ofKind} from '../../core/of-kind.ts';
 import {devicesJoinedBy} from '../../model/network/queries/cable-ends.ts';
+import {type GuestStay, listGuestStays} from './places.ts';
 
 /** A cable that fails in one direction is gone in `removal`, and keeps the other direction in `directed`. */
 export type RemovalSpan = Span & {readonly removal: Removal; readonly directed: Removal};
 
-export type CutOff = Span & {readonly loss: UsersLoss};
+/** What was found about a guest's users for a time. */
+type Timed<Found> = Span & {readonly found: Found};
+
+export type CutOff = Timed<UsersLoss>;
 
 type Paths = {
 	/** What had failed, from each fault to the next. */
@@ -35,51 +38,87 @@ type Paths = {
 	readonly cutOffsOf: (guest: Guest, server: DeviceId) => readonly CutOff[];
 };
 
-type Place = {
-	readonly guest: Guest;
-	readonly server: DeviceId;
-	readonly cutOffs: {fromMs: number; toMs: number; loss: UsersLoss}[];
+/** Says what is the matter with the way from users to a guest now, or returns `null`. */
+type Ask<Found> = (network: Network, place: RunningGuest, now: RunSituation) => Found | null;
+
+export function followPaths(reading: Reading): Paths {
+	const {network} = reading;
+	const reached = listReachedGuests(reading);
+	const guests = network.workload.services.filter(({name}) => reached.has(name));
+	const removals: RemovalSpan[] = [];
+	const cutOffsOf = followPlaces(reading, guests, {
+		ask: whyLostNow,
+		onChange: (during, now) =>
+			removals.push({
+				...during,
+				removal: noticedRemoval(network, now),
+				directed: directedRemoval(network, now),
+			}),
+	});
+	return {
+		removals,
+		cutOffsOf: (guest, server) => (reached.has(guest.name) ? cutOffsOf(guest, server) : []),
+	};
+}
+
+/** No fault is to blame for a guest that nobody reached before it. Real packets outrank the design in that. */
+export const listReachedGuests = ({network, run, within}: Reading): ReadonlySet<string> =>
+	new Set([
+		...usedGuests(network).map(({name}) => name),
+		...ofKind(run.events, 'reach').flatMap(({reached, atMs, service}) =>
+			reached && atMs <= within.fromMs ? service : [],
+		),
+	]);
+
+/** Asks about these guests after each change of the paths. Returns what was found of each while it ran, on whichever server. */
+export function followGuests<Found>(reading: Reading, guests: readonly Guest[], ask: Ask<Found>) {
+	const foundAt = followPlaces(reading, guests, {ask});
+	const stays = listGuestStays(reading.network, reading.run);
+	return (guest: Guest): readonly Timed<Found>[] =>
+		(stays.get(guest) ?? []).flatMap(stay =>
+			foundAt(guest, stay.host).flatMap(({found, ...span}) =>
+				clip([span], stay).map(part => ({...part, found})),
+			),
+		);
+}
+
+type Follower<Found> = {
+	readonly ask: Ask<Found>;
+	readonly onChange?: (during: Span, now: RunSituation) => unknown;
 };
 
-export function followPaths({network, run, within}: Reading): Paths {
+function followPlaces<Found>(
+	{network, run, within}: Reading,
+	guests: readonly Guest[],
+	{ask, onChange}: Follower<Found>,
+) {
 	const events = inTimeOrder(
 		run.events.filter(event => event.atMs < within.toMs && changesPaths(event)),
 	);
-	const probes = ofKind(events, 'reach');
-	const probed = new Set(probes.map(({service}) => service));
+	const probed = new Set(ofKind(events, 'reach').map(({service}) => service));
 	const keyOf = (guest: Guest, server: DeviceId): string =>
 		joinKey(server, probed.has(guest.name) ? guest.name : attachmentKey(guest));
-	// No fault is to blame for a guest that nobody reached before it. Real packets outrank the design in that.
-	const reached = new Set([
-		...usedGuests(network).map(({name}) => name),
-		...probes.flatMap(probe => (probe.reached && probe.atMs <= within.fromMs ? probe.service : [])),
-	]);
-	const places = new Map<string, Place>();
-	for (const [guest, stays] of listGuestStays(network, run)) {
-		for (const server of reached.has(guest.name) ? hostsOf(guest, stays) : []) {
-			places.set(keyOf(guest, server), {guest, server, cutOffs: []});
+	const stays = listGuestStays(network, run);
+	const places = new Map<string, RunningGuest & {readonly spans: Timed<Found>[]}>();
+	for (const guest of guests) {
+		for (const server of hostsOf(guest, stays.get(guest) ?? [])) {
+			places.set(keyOf(guest, server), {guest, server, spans: []});
 		}
 	}
 	const situation = followSituation(network);
-	const removals: RemovalSpan[] = [];
 	for (const [index, event] of events.entries()) {
 		const nextMs = events[index + 1]?.atMs ?? within.toMs;
 		const now = situation.see(event);
 		const during = {fromMs: Math.max(event.atMs, within.fromMs), toMs: nextMs};
 		if (lengthOf(during) > 0) {
-			removals.push({
-				...during,
-				removal: noticedRemoval(network, now),
-				directed: directedRemoval(network, now),
-			});
-			places.forEach(place => extend(place, during, whyLostNow(network, place, now)));
+			onChange?.(during, now);
+			places.forEach(({guest, server, spans}) =>
+				extend(spans, during, ask(network, {guest, server}, now)),
+			);
 		}
 	}
-	return {
-		removals,
-		cutOffsOf: (guest, server) =>
-			reached.has(guest.name) ? (places.get(keyOf(guest, server))?.cutOffs ?? []) : [],
-	};
+	return (guest: Guest, server: DeviceId): readonly Timed<Found>[] =>
+		places.get(keyOf(guest, server))?.spans ?? [];
 }
 
 const changesPaths = (event: HistoryEvent): boolean =>
@@ -97,12 +136,20 @@ const attachmentKey = memoize(({server, users, machine}: Guest) =>
 const hostsOf = ({server}: Guest, stays: readonly GuestStay[]) =>
 	new Set([server, ...stays.map(({host}) => host)]);
 
-function whyLostNow(network: Network, {guest, server}: Place, now: RunSituation): UsersLoss | null {
+export function whyLostNow(
+	network: Network,
+	{guest, server}: RunningGuest,
+	now: RunSituation,
+): UsersLoss | null {
 	const gotThrough = measuredReach({guest, server}, now);
 	if (gotThrough === true && lastingTieAt(network, guest, server) === null) {
 		return null;
 	}
 	const traced = whyUsersLose(network, visitOf(network, {guest, server}, now));
+	// The guests of a server that is off do not run, whatever becomes of its path.
+	if (traced?.cause.kind === 'server-down') {
+		return null;
+	}
 	if (traced !== null && isLinkUp(network, {server, now}, traced.cause)) {
 		return {...traced, cause: {kind: 'no-answer'}};
 	}
@@ -122,15 +169,9 @@ const isLinkUp = (
 			effectiveCable(network, cableOf(network, id), now.broken.effects).carrier,
 	);
 
-function extend({cutOffs}: Place, during: Span, loss: UsersLoss | null): void {
-	const last = cutOffs.at(-1);
-	// The guests of a server that is off do not run, whatever becomes of its path.
-	if (loss === null || loss.cause.kind === 'server-down') {
-		return;
-	}
-	if (last?.toMs === during.fromMs) {
-		Object.assign(last, {toMs: during.toMs, loss});
-	} else {
-		cutOffs.push({...during, loss});
+function extend<Found>(spans: Timed<Found>[], during: Span, found: Found | null): void {
+	if (found !== null) {
+		const before = spans.at(-1)?.toMs === during.fromMs ? spans.pop() : undefined;
+		spans.push({fromMs: (before ?? during).fromMs, toMs: during.toMs, found});
 	}
 }

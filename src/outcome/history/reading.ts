@@ -4,12 +4,45 @@ import {clip, lengthOf} from '../../engines/interface/spans.ts';
 import {runTimeline, type Span} from '../../engines/interface/timeline.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Times} from '../outcome.types.ts';
-import {hasResetLoop} from '../../engines/readings/harm/incidents.ts';
-import {memoize} from '../../core/memoize.ts';
+import type {Times, Disruption} from '../outcome.types.ts';
+import {memoize, memoizePair} from '../../core/memoize.ts';
+import {hasResetLoop} from '../../engines/interface/resets.ts';
+import {firstStepMs} from '../../engines/readings/faults/fault-words.ts';
+import {isChange, isFirstStep} from '../../engines/interface/events.ts';
+import {maxOf} from '../../core/lists.ts';
 
 /** It is cached by the run, because an engine adds to its list of events while it runs. */
 const isLooping = memoize(({events}: ScenarioRun) => hasResetLoop(events));
+
+/** From the first step to the end of the run, which includes the recovery after the repair. */
+export const wholeRun = memoizePair((network: Network, given: ScenarioRun): Reading => {
+	const run = withLastInstant(given);
+	return {
+		network,
+		run,
+		within: {fromMs: firstStepMs(network, run), toMs: runTimeline(network, run).toMs},
+	};
+});
+
+/** What became true in a run's last instant has no length, and would not be read. So such a run gets one more millisecond. */
+function withLastInstant(run: ScenarioRun): ScenarioRun {
+	const {events} = run;
+	const atMs = maxOf(
+		events.map(event => event.atMs),
+		0,
+	);
+	const end = {
+		kind: 'note',
+		topic: 'end',
+		text: '',
+		values: {},
+		seq: (events.at(-1)?.seq ?? 0) + 1,
+		atMs: atMs + 1,
+	} as const;
+	return events.some(event => event.atMs === atMs && (isChange(event) || isFirstStep(event)))
+		? {...run, events: [...events, end]}
+		: run;
+}
 
 export type Reading = {readonly network: Network; readonly run: ScenarioRun; readonly within: Span};
 
@@ -28,17 +61,28 @@ type Extra = {
 	readonly latestMs?: number;
 };
 
+/** Gives a span the times of a disruption, on the run's own clock. What is not over by the end of the reading lasts. */
 export function timesOf(
 	{run, within}: Reading,
 	{fromMs, toMs}: Span,
 	{addedMs = 0, latestMs = toMs}: Extra = {},
 ): Times {
-	const since = (atMs: number): number => Math.round(atMs - within.fromMs);
 	const isOpen = toMs >= within.toMs;
 	return {
-		fromMs: since(fromMs),
-		toMs: isOpen ? null : since(toMs + addedMs),
-		...(!isOpen && since(latestMs) > since(toMs) && {atMostMs: since(latestMs + addedMs)}),
+		fromMs,
+		toMs: isOpen ? null : toMs + addedMs,
+		...(!isOpen && latestMs > toMs && {atMostMs: latestMs + addedMs}),
 		evidence: run.evidence,
 	};
+}
+
+/** Counts a disruption's times from this moment of its run, in whole milliseconds. */
+export function countedFrom(beginMs: number, entry: Disruption): Disruption {
+	const since = (atMs: number): number => Math.round(atMs - beginMs);
+	const toMs = entry.toMs === null ? null : since(entry.toMs);
+	const counted = {...entry, fromMs: since(entry.fromMs), toMs};
+	const {atMostMs, ...withOneEnd} = counted;
+	return atMostMs === undefined || since(atMostMs) === toMs
+		? withOneEnd
+		: {...counted, atMostMs: since(atMostMs)};
 }

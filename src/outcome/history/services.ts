@@ -1,9 +1,10 @@
 /** Reads what a run did to the shared stores and to the floating addresses. */
+import {listDeviceSpans} from '../../engines/interface/device-spans.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {heldSpans} from '../../engines/interface/guest-spans.ts';
 import {clip, complement, lengthOf, mergeSpans} from '../../engines/interface/spans.ts';
 import {inTimeOrder, type Span} from '../../engines/interface/timeline.ts';
-import {downtimeOf, twiceIn} from '../../engines/readings/harm/downtime.ts';
+import {downtimeOf, twiceIn} from './spans/away.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import {isLasting} from '../disruptions.ts';
 import {listHeardGroups, twoHoldersOf} from '../forecast/addresses.ts';
@@ -13,6 +14,7 @@ import {outagesIn, type Reading, timesOf} from './reading.ts';
 import {latestEndMs} from './slowest-timing.ts';
 import type {Cause} from '../cause.types.ts';
 import {ofKind} from '../../core/of-kind.ts';
+import {uniqBy} from 'es-toolkit/array';
 
 export function readStores(reading: Reading): readonly Disruption[] {
 	const {network, run, within} = reading;
@@ -33,13 +35,11 @@ export function readStores(reading: Reading): readonly Disruption[] {
 				const end = own.find(
 					later => later.node === node && later.atMs > atMs && later.state !== 'failed',
 				);
-				return {fromMs: atMs, toMs: end?.atMs ?? Infinity};
+				const stop = listDeviceSpans(run).find(
+					({device, state, fromMs}) => device === node && state === 'off' && fromMs >= atMs,
+				);
+				return {fromMs: atMs, toMs: Math.min(end?.atMs ?? Infinity, stop?.fromMs ?? Infinity)};
 			});
-		// Copies are seen to have diverged only when they reconnect, which may be after the repair.
-		const divergence = own
-			.filter(({state}) => state === 'split-brain')
-			.slice(0, 1)
-			.map(({atMs}) => timesOf(reading, {fromMs: Math.min(atMs, within.toMs), toMs: Infinity}));
 		return [
 			...stalls,
 			...clip(mergeSpans(failures), within).map(
@@ -51,12 +51,23 @@ export function readStores(reading: Reading): readonly Disruption[] {
 						cause: {kind: 'writes-fail'},
 					}) as const,
 			),
-			...divergence.map(
-				times =>
-					({...store, state: 'diverged', ...times, cause: {kind: 'copies-diverge'}}) as const,
-			),
 		];
 	});
+}
+
+/** Copies are seen to have diverged only when they reconnect, which may be after the repair. */
+export function readDivergence(reading: Reading): readonly Disruption[] {
+	const {run, within} = reading;
+	const reports = ofKind(run.events, 'storage').filter(
+		({state, atMs}) => state === 'split-brain' && atMs >= within.fromMs,
+	);
+	return uniqBy(inTimeOrder(reports), ({store}) => store).map(({store, atMs}) => ({
+		subject: 'store',
+		ids: [store],
+		state: 'diverged',
+		...timesOf(reading, {fromMs: Math.min(atMs, within.toMs), toMs: Infinity}),
+		cause: {kind: 'copies-diverge'},
+	}));
 }
 
 /** A holder serves only while some machine can reach it. To harm another holder, it need only be heard, because its ARP draws the users away. */

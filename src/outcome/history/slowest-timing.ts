@@ -8,9 +8,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {migratingGuest, migrationKey} from '../../engines/interface/migrations.ts';
 import {clip} from '../../engines/interface/spans.ts';
 import type {Span} from '../../engines/interface/timeline.ts';
-import {downtimeOf} from '../../engines/readings/harm/downtime.ts';
-import {listGuestStays} from '../../engines/readings/harm/memory.ts';
-import {isReset} from '../../engines/readings/harm/incidents.ts';
+import {downtimeOf} from './spans/away.ts';
 import {
 	HA_ROUND_MS,
 	RESTARTS_MAX,
@@ -28,6 +26,8 @@ import type {Guest} from '../../model/network/workload.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {startWaitMs} from '../../model/workload/start-turns.ts';
 import type {Reading} from './reading.ts';
+import {listGuestStays} from './places.ts';
+import {isReset} from '../../engines/interface/resets.ts';
 
 /** The guest whose outage it is, and the store that it waits for. */
 type Waiting = {readonly guest?: string; readonly store?: string};

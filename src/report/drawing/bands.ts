@@ -7,7 +7,6 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {clip} from '../../engines/interface/spans.ts';
 import {type NodeTimeline, runTimeline, type Span} from '../../engines/interface/timeline.ts';
 import {sharedStoresOf} from '../../engines/interface/workload-state.ts';
-import {type GuestStay, listGuestStays} from '../../engines/readings/harm/memory.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {coversMoment, disruptionsOf} from '../../outcome/disruptions.ts';
@@ -16,6 +15,7 @@ import type {Disruption, Topic} from '../../outcome/outcome.types.ts';
 import {GUEST_STATES, type GuestState, worstGuestState} from './guest-states.ts';
 import {STATE_WORDS} from '../failures/state-words.ts';
 import {beliefWords} from '../replay.ts';
+import {type GuestStay, listGuestStays} from '../../outcome/history/places.ts';
 
 /** With more member ids than this, only their number is shown. */
 const IDS_MAX = 6;

@@ -4,7 +4,6 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {mergeSpans} from '../../engines/interface/spans.ts';
 import {runTimeline, type Span} from '../../engines/interface/timeline.ts';
 import {hasUnseenPause} from '../../engines/readings/ceph/blind-spots.ts';
-import {lengthText} from '../../engines/readings/harm/outages.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {disruptionsOf, idsOf, isLasting, isRestart, topicOf} from '../../outcome/disruptions.ts';
@@ -14,6 +13,7 @@ import type {Disruption} from '../../outcome/outcome.types.ts';
 import {describeState, type Group, nameSubjects} from './disruption.ts';
 import {describePeak} from './harm.ts';
 import {endingWords} from './test-harm.ts';
+import {lengthText} from '../../engines/readings/words.ts';
 
 /** What is told of one subject. `longestMs` is the length in this run, without the slowest timing. */
 type OutagePhrase = {

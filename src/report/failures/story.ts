@@ -15,17 +15,28 @@ import {isQuorate} from '../../engines/interface/beliefs.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lengthOf} from '../../engines/interface/spans.ts';
 import {endsBeforeBoot, isRecoveryCutShort} from '../../engines/readings/recovery.ts';
-import {divergedCopies} from '../../engines/readings/harm/split-brains.ts';
-import {describeTwoQuorums, twoSidedQuorums} from '../../engines/readings/harm/splits.ts';
 import {isFlappingAt} from '../../engines/readings/story/node-changes.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import {nodesText, resetText} from '../../engines/readings/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {about, coversMoment, durationMs, idsOf, isLasting} from '../../outcome/disruptions.ts';
-import {readNodes} from '../../outcome/history/cluster.ts';
+import {
+	about,
+	coversMoment,
+	durationMs,
+	idsOf,
+	isLasting,
+	inState,
+	spanOf,
+} from '../../outcome/disruptions.ts';
 import {readOutcome} from '../../outcome/history/read.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
+import {describeTwoQuorums, describeDivergence} from '../../engines/readings/split-words.ts';
+import {
+	listDivergedStores,
+	readResets,
+	readSplitBrains,
+} from '../../outcome/history/lasting-harm.ts';
 
 /** Returns `null` if the run never reached its steps. */
 export function describeRunStory(network: Network, run: ScenarioRun): string | null {
@@ -43,10 +54,9 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 		return null;
 	}
 	// A watchdog that has given up fires even after the repair.
-	const nodes = readNodes({network, run, within: {fromMs: steps.fromMs, toMs: timeline.toMs}});
-	const resets = idsOf(nodes.filter(({state}) => state === 'reset'));
+	const resets = idsOf(readResets(network, run));
 	const parts = [
-		...splitWords(network, run, steps),
+		...splitWords(network, run),
 		...(timeline.nodes.length === 0 ? [] : describeQuorum(network, run, withLength(steps))),
 		...(resets.length === 0 ? [] : [resetText(network, resets)]),
 		...describeRunOutages(network, run, steps),
@@ -65,10 +75,12 @@ const withLength = ({fromMs, toMs}: Span): Span => ({
 });
 
 /** A split brain may show only after the repair, so it is told as the claim `splitBrain` finds it. */
-function splitWords(network: Network, run: ScenarioRun, {fromMs}: Span): readonly string[] {
-	const within = {fromMs, toMs: Infinity};
-	const text = describeTwoQuorums(network, run, twoSidedQuorums(network, run, within));
-	return [text, divergedCopies(network, run, within)?.text].flatMap(part => part ?? []);
+function splitWords(network: Network, run: ScenarioRun): readonly string[] {
+	const splits = inState(readSplitBrains(network, run), 'split-brain').map(spanOf);
+	return [
+		describeTwoQuorums(network, run, splits),
+		describeDivergence(listDivergedStores(network, run)),
+	].filter(part => part !== null);
 }
 
 type Steps = {readonly network: Network; readonly run: ScenarioRun; readonly steps: Span};

@@ -5,7 +5,7 @@ import {type Symptom, explainByEvents, explainByFence} from '../../engines/readi
 import {firstStepMs} from '../../engines/readings/faults/fault-words.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
 import {minOf} from '../../core/lists.ts';
-import {readOutcome} from '../../outcome/history/read.ts';
+import {readOutcome, readDisruptions} from '../../outcome/history/read.ts';
 import {failureOfFaults} from '../../outcome/catalogue/of-faults.ts';
 import {forecastFailures} from '../../outcome/forecast/forecast.ts';
 import {mergeOutcomes} from '../../outcome/merge.ts';
@@ -17,6 +17,8 @@ import {
 	isRestart,
 	hasState,
 	topicOf,
+	disruptionsOf,
+	spanOf,
 } from '../../outcome/disruptions.ts';
 import type {Disruption, Topic} from '../../outcome/outcome.types.ts';
 import {worstFirst, needsRepair} from '../../outcome/severity.ts';
@@ -24,12 +26,14 @@ import {isLeftWithNode} from '../../outcome/causes.ts';
 import {describeDisruption} from './disruption.ts';
 import {guestsText, nodesText} from '../../engines/readings/words.ts';
 import {oneOrMany} from '../../core/text.ts';
-import {lastsTo} from '../../engines/interface/spans.ts';
+import {lastsTo, touching} from '../../engines/interface/spans.ts';
 import {resetterOf, restartedGuests} from '../../model/network/queries/moved-guests.ts';
 import {difference} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
+import {explainCause} from './cause-text.ts';
+import {readUnusable} from '../../outcome/history/unusable.ts';
 
-/** The part of an outcome that shows each kind of symptom. Where users do not reach a guest that runs, the events know more. */
+/** The part of an outcome that shows each kind of symptom. */
 const TOPICS: Readonly<Record<NonNullable<Symptom['about']>, Topic>> = {
 	guests: 'guests',
 	users: 'guests',
@@ -63,11 +67,23 @@ export function explainSymptom(
 	);
 	return (
 		describeStates(network, roots) ??
+		explainCutOff(network, run, symptom) ??
 		explainByEvents(network, run, symptom) ??
 		(own && explainLostNode({network, run, atMs}, own)) ??
 		(topic === 'storage' ? undefined : describeResets(network, begun)) ??
 		// A guest that has not started yet may only have lacked the time.
 		describeStates(network, own && !isRestart(own) && own.cause.kind !== 'not-started' ? [own] : [])
+	);
+}
+
+function explainCutOff(network: Network, run: ScenarioRun, {about, guest = '', atMs}: Symptom) {
+	const all = about === 'users' ? [readDisruptions(network, run), readUnusable(network, run)] : [];
+	const cutOff = all
+		.flatMap(entries => disruptionsOf(entries, 'users', guest))
+		.find(entry => touching(atMs)(spanOf(entry)));
+	return (
+		cutOff &&
+		`Users did not reach ${guest}: ${explainCause(network, {...cutOff, ids: [guest]}, false)}`
 	);
 }
 

@@ -1,28 +1,19 @@
 /** Words for the harm in a test's run. */
-import {uniq} from 'es-toolkit/array';
-import type {Outage} from '../../outcome/history/outages.ts';
-import {type FaultSpan, runTimeline} from '../../engines/interface/timeline.ts';
+import {runTimeline, type Span} from '../../engines/interface/timeline.ts';
 import {oneOrMany} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lastsTo, lengthOf} from '../../engines/interface/spans.ts';
-import {brokenWords} from '../../engines/readings/faults/fault-words.ts';
-import {shortageText} from '../../engines/readings/harm/memory.ts';
-import {lengthText} from '../../engines/readings/harm/outages.ts';
-import {assumedWords, usersAt, whoseUsers} from '../../engines/readings/harm/reach.ts';
+import {assumedWords, whoseUsers, someUsers} from '../../engines/readings/reach.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {describeState, nameSubjects} from './disruption.ts';
 import {STATE_WORDS} from './state-words.ts';
+import {lengthText} from '../../engines/readings/words.ts';
+import {actedSpanOf} from '../../outcome/history/downtimes.ts';
+import {idsOf, isLasting} from '../../outcome/disruptions.ts';
 
-type Outages = readonly Outage[];
-
-const namesOf = (outages: Outages): readonly string[] => uniq(outages.map(({name}) => name));
-
-export const outageMs = ({span, bootMs}: Outage): number => lengthOf(span) + bootMs;
-
-export const forLength = (outages: Outages): string =>
-	`for ${lengthText(outages.map(outage => ({longestMs: outageMs(outage)})))}`;
+export const forLength = (spans: readonly Span[]): string =>
+	`for ${lengthText(spans.map(span => ({longestMs: lengthOf(span)})))}`;
 
 /** The words for what lasted to the end of a run's steps. */
 export function endingWords(run: ScenarioRun, outlastsRepair: boolean): string {
@@ -31,46 +22,39 @@ export function endingWords(run: ScenarioRun, outlastsRepair: boolean): string {
 }
 
 /** Says what ended an outage, or returns `null` if it ended by itself. */
-export function describeEnding(network: Network, run: ScenarioRun, {span}: Outage): string | null {
+export function describeEnding(
+	network: Network,
+	run: ScenarioRun,
+	entry: Disruption,
+): string | null {
 	const {repairMs, toMs} = runTimeline(network, run);
-	const outlastsRepair = span.toMs === toMs && toMs > repairMs;
-	return outlastsRepair || lastsTo(span, repairMs) ? endingWords(run, outlastsRepair) : null;
+	const outlastsRepair = isLasting(entry) && toMs > repairMs;
+	return outlastsRepair || lastsTo(actedSpanOf(network, entry), repairMs)
+		? endingWords(run, outlastsRepair)
+		: null;
 }
 
-/** Such as `pve1 was reset by watchdog`. It is empty without outages. `state` replaces the words for that of the first. */
-export function describeOutages(network: Network, outages: Outages, state?: string): string {
-	const [entry] = outages[0]?.entries ?? [];
-	const names = namesOf(outages);
+/** Such as `pve1 was reset by watchdog`. It is empty without entries. `state` replaces the words for that of the first. */
+export function describeOutages(
+	network: Network,
+	entries: readonly Disruption[],
+	state?: string,
+): string {
+	const [entry] = entries;
+	const names = idsOf(entries);
 	return entry === undefined
 		? ''
 		: `${nameSubjects(network, entry.subject, names)} ${oneOrMany(names, 'was', 'were')} ${state ?? describeState(network, entry)}`;
 }
 
-/** `faults` are those whose end gave users their guests back, if any did. */
 export function describeCutOffs(
 	network: Network,
-	outages: Outages,
-	faults: readonly FaultSpan[],
+	entries: readonly Disruption[],
+	when: string,
 ): string {
-	const perGuest = outages.map(({name, entries: [{cause}]}) => {
-		if (cause.extent !== 'some-users') {
-			return null;
-		}
-		const guest = guestNamed(network, name);
-		return guest && 'places' in cause ? usersAt(network, cause.places, guest.server) : 'some users';
-	});
-	const users = whoseUsers(perGuest);
+	const users = whoseUsers(
+		entries.flatMap(({ids, cause}) => ids.map(name => someUsers(network, name, cause))),
+	);
 	const state = STATE_WORDS.unreachable + (users === null ? '' : ` to ${users}`);
-	const when = faults.length === 0 ? forLength(outages) : `while ${brokenWords(faults)}`;
-	return `${describeOutages(network, outages, state)} ${when}${assumedWords(network, namesOf(outages))}`;
-}
-
-/** Finds the node that lacked most memory, and says how much. */
-export function findWorstShortage(disruptions: readonly Disruption[]) {
-	return disruptions
-		.flatMap(({state, cause}) =>
-			state === 'overfilled' && cause.kind === 'no-memory' ? cause : [],
-		)
-		.sort((a, b) => a.freeBytes - b.freeBytes)
-		.map(cause => ({cause, text: shortageText(cause.node, -cause.freeBytes)}))[0];
+	return `${describeOutages(network, entries, state)} ${when}${assumedWords(network, idsOf(entries))}`;
 }

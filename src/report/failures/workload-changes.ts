@@ -2,55 +2,57 @@
 import {formatDurationMs} from '../../core/units.ts';
 import {heldSpans} from '../../engines/interface/guest-spans.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {runTimeline} from '../../engines/interface/timeline.ts';
-import {firstStepMs} from '../../engines/readings/faults/fault-words.ts';
 import type {TimelineChange, FailedClaim} from '../../engines/readings/story/change.types.ts';
 import {formatNameList} from '../../engines/readings/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {
-	hasCause,
-	inState,
-	listOutages,
-	type Outage,
-	splitDowntime,
-} from '../../outcome/history/outages.ts';
 import {describeState, nameSubjects} from './disruption.ts';
 import {describeEnd} from './state-words.ts';
+import {inState, bootMsOf, disruptionsOf, onlyFor, spanOf} from '../../outcome/disruptions.ts';
+import type {Disruption} from '../../outcome/outcome.types.ts';
+import {actedSpanOf, listDowntimes} from '../../outcome/history/downtimes.ts';
+import {overlapsSpan} from '../../engines/interface/spans.ts';
+import {readDisruptions} from '../../outcome/history/read.ts';
 
 export function workloadChanges(
 	network: Network,
 	run: ScenarioRun,
 	failed: readonly FailedClaim[],
 ): readonly TimelineChange[] {
-	const within = {fromMs: firstStepMs(network, run), toMs: runTimeline(network, run).toMs};
-	const reading = {network, run, within};
 	const isAsked = (...kinds: readonly string[]): boolean =>
 		failed.some(({asked}) => kinds.includes(asked.kind));
-	const all = listOutages(reading).filter(
-		outage => !hasCause(outage, 'no-memory') && !hasCause(outage, 'address-moves'),
+	const all = readDisruptions(network, run).filter(
+		({subject, cause}) =>
+			!['node', 'cluster'].includes(subject) &&
+			!['no-memory', 'address-moves'].includes(cause.kind),
 	);
+	const downtimes = listDowntimes(network, run);
 	// A stall that the guest sits out gets a line only if it is what failed, and so does a lost path.
-	const satOut = isAsked('stall', 'storage') ? [] : splitDowntime(reading, all).stalls;
-	const hidden = new Set(satOut.flatMap(({entries}) => entries));
-	const shown = all.filter(
-		({entries: [entry]}) =>
-			!['node', 'cluster'].includes(entry.subject) &&
-			!hidden.has(entry) &&
-			(entry.state !== 'unreachable' || isAsked('users')),
+	const shown = onlyFor(all, (name, entry) =>
+		entry.state === 'paused'
+			? isAsked('stall', 'storage') ||
+				disruptionsOf(downtimes, 'guests', name).some(down =>
+					overlapsSpan([spanOf(down)], spanOf(entry)),
+				)
+			: entry.state !== 'unreachable' || isAsked('users'),
 	);
 	// A guest that stops is neither running nor reached again.
-	const stops = new Set(
-		inState(all, 'down', 'read-only').map(({name, span}) => `${name} ${span.fromMs}`),
-	);
-	const hasEnd = ({name, span}: Outage): boolean =>
-		span.toMs < within.toMs && !stops.has(`${name} ${span.toMs}`);
+	const hasEnd = (name: string, {toMs}: Disruption): boolean =>
+		toMs !== null &&
+		inState(disruptionsOf(all, 'guests', name), 'down', 'read-only').every(
+			({fromMs}) => fromMs !== toMs,
+		);
 	return [
-		...shown.flatMap(outage => edgesOf(network, outage).slice(0, hasEnd(outage) ? 2 : 1)),
+		...shown.flatMap(entry =>
+			entry.ids.flatMap(name =>
+				edgesOf(network, name, entry).slice(0, hasEnd(name, entry) ? 2 : 1),
+			),
+		),
 		...failed.flatMap(failure => placeChanges(run, failure)),
 	];
 }
 
-function edgesOf(network: Network, {name, span, bootMs, entries: [entry]}: Outage) {
+function edgesOf(network: Network, name: string, entry: Disruption) {
+	const [span, bootMs] = [actedSpanOf(network, entry), bootMsOf(network, entry)];
 	const {subject} = entry;
 	const who =
 		subject === 'guest'

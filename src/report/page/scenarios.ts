@@ -14,9 +14,10 @@ import type {Blocks, ListItem, SectionBlock} from '../document/document.types.ts
 import type {ReportInput} from '../report.types.ts';
 import {scenarioItem, type ScenarioItems} from '../sections/scenarios.ts';
 import {findWorstTestedRun, type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
-import {listResetNodes} from '../../engines/readings/harm/incidents.ts';
 import {anchor, replayLink} from './parts.ts';
 import {bandsOf} from '../drawing/bands.ts';
+import {idsOf} from '../../outcome/disruptions.ts';
+import {readResets} from '../../outcome/history/lasting-harm.ts';
 
 /** The timelines' share of the page's size. The least important scenarios get none. */
 const TIMELINE_CHARACTERS_MAX = 700_000;
@@ -158,7 +159,7 @@ function evidenceOf(
 			{label: 'During the fault', text: beliefsText(settled)},
 			{
 				label: `Reset by ${resetterOf(network)}`,
-				text: nameRanges(listResetNodes(run?.events ?? [])).join(', '),
+				text: nameRanges(run ? idsOf(readResets(network, run)) : []).join(', '),
 			},
 			{label: 'After the repair', text: beliefsText(healed)},
 			{label: 'Unreliable timings', text: untrusted ?? ''},

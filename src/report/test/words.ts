@@ -4,13 +4,13 @@ import {difference, uniq} from 'es-toolkit/array';
 import {counted, joined, oneOrMany} from '../../core/text.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import {testTimeText} from '../../engines/readings/faults/fault-words.ts';
-import {SPLIT_BRAIN_KEY} from '../../engines/readings/harm/split-brains.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testOutcomeOf, overallOutcome, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {
 	type ClaimResult,
 	REQUIREMENTS_KEY,
 	type TestResult,
+	SPLIT_BRAIN_KEY,
 } from '../../judge/scoring/tests/schema.ts';
 import {worstHarm} from '../../judge/scoring/tests/worst-harm.ts';
 import {EVIDENCE_WORDS} from '../words.ts';

@@ -9,13 +9,13 @@ import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {InputFile} from '../../operations/import/import.ts';
 import {noLossText, unreadParts} from '../../report/explanation/words.ts';
 import {dayTimeText, onDay} from '../../report/explanation/when.ts';
-import {listResetNodes} from '../../engines/readings/harm/incidents.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {list, section, text as paragraph} from '../../report/document/blocks.ts';
 import {quoted} from '../../report/explanation/document.ts';
 import {htmlOf} from './html.ts';
 import type {Run} from './run.ts';
 import {takeFiles} from './take.ts';
+import {listResetNodes} from '../../engines/interface/resets.ts';
 
 export type PlayedLogs = {
 	readonly design: Design;

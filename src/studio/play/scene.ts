@@ -5,7 +5,6 @@ import {minOf} from '../../core/lists.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
-import {listGuestStays} from '../../engines/readings/harm/memory.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {coversMoment, disruptionsOf} from '../../outcome/disruptions.ts';
@@ -14,6 +13,7 @@ import type {Disruption} from '../../outcome/outcome.types.ts';
 import {type GuestState, worstGuestState} from '../../report/drawing/guest-states.ts';
 import {listWithoutQdevice} from './removal-at.ts';
 import {describeDisruptions} from '../story/disruptions.ts';
+import {listGuestStays} from '../../outcome/history/places.ts';
 
 export type SceneGuest = {
 	readonly name: string;

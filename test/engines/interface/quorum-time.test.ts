@@ -3,9 +3,9 @@ import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
 import {quorateSpans, splitBrainSpans} from '../../../src/engines/interface/quorum-time.ts';
 import {runTimeline, type RunTimeline} from '../../../src/engines/interface/timeline.ts';
-import {longestLossOfQuorum} from '../../../src/engines/readings/harm/quorum-loss.ts';
 import {draw} from '../../_support/drawn-network.ts';
 import {tell} from '../../_support/history.ts';
+import {lossesOfQuorum} from '../../../src/outcome/history/spans/quorum-loss.ts';
 
 const network = draw({servers: ['a', 'b', 'c'], switches: ['s'], cables: ['a-s', 'b-s', 'c-s']});
 
@@ -74,16 +74,20 @@ test('time without quorum counts from the last quorate node to the first one aga
 		{fromMs: 0, toMs: 3200},
 		{fromMs: 9000, toMs: 10_000},
 	]);
-	t.deepEqual(longestLossOfQuorum(outage.nodes, {fromMs: 0, toMs: 10_000}), {
-		fromMs: 3200,
-		toMs: 9000,
-	});
+	t.deepEqual(lossesOfQuorum(outage.nodes, {fromMs: 0, toMs: 10_000}), [
+		{
+			fromMs: 3200,
+			toMs: 9000,
+		},
+	]);
 	// Only as much of it as lies within what was asked for.
-	t.deepEqual(longestLossOfQuorum(outage.nodes, {fromMs: 0, toMs: 5000}), {
-		fromMs: 3200,
-		toMs: 5000,
-	});
-	t.deepEqual(longestLossOfQuorum(outage.nodes, {fromMs: 0, toMs: 3000}), {fromMs: 0, toMs: 0});
+	t.deepEqual(lossesOfQuorum(outage.nodes, {fromMs: 0, toMs: 5000}), [
+		{
+			fromMs: 3200,
+			toMs: 5000,
+		},
+	]);
+	t.deepEqual(lossesOfQuorum(outage.nodes, {fromMs: 0, toMs: 3000}), []);
 	t.deepEqual(quorateSpans(outage, [deviceId('b')])[0], {fromMs: 0, toMs: 1000});
 });
 

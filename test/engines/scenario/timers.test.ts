@@ -3,12 +3,12 @@ import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
 import {WAITED} from '../../../src/engines/interface/stored-words.ts';
-import {isReset} from '../../../src/engines/readings/harm/incidents.ts';
 import {patienceFor} from '../../../src/engines/scenario/patience.ts';
 import {watchTimers} from '../../../src/engines/scenario/timers/index.ts';
 import {chaosTest} from '../../_support/chaos.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
 import {isNoticed} from '../../../src/outcome/severity.ts';
+import {isReset} from '../../../src/engines/interface/resets.ts';
 
 const NODES = 'n1..3: {interfaces: {eth0: {address: 10.1.0.$n/24}}}';
 const KNET = 'stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}';

@@ -11,7 +11,7 @@ import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf, shippedNetwork, shippedText} from '../../_support/networks.ts';
 import {addressDesign, glusterDesign} from '../../_support/workload-designs.ts';
-import {twiceIn} from '../../../src/engines/readings/harm/downtime.ts';
+import {twiceIn} from '../../../src/outcome/history/spans/away.ts';
 import {longestMsOf} from '../../../src/engines/interface/spans.ts';
 import {heldSpans} from '../../../src/engines/interface/guest-spans.ts';
 import {HARM_MS} from '../../../src/engines/readings/thresholds.ts';

@@ -9,7 +9,7 @@ import {createSimulator, type Simulator} from '../../../src/engines/simulator/si
 import {rankedHolders} from '../../../src/model/network/queries/address-holders.ts';
 import {balancersOnPair} from '../../_support/mlag-design.ts';
 import {addressDesign, workloadDesign} from '../../_support/workload-designs.ts';
-import {twiceIn} from '../../../src/engines/readings/harm/downtime.ts';
+import {twiceIn} from '../../../src/outcome/history/spans/away.ts';
 import {longestMsOf} from '../../../src/engines/interface/spans.ts';
 import {heldSpans} from '../../../src/engines/interface/guest-spans.ts';
 import {HARM_MS} from '../../../src/engines/readings/thresholds.ts';

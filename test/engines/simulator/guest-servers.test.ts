@@ -3,7 +3,7 @@ import test from 'ava';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import {clip, lengthOf} from '../../../src/engines/interface/spans.ts';
 import {runTimeline, type Span} from '../../../src/engines/interface/timeline.ts';
-import {downSpans, downtimeOf} from '../../../src/engines/readings/harm/downtime.ts';
+import {downtimeOf} from '../../../src/outcome/history/spans/away.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {timeMs} from '../../../src/model/network/times.ts';
 import {chaos, chaosTest} from '../../_support/chaos.ts';
@@ -14,6 +14,7 @@ import {
 	virtualNas,
 	virtualQdevice,
 } from '../../model/workload/_support/guest-designs.ts';
+import {actedSpanOf, listDowntimes} from '../../../src/outcome/history/downtimes.ts';
 
 const QDEVICE = virtualQdevice('server: pve1');
 
@@ -108,7 +109,12 @@ function listOutages(network: Network, run: ScenarioRun) {
 		const watched = {fromMs: steps?.fromMs ?? 0, toMs: endMs};
 		return machine === null
 			? []
-			: clip(downSpans(network, run, inRun), watched).map(({fromMs, toMs}) => {
+			: clip(
+					listDowntimes(network, run)
+						.filter(({ids}) => ids.includes(inRun.name))
+						.map(down => actedSpanOf(network, down)),
+					watched,
+				).map(({fromMs, toMs}) => {
 					const stop = inRun.away.find(span => span.toMs === toMs);
 					const hasBooted =
 						stop !== undefined &&

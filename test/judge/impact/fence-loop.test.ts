@@ -1,12 +1,12 @@
 /** A pair without `wait_for_all` that loses its heartbeat: the fenced node boots with quorum, and fences the survivor. */
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
-import {listResetNodes} from '../../../src/engines/readings/harm/incidents.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {pacemakerDesign} from '../../_support/realistic/pacemaker.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 import {consequenceIn} from '../../_support/topics.ts';
 import {resetsNodes} from '../../../src/outcome/quorum.ts';
+import {listResetNodes} from '../../../src/engines/interface/resets.ts';
 
 const LOOPING = 'two_node: true, wait_for_all: false';
 

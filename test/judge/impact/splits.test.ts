@@ -3,12 +3,12 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
-import {lastingSplits} from '../../../src/engines/readings/harm/splits.ts';
 import {HARM_MS} from '../../../src/engines/readings/thresholds.ts';
 import {ran} from '../../_support/history.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {pacemakerText} from '../../engines/simulator/_support/pacemaker.ts';
 import {consequenceIn} from '../../_support/topics.ts';
+import {readLastingSplits} from '../../../src/outcome/history/lasting-harm.ts';
 
 const TWO_NODE = readFileSync('test/fixtures/designs/lan-two-node-knet.yaml', 'utf8');
 
@@ -32,7 +32,7 @@ test('two partitions get time for a fence only if the watchdog fires before Pace
 	});
 	const splitsIfAssumedAfter = (time: string) => {
 		const fencing = `agent: fence_watchdog, SBD_WATCHDOG_TIMEOUT: 5s, stonith-watchdog-timeout: ${time}`;
-		return lastingSplits(networkOf(pacemakerText({fencing})), run).length;
+		return readLastingSplits(networkOf(pacemakerText({fencing})), run).length;
 	};
 	t.is(splitsIfAssumedAfter('10s'), 0);
 	t.is(splitsIfAssumedAfter('5s'), 1);

@@ -14,7 +14,7 @@ addresses:
 `;
 const SPLIT = [{fault: 'partition', target: ['node:node1..2', 'node:node3..4']}, {wait: '15s'}];
 const EXPECT_HELD = {expect: {addresses: 'held'}};
-const TWO_HOLDERS = 'the address vip was held twice';
+const TWO_HOLDERS = 'there was a split brain (two servers held vip at once)';
 
 test('two holders that failed an expectation are not called unmentioned', async t => {
 	const {outcome, harm} = await chaosTest(PAIR_WITH_ADDRESS, {steps: [...SPLIT, EXPECT_HELD]});

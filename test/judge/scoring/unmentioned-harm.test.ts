@@ -53,8 +53,8 @@ test('harm keeps the disruptions that are behind it', async t => {
 	const {network, runs} = await chaos(body, {design: filer('')});
 	const entries = runs
 		.flatMap(run => assessRun(network, run).harm)
-		.flatMap(({outages = []}) => outages.flatMap(outage => outage.entries));
-	t.like(entries[0], {subject: 'guest', ids: ['vm'], state: 'down', fromMs: 0});
+		.flatMap(harm => harm.entries ?? []);
+	t.like(entries[0], {subject: 'guest', ids: ['vm'], state: 'down', cause: {kind: 'node-lost'}});
 });
 
 test('a guest that its users never reached does not pass as unharmed', async t => {

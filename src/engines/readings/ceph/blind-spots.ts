@@ -14,8 +14,7 @@ import {devicesOfEnds, guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {RunState} from '../../interface/effective.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
-import {guestHosts} from '../claims.ts';
-import {followSituation, type RunSituation} from '../situation.ts';
+import {followSituation, type RunSituation, guestHosts} from '../situation.ts';
 import {type BrokenParts, cephPaths} from '../tcp-paths.ts';
 
 export type BlindSpot = {

@@ -14,9 +14,9 @@ import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {aroundPhase} from '../../interface/timeline.ts';
 import {holderKey} from '../../interface/workload-state.ts';
-import {isReset} from '../harm/incidents.ts';
 import {situationAfter} from '../situation.ts';
 import {EVERYTHING, type Gap, HA_GUESTS, reportedStores} from './gaps.ts';
+import {isReset} from '../../interface/resets.ts';
 
 /** `atMs` is on the simulator's clock. */
 export type Departure = Gap & {readonly atMs: number};

@@ -6,9 +6,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inTimeOrder} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {runningGuest} from '../claims.ts';
 import {CONTAINER_RESTART_MS} from '../../interface/guests-by-hand.ts';
-import {whyCutOff} from '../harm/reach.ts';
 import {type RunSituation, situationAfter} from '../situation.ts';
 import {guestsText, nodesText} from '../words.ts';
 import {migratingGuest, migratingGuests, NO_MIGRATION_PATH} from '../../interface/migrations.ts';
@@ -36,7 +34,7 @@ type Rule = (scene: Scene) => string | null;
 /** The rules that can explain each kind of symptom, in the order in which they are tried. */
 const RULES: Readonly<Partial<Record<string, readonly Rule[]>>> = {
 	guests: [disarmed, notMigrated, containerMoves, bmcWasOff, stillMigrating],
-	users: [cutOff, bmcWasOff],
+	users: [bmcWasOff],
 	quorum: [notNoticed],
 };
 
@@ -76,12 +74,6 @@ export function explainByFence(
 		fence &&
 		`The HA manager restarts guests only after their node is fenced, and fencing ${node} took ${formatDurationMs(fence.atMs - faultMs)}`
 	);
-}
-
-function cutOff({network, situation, guest}: Scene): string | null {
-	const running = runningGuest(network, guest ?? '', situation);
-	const why = running && whyCutOff(network, running, situation);
-	return why === null ? null : `Users did not reach ${guest ?? ''}: ${why}`;
 }
 
 function notMigrated({network, before, situation}: Scene): string | null {

@@ -4,8 +4,8 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import {isReset} from '../../readings/harm/incidents.ts';
 import {onNewEvents} from '../../interface/events.ts';
+import {isReset} from '../../interface/resets.ts';
 
 /** The boots of the nodes that were reset in the present scenario. */
 export type Boots = {

@@ -1,19 +1,21 @@
 import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {inTimeOrder, aroundPhase, runTimeline} from '../../../engines/interface/timeline.ts';
+import {inTimeOrder, aroundPhase} from '../../../engines/interface/timeline.ts';
 import {followWorkload} from '../../../engines/interface/workload-state.ts';
 import type {LeasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOfReadings, failed, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
-import {heldSpans} from '../../../engines/interface/guest-spans.ts';
-import {outageWithin} from '../../../engines/readings/harm/downtime.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {NO_LEASES} from '../_nothing-to-check.ts';
 import {bug} from '../../../core/errors.ts';
 import {maxBy} from 'es-toolkit/array';
 import {findUsedLeases} from '../_network.ts';
+import {disruptionsOf, inState, isLasting} from '../../../outcome/disruptions.ts';
+import {faultsSpanOf, readOutcome} from '../../../outcome/history/read.ts';
+import {lengthOf} from '../../../engines/interface/spans.ts';
+import {maxOf} from '../../../core/lists.ts';
 
 const TEXT = {
 	left: (guests: readonly string[], tests: string) =>
@@ -82,18 +84,24 @@ type Outage = {
 function outagesIn(network: Network, run: ScenarioRun, leased: LeasedDisk): readonly Outage[] {
 	const {upToEnd} = aroundPhase(inTimeOrder(run.events), 'faults');
 	const first = upToEnd.findIndex(({kind}) => kind === 'fault');
-	const fault = upToEnd[first];
-	if (fault === undefined) {
+	if (first === -1) {
 		return [];
 	}
-	const within = {fromMs: fault.atMs, toMs: runTimeline(network, run).repairMs};
+	const within = faultsSpanOf(network, run);
+	const {disruptions, unseen} = readOutcome(network, run);
+	const unwatched = unseen.flatMap(({about, ids = []}) => (about === 'guests' ? ids : []));
 	const {holders} = followWorkload().read(upToEnd.slice(0, first));
 	const views = followWorkload().read(upToEnd).stores.get(leased.store);
-	const running = leased.guests.filter(({name}) => (holders.get(`lease:${name}`)?.size ?? 0) > 0);
+	const running = leased.guests.filter(
+		({name}) => (holders.get(`lease:${name}`)?.size ?? 0) > 0 && !unwatched.includes(name),
+	);
 	return running.map(({name, hosts}) => {
-		const away = heldSpans(run, 'lease', name).filter(({nodes}) => nodes.length === 0);
-		const {longestMs, isOpen} = outageWithin(away, within);
+		const stops = inState(disruptionsOf(disruptions, 'guests', name), 'down');
+		const outageMs = maxOf(
+			stops.map(({fromMs, toMs}) => (toMs ?? lengthOf(within)) - fromMs),
+			0,
+		);
 		const reachesDisk = hosts.some(host => views?.get(host)?.state === 'available');
-		return {run, guest: name, outageMs: longestMs, isStranded: isOpen && reachesDisk};
+		return {run, guest: name, outageMs, isStranded: stops.some(isLasting) && reachesDisk};
 	});
 }

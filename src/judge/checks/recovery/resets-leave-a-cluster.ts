@@ -8,13 +8,6 @@ import {
 	passed,
 	withOutcomeTitle,
 } from '../_outcome.ts';
-import {
-	leftToSimulator,
-	labelResets,
-	listWatchdogResets,
-	type WatchdogReset,
-	runsWithGuests,
-} from '../_guest-downtime.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {nodesText} from '../../../engines/readings/words.ts';
 import {listed} from '../../../core/text.ts';
@@ -24,6 +17,8 @@ import {clusterHasFormed} from '../_premises.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {uniq} from 'es-toolkit/array';
 import {toIds, withStatus} from '../../../core/named-items.ts';
+import {leftToSimulator, runsWithGuests} from '../_simulated-guests.ts';
+import {labelResets, listWatchdogResets, type WatchdogReset} from './_resets.ts';
 
 const TEXT = {
 	allowed: (resets: string) =>

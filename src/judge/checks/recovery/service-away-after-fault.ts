@@ -6,17 +6,14 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOfReadings, failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
-import {
-	listGuestDowntimes,
-	type GuestDowntimeInFault,
-	leftToSimulator,
-} from '../_guest-downtime.ts';
+import {listGuestDowntimes, type GuestDowntimeInFault} from './_guest-downtime.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {startsInTurns} from '../../../model/workload/start-turns.ts';
 import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {maxBy} from 'es-toolkit/array';
+import {leftToSimulator} from '../_simulated-guests.ts';
 
 const TEXT = {
 	longest: (

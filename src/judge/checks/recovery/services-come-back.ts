@@ -4,14 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOfReadings, failed, passed, untested} from '../_outcome.ts';
-import {
-	leftToSimulator,
-	listGuestDowntimes,
-	labelResets,
-	listWatchdogResets,
-	type GuestDowntimeInFault,
-	type WatchdogReset,
-} from '../_guest-downtime.ts';
+import {listGuestDowntimes, type GuestDowntimeInFault} from './_guest-downtime.ts';
 import {guestsText} from '../../../engines/readings/words.ts';
 import {describeRowFindings} from '../_row-findings.ts';
 import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
@@ -29,6 +22,8 @@ import {isFrozen} from '../../../outcome/quorum.ts';
 import {longestMsOf} from '../../../engines/interface/spans.ts';
 import {NO_MOVED_GUESTS} from '../_nothing-to-check.ts';
 import {toNames} from '../../../core/named-items.ts';
+import {leftToSimulator} from '../_simulated-guests.ts';
+import {labelResets, listWatchdogResets, type WatchdogReset} from './_resets.ts';
 
 const TEXT = {
 	stranded: (guests: string, test: string, {waitsForRepair}: GuestDowntimeInFault) =>

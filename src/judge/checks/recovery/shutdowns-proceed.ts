@@ -5,7 +5,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
-import {runsWithGuests} from '../_guest-downtime.ts';
+import {runsWithGuests} from '../_simulated-guests.ts';
 
 export const shutdownsProceed: Check = {
 	id: 'shutdowns-proceed',

@@ -1,10 +1,10 @@
 import {counted} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, passed, unknown} from '../_outcome.ts';
-import {judgeGuestOverlaps} from '../_guest-downtime.ts';
 import {tellsHolders} from '../../../engines/interface/guest-spans.ts';
 import {NO_LEASES} from '../_nothing-to-check.ts';
 import {findUsedLeases} from '../_network.ts';
+import {judgeGuestOverlaps} from './_guests-twice.ts';
 
 const TEXT = {
 	remedy: 'Run wdmd with a hardware watchdog on every node that takes leases.',

@@ -6,10 +6,11 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, passed} from '../_outcome.ts';
 import {findPossibleSplit} from '../_possible-split.ts';
-import {runsWithGuests, judgeGuestOverlaps} from '../_guest-downtime.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {NO_MOVED_GUESTS} from '../_nothing-to-check.ts';
 import {joinSentences} from '../_sentences.ts';
+import {runsWithGuests} from '../_simulated-guests.ts';
+import {judgeGuestOverlaps} from './_guests-twice.ts';
 
 const TEXT = {
 	oneQuorum:

@@ -12,13 +12,17 @@ import {
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, forCluster, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {nameTests, roundedMs, WAIT_FOR_PEER} from '../_words.ts';
-import {describeSplitLength, lastingSplits} from '../../../engines/readings/harm/splits.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import {findPossibleSplit} from '../_possible-split.ts';
 import {sharesAnything} from '../../../outcome/forecast/votes.ts';
 import {uniq} from 'es-toolkit/array';
-import {lengthOf} from '../../../engines/interface/spans.ts';
+import {lengthOf, clip, underWayAt} from '../../../engines/interface/spans.ts';
 import {memberVotes} from '../../../model/network/queries/votes.ts';
+import {describeSplitLength} from '../../../engines/readings/split-words.ts';
+import {readLastingSplits} from '../../../outcome/history/lasting-harm.ts';
+import {runTimeline} from '../../../engines/interface/timeline.ts';
+import {spanOf} from '../../../outcome/disruptions.ts';
+import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
 
 const TEXT = {
 	overlap: (test: string, groups: readonly string[], length: string) =>
@@ -79,7 +83,12 @@ function judgeOverlaps(
 	runs: readonly ScenarioRun[],
 ): CheckOutcome | null {
 	const overlaps = runs
-		.flatMap(run => lastingSplits(network, run).map(overlap => ({...overlap, run})))
+		.flatMap(run =>
+			clip(readLastingSplits(network, run).map(spanOf), runTimeline(network, run)).map(span => ({
+				...span,
+				run,
+			})),
+		)
 		.sort((a, b) => lengthOf(b) - lengthOf(a));
 	const [worst] = overlaps;
 	if (worst === undefined) {
@@ -88,7 +97,9 @@ function judgeOverlaps(
 	const {run} = worst;
 	const nameOf = (nodeid: number): string =>
 		cluster.members.find(member => member.nodeid === nodeid)?.device ?? `node ${nodeid}`;
-	const groups = worst.groups.map(nodeids => listed(nodeids.map(nameOf)));
+	const sides =
+		splitBrainSpans(runTimeline(network, run)).find(underWayAt(worst.fromMs))?.groups ?? [];
+	const groups = sides.map(nodeids => listed(nodeids.map(nameOf)));
 	const reason = TEXT.overlap(nameTests([run]), groups, describeSplitLength(network, run, worst));
 	return failed(
 		{reason, remedy: adviseOnSplitBrain(cluster)},

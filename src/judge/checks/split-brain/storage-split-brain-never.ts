@@ -4,10 +4,11 @@ import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import {divergedStores} from '../../../engines/readings/harm/incidents.ts';
 import {describeWorstRun} from '../_words.ts';
 import {failsFor} from '../_costs.ts';
 import {toIds, toNames} from '../../../core/named-items.ts';
+import {listDivergedStores} from '../../../outcome/history/lasting-harm.ts';
+import {reportedStores} from '../../../engines/readings/left-out/gaps.ts';
 
 export const storageSplitBrainNever: Check = {
 	id: 'storage-split-brain-never',
@@ -31,10 +32,10 @@ export const storageSplitBrainNever: Check = {
 		if (stores.length === 0) {
 			return notApplicable('The design has no replicated storage.');
 		}
-		const seen = runs.filter(({events}) => events.some(({kind}) => kind === 'storage'));
-		const split = seen.filter(({events}) => divergedStores(events).length > 0);
+		const seen = runs.filter(run => reportedStores(run).size > 0);
+		const split = seen.filter(run => listDivergedStores(network, run).length > 0);
 		if (split.length > 0) {
-			const names = divergedStores(split.flatMap(({events}) => events));
+			const names = split.flatMap(run => listDivergedStores(network, run));
 			const scenarios = toIds(split);
 			const remedies = stores.filter(({name}) => names.includes(name)).map(({remedy}) => remedy);
 			return failed(
@@ -42,7 +43,7 @@ export const storageSplitBrainNever: Check = {
 					reason: describeWorstRun(
 						split.map(run => ({run})),
 						([{run}], test) =>
-							`Copies of ${listed(divergedStores(run.events).map(storeText))} diverged in ${test}: both sides had written.`,
+							`Copies of ${listed(listDivergedStores(network, run).map(storeText))} diverged in ${test}: both sides had written.`,
 					),
 					remedy: uniq(remedies).join(' '),
 				},

@@ -7,14 +7,16 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {ASSUMPTIONS} from '../../../model/network/assumptions.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {fastestMs, slowestMs, timeMs} from '../../../model/network/times.ts';
-import {lossesOfQuorum} from '../../../engines/readings/harm/quorum-loss.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {runTimeline, type Span} from '../../../engines/interface/timeline.ts';
-import {downtimeOf} from '../../../engines/readings/harm/downtime.ts';
-import {isReset} from '../../../engines/readings/harm/incidents.ts';
+import type {Span} from '../../../engines/interface/timeline.ts';
 import {PORT_SUBJECTS, portWaits} from './port-waits.ts';
 import {isFaultStart} from '../../../engines/interface/events.ts';
 import {touching} from '../../../engines/interface/spans.ts';
+import {isReset} from '../../../engines/interface/resets.ts';
+import type {Disruption} from '../../../outcome/outcome.types.ts';
+import {actedSpanOf, listQuorumLosses} from '../../../outcome/history/downtimes.ts';
+import {disruptionsOf, spanOf} from '../../../outcome/disruptions.ts';
+import {readDisruptions} from '../../../outcome/history/read.ts';
 
 export const SUBJECTS = {
 	'reset-time': 'a node boots',
@@ -40,6 +42,8 @@ export type LimitedOutage = {
 	readonly spareMs: number;
 	/** The guest that was away, if the outage is that of a guest. */
 	readonly guest?: string;
+	/** When that guest stopped. Its users may have lost it earlier. */
+	readonly stoppedMs?: number | undefined;
 };
 
 type TimeCondition = {
@@ -96,12 +100,16 @@ export function hasWaitedFor(
 	if (!covers(span)) {
 		return false;
 	}
-	const timeline = runTimeline(network, run);
-	const {failovers = []} = downtimeOf(network, run).guests.find(({name}) => name === guest) ?? {};
+	const disruptions = readDisruptions(network, run);
+	const isFailover = (entry: Disruption): boolean =>
+		'node' in entry.cause &&
+		entry.restartsOn !== undefined &&
+		entry.restartsOn !== entry.cause.node &&
+		covers(actedSpanOf(network, entry));
 	return (
 		time === 'bmc-fence' ||
-		!failovers.some(covers) ||
-		lossesOfQuorum(timeline.nodes, timeline).some(covers)
+		!disruptionsOf(disruptions, 'guests', guest ?? '').some(isFailover) ||
+		listQuorumLosses(network, run).map(spanOf).some(covers)
 	);
 }
 

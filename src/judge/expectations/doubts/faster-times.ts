@@ -63,7 +63,7 @@ export function waitBehindOutage(judged: Judged, outage: LimitedOutage): Assumed
 			Math.min(lengthOf(span), wait.endMs - wait.fastEndMs) >= -spareMs
 		);
 	});
-	return shortening ?? waitBehindHarm(judged, span.fromMs);
+	return shortening ?? waitBehindHarm(judged, outage.stoppedMs ?? span.fromMs);
 }
 
 /** A fault can take this long to reset a node: the watchdog's minute, after corosync and the HA manager have noticed it. */

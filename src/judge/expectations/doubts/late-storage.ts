@@ -13,12 +13,13 @@ import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../answer.types.ts';
-import {downtimeOf} from '../../../engines/readings/harm/downtime.ts';
-import {lastsTo, lengthOf} from '../../../engines/interface/spans.ts';
+import {lastsTo, lengthOf, mergeSpans, underWayAt} from '../../../engines/interface/spans.ts';
 import {listCutCables} from '../../../engines/interface/effect-lists.ts';
 import {isFaultStart} from '../../../engines/interface/events.ts';
 import {expectsAbsence, timeLimitOf} from '../../../engines/readings/claims.ts';
 import {hasKind} from '../../../core/of-kind.ts';
+import {listStoreUses} from '../../../outcome/history/places.ts';
+import {uniq} from 'es-toolkit/array';
 
 /** In three live labs whose cable was down for 4 s of every 8, writes waited up to 29 s longer than in the worst of five seeds. */
 const FLAPPING_MS = 30_000;
@@ -95,13 +96,13 @@ function longestPauseMs(network: Network, outageMs: number): number {
 /** The moments at which a running client got a store back, after it had waited for the end of a fault. */
 const returnsAfterRepair = memoizePair((network: Network, run: ScenarioRun) => {
 	const repairs = runTimeline(network, run).faults.filter(({healed}) => healed);
-	return downtimeOf(network, run).stores.flatMap(({name: store, clients}) =>
-		clients.flatMap(({blocked, idle}) =>
-			blocked
+	return [...listStoreUses(network, run)].flatMap(([store, uses]) =>
+		uniq(uses.flatMap(({without}) => without)).flatMap(node =>
+			mergeSpans(uses.filter(({without}) => without.includes(node)))
 				.filter(
 					span =>
 						repairs.some(({toMs}) => lastsTo(span, toMs)) &&
-						idle.every(({fromMs}) => fromMs !== span.toMs),
+						uses.find(underWayAt(span.toMs))?.usable.includes(node) !== false,
 				)
 				.map(span => ({store, atMs: span.toMs, outageMs: lengthOf(span)})),
 		),

@@ -4,7 +4,6 @@ import {fastestMs, TIME_ASSUMPTIONS, slowestMs, timeMs} from '../../../model/net
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Case, ClaimAnswer} from '../answer.types.ts';
-import {lossesOfQuorum} from '../../../engines/readings/harm/quorum-loss.ts';
 import {
 	hasWaitedFor,
 	type LimitedOutage,
@@ -13,10 +12,12 @@ import {
 	timeCondition,
 } from './assumed-times.ts';
 import {askForTimes} from '../../../engines/readings/words.ts';
-import {downtimeOf, hasStoppedIn} from '../../../engines/readings/harm/downtime.ts';
 import {unknownAnswer} from '../../../engines/readings/measurements/answers.ts';
-import {touching} from '../../../engines/interface/spans.ts';
+import {touching, overlapsSpan} from '../../../engines/interface/spans.ts';
 import {listUnstatedBoots} from '../../../engines/readings/unstated-boots.ts';
+import {disruptionsOf, inState, spanOf} from '../../../outcome/disruptions.ts';
+import {listQuorumLosses} from '../../../outcome/history/downtimes.ts';
+import {readDisruptions} from '../../../outcome/history/read.ts';
 
 type Judged = Pick<Case, 'network' | 'run'> & {readonly claim?: Claim};
 
@@ -47,7 +48,9 @@ function findGuestBoot({network, run}: Judged, outages: readonly LimitedOutage[]
 	);
 	const isTooTight = ({guest, span, spareMs}: LimitedOutage): boolean =>
 		spareMs < uncountedMs &&
-		downtimeOf(network, run).guests.some(own => own.name === guest && hasStoppedIn(own, span));
+		inState(disruptionsOf(readDisruptions(network, run), 'guests', guest ?? ''), 'down').some(
+			stop => overlapsSpan([spanOf(stop)], span),
+		);
 	return outages.some(isTooTight)
 		? `and the limit leaves no time for a guest to boot; ${askForTimes(TIME_ASSUMPTIONS['guest-boot'].key)}`
 		: null;
@@ -63,7 +66,7 @@ function findUncountedBoot(
 ): string | null {
 	const timeline = runTimeline(network, run);
 	const isRejoin = (atMs: number): boolean =>
-		claim?.kind === 'quorate' && !lossesOfQuorum(timeline.nodes, timeline).some(touching(atMs));
+		claim?.kind === 'quorate' && !listQuorumLosses(network, run).map(spanOf).some(touching(atMs));
 	// The length of a restart includes its boot.
 	const boots = timeline.faults
 		.filter(({fault, healed}) => healed && !fault.endsWith('-restart'))

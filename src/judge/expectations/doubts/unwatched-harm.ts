@@ -10,18 +10,22 @@ import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
-import {longestMsOf} from '../../../engines/interface/spans.ts';
+import {longestMsOf, clip} from '../../../engines/interface/spans.ts';
 import {inTimeOrder, runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Case, JudgedClaim} from '../answer.types.ts';
 import {withReservations} from '../judge-expectations.ts';
 import {coveredSpan} from '../span.ts';
-import {reachInRun} from './cut-offs.ts';
-import {downtimeOf} from '../../../engines/readings/harm/downtime.ts';
-import {isLongOutage} from '../../../engines/readings/harm/outages.ts';
+import {isLongOutage} from '../long-outages.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import {isSlight} from '../../../engines/readings/crippled.ts';
 import type {Doubt} from './users-way.ts';
-import {lacksPathToDisk} from '../../../model/workload/storage-gaps.ts';
+import {firstStepMs} from '../../../engines/readings/faults/fault-words.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {listHangs} from '../../../outcome/history/downtimes.ts';
+import {listMisses} from '../misses.ts';
+import {readUnusable} from '../../../outcome/history/unusable.ts';
+import {spanOf} from '../../../outcome/disruptions.ts';
+import {wholeRun} from '../../../outcome/history/reading.ts';
 
 export const NO_HARM_SEEN = 'no harm was seen';
 
@@ -55,7 +59,9 @@ export function unwatchedWorkload(
 	run: ScenarioRun,
 	stallMsMax: number,
 ): readonly Doubt[] {
-	const measured = longestMsOf(downtimeOf(network, run).guests.flatMap(({hung}) => hung));
+	const measured = longestMsOf(
+		clip(listHangs(network, run).map(spanOf), wholeRun(network, run).within),
+	);
 	const seen = {status: 'pass', found: NO_HARM_SEEN, measured} as const;
 	const context = caseAtRepair(network, run);
 	const claims: readonly Claim[] =
@@ -92,12 +98,12 @@ export function listUnwatchedUsers(network: Network, run: ScenarioRun) {
 		fault => isLongOutage(fault, repairMs) && fault.effects.some(breaksNetwork),
 	);
 	// Guests on an unknown network are never watched. That matters only if a fault may have cut them off.
-	return reachInRun(network, run)
-		.filter(({guest}) => isNetworkHit || accessOf(network, guest, guest.server).basis !== 'unknown')
-		.flatMap(({guest, stretches}) =>
-			stretches
-				.filter(stretch => stretch.status === 'unknown' && isLongOutage(stretch, repairMs))
-				.map(stretch => ({...stretch, guest})),
+	return network.workload.services
+		.filter(guest => isNetworkHit || accessOf(network, guest, guest.server).basis !== 'unknown')
+		.flatMap(guest =>
+			listMisses({network, run}, {kind: 'users', name: guest.name, at: 'any'})
+				.filter(span => span.miss.status === 'unknown' && isLongOutage(span, repairMs))
+				.map(({miss}) => ({...miss, guest})),
 		);
 }
 
@@ -112,10 +118,13 @@ function unwatchedUsers(network: Network, run: ScenarioRun): readonly Doubt[] {
 
 /** An outcome blames no fault for a guest that users could not use in the first place, so it does not show what the faults would do to it. */
 export function listNeverUsable(network: Network, run: ScenarioRun) {
-	return reachInRun(network, run).flatMap(({guest, stretches: [first]}) =>
-		first?.status === 'false' &&
-		(first.isDown !== true || lacksPathToDisk(network, guest, guest.server))
-			? {guest, found: `even before the first step, ${first.why}`}
-			: [],
-	);
+	const beginMs = firstStepMs(network, run);
+	return readUnusable(network, run).flatMap(entry => {
+		const [name = ''] = entry.ids;
+		const guest = guestNamed(network, name);
+		const state = entry.state === 'down' ? `${name} does not run` : `users do not reach ${name}`;
+		return guest === undefined || entry.fromMs > beginMs
+			? []
+			: {guest, found: `even before the first step, ${state}`};
+	});
 }

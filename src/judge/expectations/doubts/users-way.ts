@@ -21,8 +21,8 @@ import {accessOf, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {ClaimAnswer} from '../answer.types.ts';
 import {loweredBeneath} from '../../../engines/readings/measurements/mtu-answer.ts';
-import {measuredReach, type RunningGuest, visitOf} from '../../../engines/readings/harm/reach.ts';
-import {showsFailovers} from '../../../engines/readings/harm/remaining-network.ts';
+import {measuredReach, type RunningGuest, visitOf} from '../../../engines/readings/reach.ts';
+import {showsFailovers} from '../../../engines/readings/remaining-network.ts';
 import type {RunSituation} from '../../../engines/readings/situation.ts';
 import {
 	cripplingBy,
@@ -33,6 +33,10 @@ import {
 } from '../../../engines/readings/crippled.ts';
 import {intersects, maxOf} from '../../../core/lists.ts';
 import {devicesJoinedBy} from '../../../model/network/queries/cable-ends.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {followGuests} from '../../../outcome/history/paths.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {wholeRun} from '../../../outcome/history/reading.ts';
 
 export type Doubt = Pick<ClaimAnswer, 'found' | 'needsSimulator'>;
 
@@ -43,7 +47,17 @@ const NOT_SENT = 'and no packets of users were sent to see whether they get';
 
 const LINKS_UP = `the fault keeps links up, ${NOT_SENT} around it`;
 
-export function doubtAboutUsers(
+/** The times in which a run cannot tell whether users got to this guest. */
+export function listDoubtsAboutUsers(network: Network, run: ScenarioRun, name: string) {
+	const guest = guestNamed(network, name);
+	return guest === undefined ? [] : doubtsIn(network, run)(guest);
+}
+
+const doubtsIn = memoizePair((network: Network, run: ScenarioRun) =>
+	followGuests(wholeRun(network, run), network.workload.services, doubtAboutUsers),
+);
+
+function doubtAboutUsers(
 	network: Network,
 	running: RunningGuest,
 	situation: RunSituation,

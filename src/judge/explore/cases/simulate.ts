@@ -23,8 +23,6 @@ import {runScenarios} from '../../../engines/scenario/runner.ts';
 import {createSimulator} from '../../../engines/simulator/simulator.ts';
 import type {CaseFinding} from './finding.schema.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {lastingSplits} from '../../../engines/readings/harm/splits.ts';
-import {divergedStores} from '../../../engines/readings/harm/incidents.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {judgeExploredFailure} from '../../impact/explored-rows.ts';
 import {lengthOf, longestMsOf} from '../../../engines/interface/spans.ts';
@@ -33,6 +31,7 @@ import {followBeliefs, type Belief, isQuorate} from '../../../engines/interface/
 import type {ClusterOutcome} from '../../../outcome/forecast/model/cluster-outcome.ts';
 import {hasSettledAfterFaults} from '../../../outcome/history/cluster.ts';
 import {AT_ONCE, SETTLE} from '../../../engines/scenario/driver/step-kinds.ts';
+import {listDivergedStores, readLastingSplits} from '../../../outcome/history/lasting-harm.ts';
 
 export type CaseRequest = {
 	/** The effects of each failure, in the order in which they strike. An empty list runs the cluster without any failure. */
@@ -140,9 +139,9 @@ function findingOf(network: Network, run: ScenarioRun): CaseFinding {
 		...(first && run.status === 'completed'
 			? readSettledState(network, run)
 			: {outcome: null, storesLost: []}),
-		storesSplit: divergedStores(run.events).toSorted(),
+		storesSplit: listDivergedStores(network, run).toSorted(),
 		overlapMs: longestMsOf(overlaps),
-		...(overlaps.length > 0 && {isOverlapLasting: lastingSplits(network, run).length > 0}),
+		...(overlaps.length > 0 && {isOverlapLasting: readLastingSplits(network, run).length > 0}),
 		outageMs: stallMs({fromMs: first?.fromMs ?? 0, toMs: repairMs}),
 		outageAfterRepairMs: stallMs({fromMs: repairMs, toMs}),
 		restoredMs: restoredMs(run, repairMs),

@@ -4,10 +4,11 @@ import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {inTimeOrder, runTimeline, aroundPhase} from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {longestMsOf} from '../../../engines/interface/spans.ts';
-import {lastingSplits} from '../../../engines/readings/harm/splits.ts';
+import {longestMsOf, clip} from '../../../engines/interface/spans.ts';
 import type {RunPhase} from '../../../engines/interface/history.types.ts';
 import {WAITED} from '../../../engines/interface/stored-words.ts';
+import {readLastingSplits} from '../../../outcome/history/lasting-harm.ts';
+import {spanOf} from '../../../outcome/disruptions.ts';
 
 export const PROPERTIES = [
 	'split-brain-never',
@@ -42,7 +43,9 @@ export function findPropertyViolations(network: Network, run: ScenarioRun): read
 	if (run.status !== 'completed') {
 		return [];
 	}
-	const splitMs = longestMsOf(lastingSplits(network, run));
+	const splitMs = longestMsOf(
+		clip(readLastingSplits(network, run).map(spanOf), runTimeline(network, run)),
+	);
 	const overlapMs = longestMsOf(splitBrainSpans(runTimeline(network, run)));
 	const figures: Readonly<Record<Property, number>> = {
 		'split-brain-never': splitMs,

@@ -7,7 +7,6 @@ import {atLeast} from '../../../engines/interface/round-trip-bounds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {clip, lengthOf, longestMsOf, mergeSpans} from '../../../engines/interface/spans.ts';
 import {inTimeOrder, runTimeline, type Span} from '../../../engines/interface/timeline.ts';
-import {lastingSplits} from '../../../engines/readings/harm/splits.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import {formatNameList, nodesText} from '../../../engines/readings/words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -21,6 +20,7 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {about, disruptionsOf, idsOf, isLasting} from '../../../outcome/disruptions.ts';
 import {faultsSpanOf, readOutcome} from '../../../outcome/history/read.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
+import {readLastingSplits} from '../../../outcome/history/lasting-harm.ts';
 
 export type LabObservation = {
 	/** The first words, which name the fault or give the answer. */
@@ -130,7 +130,7 @@ function quorumAfter(network: Network, run: ScenarioRun, lead: string): LabObser
 	if (quorate.length === 0) {
 		return {lead, clause: 'every node lost quorum after', ms: lostAfterMs};
 	}
-	if (lastingSplits(network, run).length > 0) {
+	if (readLastingSplits(network, run).length > 0) {
 		return {lead, clause: 'both sides kept quorum', ms: null};
 	}
 	const verb = regainedAfterMs === null ? 'kept' : 'regained';
@@ -170,7 +170,7 @@ function partition(network: Network, run: ScenarioRun): LabObservation {
 	if (isHealthy) {
 		return {lead: 'Unknown', clause: 'the cluster did not split', ms: null};
 	}
-	if (lastingSplits(network, run).length > 0 || others.length === 0) {
+	if (readLastingSplits(network, run).length > 0 || others.length === 0) {
 		const lead = awaitsFence(network.cluster) ? 'Left to fencing' : 'Split brain';
 		return {lead, clause: 'both sides kept quorum', ms: null};
 	}

@@ -23,16 +23,10 @@ import {
 	whenWords,
 } from '../../../engines/readings/containers/container-life.ts';
 import {brokenWords, firstStepMs} from '../../../engines/readings/faults/fault-words.ts';
-import {
-	SPLIT_BRAIN_KEY,
-	splitBrainFailure,
-	splitBrainsIn,
-} from '../../../engines/readings/harm/split-brains.ts';
-import {twoSidedQuorums} from '../../../engines/readings/harm/splits.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {AssessedRun} from './assess-run.ts';
-import {REQUIREMENTS_KEY, type TestResult} from './schema.ts';
+import {REQUIREMENTS_KEY, type TestResult, SPLIT_BRAIN_KEY} from './schema.ts';
 import {HARM_KEY} from './run-rows.ts';
 import {type KeyEvent, keyEvents} from '../../../report/failures/key-events.ts';
 import {explainSymptom} from '../../../report/failures/test-cause.ts';
@@ -41,6 +35,10 @@ import {
 	troubleWords,
 } from '../../../engines/readings/measurements/config-answers.ts';
 import {withStatus} from '../../../core/named-items.ts';
+import {inState} from '../../../outcome/disruptions.ts';
+import {maxOf, minOf} from '../../../core/lists.ts';
+import {readSplitBrains} from '../../../outcome/history/lasting-harm.ts';
+import {uniqBy} from 'es-toolkit/array';
 
 type Explained = Pick<TestResult, 'cause' | 'timeline'>;
 
@@ -177,21 +175,18 @@ function failedClaimOf({worst}: ClaimRow): readonly FailedClaim[] {
 
 function splitBrainFailed(network: Network, run: ScenarioRun): Failure {
 	const {cluster} = network;
-	const watched = {fromMs: firstStepMs(network, run), toMs: Infinity};
-	const splits = splitBrainsIn(network, run, watched);
+	const splits = readSplitBrains(network, run);
 	// Diverged copies show only once the fault has ended.
-	const {failedAtMs} = splitBrainFailure(splits);
+	const failedAtMs = minOf(splits.map(({fromMs}) => fromMs));
 	const {faults} = runTimeline(network, run);
 	const endMs = Math.max(...faults.flatMap(({fromMs, toMs}) => (fromMs <= failedAtMs ? toMs : [])));
 	const {broken} = causeOf(network, run, {atMs: Math.min(failedAtMs, endMs)});
 	const why =
-		cluster?.quorum.twoNode === true && twoSidedQuorums(network, run, watched).length > 0
-			? TWO_NODE
-			: null;
+		cluster?.quorum.twoNode === true && inState(splits, 'split-brain').length > 0 ? TWO_NODE : null;
 	return {
 		cause: [broken, why].filter(text => text !== null).join(' ') || null,
 		broken,
-		untilMs: Math.max(...splits.map(({atMs}) => atMs)) + HARM_MS.noticed,
+		untilMs: maxOf(uniqBy(splits, ({state}) => state).map(({fromMs}) => fromMs)) + HARM_MS.noticed,
 	};
 }
 

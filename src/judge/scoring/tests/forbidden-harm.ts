@@ -11,18 +11,19 @@ import {type FaultSpan, runTimeline} from '../../../engines/interface/timeline.t
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import type {Survival} from '../../../model/design/presets/purposes.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {inState, type Outage} from '../../../outcome/history/outages.ts';
 import type {HarmKind} from './schema.ts';
 import {whatFailed} from '../../../outcome/history/single-fault.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {damagesData, recoversByItself} from '../../../outcome/severity.ts';
-import {isLasting, topicOf} from '../../../outcome/disruptions.ts';
+import {isLasting, topicOf, inState, bootMsOf} from '../../../outcome/disruptions.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isForbidden} from '../../../outcome/rows.ts';
 import {allowedInterruptionMs, lastsTooLong} from '../../impact/demands.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {TestHarm} from './harm.types.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
+import {actedSpanOf} from '../../../outcome/history/downtimes.ts';
+import {intersects} from '../../../core/lists.ts';
 
 export type ForbiddenHarm = {
 	readonly harm: readonly TestHarm[];
@@ -48,7 +49,7 @@ export function findForbiddenHarm(
 	harm: readonly TestHarm[],
 ): ForbiddenHarm | null {
 	const isJudged = run.test?.failsOnForbiddenHarm === true && run.test.isByRequirements !== true;
-	if (!isJudged || run.status !== 'completed' || harm.every(({outages}) => outages === undefined)) {
+	if (!isJudged || run.status !== 'completed' || harm.every(({entries}) => entries === undefined)) {
 		return null;
 	}
 	for (const alone of listFaultsAlone(network, run)) {
@@ -73,10 +74,10 @@ function forbiddenBy(
 	const forbidden = harm.flatMap(found =>
 		listJudged(found).flatMap(outage =>
 			marked
-				.filter(({ids}) => ids.includes(outage.name))
-				.filter(entry => topicOf(entry) === topicOf(outage.entries[0]))
+				.filter(({ids}) => intersects(ids, outage.ids))
+				.filter(entry => topicOf(entry) === topicOf(outage))
 				.flatMap(entry => {
-					const loss = asItLasted(entry, outage, alone);
+					const loss = asItLasted(entry, {network, outage}, alone);
 					return loss === null || (loss !== entry && !lastsTooLong(loss, demanded))
 						? []
 						: {found, loss};
@@ -99,12 +100,12 @@ function forbiddenBy(
 }
 
 /** A reset counts by what it does to quorum and guests. Of the harm to data, the others have expectations or rows of their own. */
-const listJudged = ({kind, outages = []}: TestHarm): readonly Outage[] =>
-	kind === 'data' ? inState(outages, 'held-twice') : outages;
+const listJudged = ({kind, entries = []}: TestHarm): readonly Disruption[] =>
+	kind === 'data' ? inState(entries, 'held-twice') : entries;
 
 type FaultAlone = {
 	readonly fault: FaultSpan;
-	/** When the next fault begins. */
+	/** When the next fault begins, or the run ends. */
 	readonly untilMs: number;
 	readonly repairMs: number;
 	/** Whether an outage that lasts until the repair would have gone on. If not, the steps ended while the cluster was recovering. */
@@ -113,7 +114,7 @@ type FaultAlone = {
 
 /** Lists the faults that began while no other was active. With `since`, those before the first expectation are given, and cost nothing. */
 function listFaultsAlone(network: Network, run: ScenarioRun): readonly FaultAlone[] {
-	const {faults, repairMs} = runTimeline(network, run);
+	const {faults, repairMs, toMs: endMs} = runTimeline(network, run);
 	const hasGiven = run.expectations?.some(({since}) => since !== undefined) === true;
 	const sinceMs = (hasGiven ? run.events.find(({kind}) => kind === 'expectation')?.atMs : 0) ?? 0;
 	return faults.flatMap((fault, index) =>
@@ -121,7 +122,7 @@ function listFaultsAlone(network: Network, run: ScenarioRun): readonly FaultAlon
 			? []
 			: {
 					fault,
-					untilMs: faults[index + 1]?.fromMs ?? Infinity,
+					untilMs: faults[index + 1]?.fromMs ?? endMs,
 					repairMs,
 					isFinal: fault.toMs >= repairMs || run.endedEarly !== true,
 				},
@@ -131,10 +132,11 @@ function listFaultsAlone(network: Network, run: ScenarioRun): readonly FaultAlon
 /** The table says what a failure costs if it lasts. An outage that has ended is an interruption, and one that the fault did not begin is `null`. */
 function asItLasted(
 	loss: Disruption,
-	{span, bootMs}: Outage,
+	{network, outage}: {readonly network: Network; readonly outage: Disruption},
 	alone: FaultAlone,
 ): Disruption | null {
 	const {fault, untilMs, repairMs, isFinal} = alone;
+	const span = actedSpanOf(network, outage);
 	if (span.fromMs < fault.fromMs || span.fromMs >= Math.min(untilMs, repairMs)) {
 		return null;
 	}
@@ -146,7 +148,7 @@ function asItLasted(
 	if (loss.subject === 'cluster') {
 		return lengthOf(own) >= HARM_MS.diskTimeout ? loss : null;
 	}
-	const lastsMs = lengthOf(own) + bootMs;
+	const lastsMs = lengthOf(own) + bootMsOf(network, outage);
 	return {...loss, fromMs: 0, toMs: lastsMs, atMostMs: lastsMs};
 }
 

@@ -1,47 +1,58 @@
-/** A test's harm: the disruptions that none of its expectations allows. Without it, a pass would read as "nothing happened". */
-import {difference} from 'es-toolkit/array';
-import {sum} from 'es-toolkit/math';
+/** A test's harm: the disruptions of the outcome that none of its expectations allows. Without it, a pass would read as "nothing happened". */
+import type {Claim} from '../../../engines/interface/expectation.types.ts';
+import type {Disruption} from '../../../outcome/outcome.types.ts';
+import {
+	type Downtime,
+	actedSpanOf,
+	listDowntimes,
+	stoppedMsOf,
+} from '../../../outcome/history/downtimes.ts';
+import {HARM_MS} from '../../../engines/readings/thresholds.ts';
+import type {HarmKind} from './schema.ts';
+import type {JudgedClaim} from '../../expectations/answer.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {type Span, runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Symptom} from '../../../engines/readings/story/cause.ts';
-import {runTimeline, type Span} from '../../../engines/interface/timeline.ts';
+import type {TestHarm} from './harm.types.ts';
+import {type WatchedRun, isLimited, isMentioned} from './mentions.ts';
+import {
+	about,
+	dataLostMsOf,
+	disruptionsOf,
+	idsOf,
+	inState,
+	spanOf,
+} from '../../../outcome/disruptions.ts';
+import {brokenWords} from '../../../engines/readings/faults/fault-words.ts';
+import {clip, lastsTo, lengthOf, middleOf, overlapsSpan} from '../../../engines/interface/spans.ts';
+import {configFailed, crashes, unrecovered} from './other-harm.ts';
 import {
 	describeCutOffs,
 	describeEnding,
 	describeOutages,
-	findWorstShortage,
 	forLength,
-	outageMs,
 } from '../../../report/failures/test-harm.ts';
-import {
-	hasCause,
-	inState,
-	listOutages,
-	type Outage,
-	splitDowntime,
-} from '../../../outcome/history/outages.ts';
-import {configFailed, crashes, unrecovered} from './other-harm.ts';
+import {difference, isSubset} from 'es-toolkit/array';
+import {expectsAbsence, limitsData, subjectOf} from '../../../engines/readings/claims.ts';
+import {failForSplitBrains} from '../../expectations/split-brain-answer.ts';
+import {failsTest} from './run-rows.ts';
+import {findWorstShortage} from '../../../outcome/history/memory.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {minOf} from '../../../core/lists.ts';
-import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {clip, lastsTo, lengthOf, middleOf} from '../../../engines/interface/spans.ts';
-import {waitBehindHarm, waitBehindOutage} from '../../expectations/doubts/faster-times.ts';
-import type {JudgedClaim} from '../../expectations/answer.types.ts';
-import {limitsData, subjectOf} from '../../../engines/readings/claims.ts';
-import {listLostWrites, lostWritesWords} from '../../../engines/readings/harm/lost-writes.ts';
-import {isLongOutage} from '../../../engines/readings/harm/outages.ts';
-import {splitBrainFailure, splitBrainsIn} from '../../../engines/readings/harm/split-brains.ts';
-import {HARM_MS} from '../../../engines/readings/thresholds.ts';
-import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {dataLostMsOf, idsOf, topicOf} from '../../../outcome/disruptions.ts';
-import {readOutcome} from '../../../outcome/history/read.ts';
-import type {Disruption, Topic} from '../../../outcome/outcome.types.ts';
-import {isLimited, isMentioned, type WatchedRun} from './mentions.ts';
-import type {HarmKind} from './schema.ts';
+import {intersects, minOf} from '../../../core/lists.ts';
+import {isLongOutage} from '../../expectations/long-outages.ts';
+import {isSplitBrain} from '../../../outcome/severity.ts';
+import {listLostWrites} from '../../../outcome/history/lost-writes.ts';
 import {listed} from '../../../core/text.ts';
-import type {TestHarm} from './harm.types.ts';
-import {toNames} from '../../../core/named-items.ts';
+import {lostWritesWords} from '../../expectations/lost-data-answer.ts';
+import {readDisruptions, readOutcome} from '../../../outcome/history/read.ts';
+import {sum} from 'es-toolkit/math';
+import {waitBehindHarm, waitBehindOutage} from '../../expectations/doubts/faster-times.ts';
+import {wholeRun} from '../../../outcome/history/reading.ts';
 
-type FindHarm = (watchedRun: WatchedRun, all: readonly Outage[]) => readonly TestHarm[];
+/** `all` has an entry for each subject of each disruption. */
+type FindHarm = (watchedRun: WatchedRun, all: readonly Disruption[]) => readonly TestHarm[];
 
 /** Lists the harm that no answered claim mentions, the most severe kind first. */
 export function findUnmentionedHarm(
@@ -49,7 +60,7 @@ export function findUnmentionedHarm(
 	run: ScenarioRun,
 	answers: readonly JudgedClaim[],
 ): readonly TestHarm[] {
-	const {steps, repairMs, toMs} = runTimeline(network, run);
+	const {steps, repairMs} = runTimeline(network, run);
 	if (steps === null) {
 		return [];
 	}
@@ -57,8 +68,10 @@ export function findUnmentionedHarm(
 		answers.filter(({status}) => status !== 'unknown'),
 		({asked}) => subjectOf(asked),
 	);
-	const watchedRun = {network, run, watched: {fromMs: steps.fromMs, toMs}, repairMs, claims};
-	const all = listOutages({network, run, within: watchedRun.watched});
+	const watchedRun = {network, run, watched: wholeRun(network, run).within, repairMs, claims};
+	const all = readDisruptions(network, run).flatMap(entry =>
+		entry.ids.map(id => ({...entry, ids: [id]})),
+	);
 	const finders: readonly FindHarm[] = [
 		allowedSplitBrain,
 		dataAtRisk,
@@ -75,87 +88,95 @@ export function findUnmentionedHarm(
 	return finders.flatMap(find => find(watchedRun, all));
 }
 
-const entriesOf = (outages: readonly Outage[]): readonly Disruption[] =>
-	outages.flatMap(({entries}) => entries);
+const dataHarm = (
+	text: string,
+	entries: readonly Disruption[],
+	atMs: number,
+): readonly TestHarm[] => (entries.length === 0 ? [] : [{kind: 'data', text, atMs, entries}]);
 
-const dataHarm = (text: string, outages: readonly Outage[], atMs: number): readonly TestHarm[] =>
-	outages.length === 0 ? [] : [{kind: 'data', text, atMs, outages}];
-
-/** Reports a split brain in a test that allows one. Any other test fails with a row of its own for it, in the same words. */
-function allowedSplitBrain({network, run, watched, claims}: WatchedRun, all: readonly Outage[]) {
+/** Reports the split brains that fail no test and no claim. Any other has a row of its own, in the same words. */
+function allowedSplitBrain(watchedRun: WatchedRun, all: readonly Disruption[]) {
+	const {network, run, claims} = watchedRun;
 	const hasFailed = claims.get('split-brain')?.some(({status}) => status === 'fail') === true;
-	if (run.test?.allowsSplitBrain !== true || hasFailed) {
-		return [];
-	}
-	const {found, failedAtMs} = splitBrainFailure(splitBrainsIn(network, run, watched));
-	const outages = inState(all, 'split-brain', 'runs-twice', 'diverged');
-	return dataHarm(`there was a split brain (${found})`, outages, failedAtMs);
+	const entries = all.filter(
+		entry =>
+			isSplitBrain(entry) &&
+			!hasFailed &&
+			!failsTest(run, entry) &&
+			!hasFailedIn(watchedRun, entry),
+	);
+	const {found, failedAtMs} = failForSplitBrains(network, run, entries);
+	return dataHarm(`there was a split brain (${found})`, entries, failedAtMs);
 }
 
-function dataAtRisk({network, watched, claims}: WatchedRun, all: readonly Outage[]) {
-	const hasFailedIn = ({name, span}: Outage): boolean =>
-		(claims.get(`address:${name}`) ?? []).some(
-			({status, mark}) =>
-				status === 'fail' && mark !== null && span.fromMs <= mark.atMs && mark.atMs <= span.toMs,
-		);
-	const heldTwice = inState(all, 'held-twice');
-	const reported = toNames(heldTwice.filter(hasFailedIn));
-	const twice = heldTwice.filter(({name}) => !reported.includes(name));
-	const failed = inState(all, 'failed');
-	return [
-		...dataHarm(describeOutages(network, failed), failed, watched.toMs),
-		...dataHarm(describeOutages(network, twice), twice, watched.toMs),
-	];
+/** Whether a claim about this address has failed, and so has named its holders. */
+const hasFailedIn = (watchedRun: WatchedRun, entry: Disruption): boolean =>
+	entry.subject === 'address' &&
+	claimsOn(watchedRun, entry, 'address').some(({status}) => status === 'fail');
+
+/** Writes that failed, and an address whose second holder nobody heard. */
+function dataAtRisk(watchedRun: WatchedRun, all: readonly Disruption[]) {
+	const {network, watched} = watchedRun;
+	const unheard = inState(all, 'held-twice').filter(
+		entry => !isSplitBrain(entry) && !hasFailedIn(watchedRun, entry),
+	);
+	return [inState(all, 'failed'), unheard].flatMap(entries =>
+		dataHarm(describeOutages(network, entries), entries, watched.toMs),
+	);
 }
 
 /** The writes that were lost where no `dataLostMax` covers that guest and that time. */
-function lostWrites(watchedRun: WatchedRun, all: readonly Outage[]) {
+function lostWrites(watchedRun: WatchedRun, all: readonly Disruption[]) {
 	const {network, run, watched, claims} = watchedRun;
-	const outages = inState(all, 'down').filter(({name, span: {fromMs}, entries: [entry]}) => {
+	const entries = inState(all, 'down').filter(entry => {
+		const {ids, fromMs} = entry;
 		const lostMs = dataLostMsOf(entry);
 		const limits = (claims.get('lost-writes') ?? []).filter(
 			({asked, measured = Infinity}) =>
-				limitsData(asked) && asked.lostWritesOf.includes(name) && measured >= lostMs,
+				limitsData(asked) && isSubset(asked.lostWritesOf, ids) && measured >= lostMs,
 		);
-
 		return lostMs > 0 && !isLimited(watchedRun, {fromMs, toMs: fromMs}, limits);
 	});
 	// `dataLostMax` has the words, with the copy that each guest started from.
 	const losses = listLostWrites(network, run).filter(({name, failover}) =>
-		outages.some(outage => outage.name === name && clip([failover], outage.span).length > 0),
+		overlapsSpan(disruptionsOf(entries, 'guests', name).map(spanOf), failover),
 	);
-	return dataHarm(lostWritesWords(network, losses).join('; '), outages, watched.toMs);
+	return dataHarm(lostWritesWords(network, losses).join('; '), entries, watched.toMs);
 }
 
-function guestsDown(watchedRun: WatchedRun, all: readonly Outage[]): readonly TestHarm[] {
-	const {claims, watched, repairMs} = watchedRun;
-	const {downs, stalls} = splitDowntime({...watchedRun, within: watched}, all);
-	const isAllowed = (outage: Outage): boolean => {
-		const {name, span, entries} = outage;
+const lacksMemory = ({cause}: Disruption): boolean => cause.kind === 'no-memory';
+
+function guestsDown(watchedRun: WatchedRun, all: readonly Disruption[]): readonly TestHarm[] {
+	const {network, run, claims, repairMs} = watchedRun;
+	const downtimes = listDowntimes(network, run);
+	const stalls = inState(all, 'paused').filter(
+		pause =>
+			!overlapsSpan(
+				disruptionsOf(downtimes, 'guests', pause.ids[0] ?? '').map(spanOf),
+				spanOf(pause),
+			),
+	);
+	const isAllowed = (entry: Disruption): boolean => {
 		// An expectation that waits for a guest to run says nothing of the errors that it got meanwhile.
-		const own = ['service', 'users']
-			.flatMap(kind => claims.get(`${kind}:${name}`) ?? [])
-			.filter(
-				({asked, status}) =>
-					!timesOut(watchedRun, outage) ||
-					status === 'fail' ||
-					('at' in asked && asked.at === 'none'),
-			);
+		const own = claimsOn(watchedRun, entry, 'service', 'users').filter(
+			({asked, status}) => !timesOut(network, entry) || status === 'fail' || expectsAbsence(asked),
+		);
+		const span = actedSpanOf(network, entry);
 		return (
 			isMentioned(watchedRun, span, own) ||
-			(entries.every(({state}) => state !== 'down') &&
-				isLimited(watchedRun, span, claims.get('stall')))
+			(entry.state !== 'down' && isLimited(watchedRun, span, claims.get('stall')))
 		);
 	};
-	const isLong = (outage: Outage): boolean =>
-		isLongOutage(outage.span, repairMs) || timesOut(watchedRun, outage);
+	const isUnlimited = (downtime: Downtime): boolean =>
+		!downtime.parts.every(lacksMemory) &&
+		!isLimited(watchedRun, actedSpanOf(network, downtime), claims.get('downtime'));
+	const isLong = (stall: Disruption): boolean =>
+		isLongOutage(spanOf(stall), repairMs) || timesOut(network, stall);
 	return [
 		...toHarm(
 			watchedRun,
 			'down',
-			downs.filter(
-				down => !isAllowed(down) && !isLimited(watchedRun, down.span, claims.get('downtime')),
-			),
+			downtimes.filter(down => isUnlimited(down) && !isAllowed(down)),
 		),
 		...toHarm(
 			watchedRun,
@@ -165,133 +186,138 @@ function guestsDown(watchedRun: WatchedRun, all: readonly Outage[]): readonly Te
 	];
 }
 
+/** The claims of these kinds about a disruption's subject. */
+const claimsOn = ({claims}: WatchedRun, {ids}: Disruption, ...kinds: readonly Claim['kind'][]) =>
+	kinds.flatMap(kind => ids.flatMap(name => claims.get(`${kind}:${name}`) ?? []));
+
 /** Whether a VM waited for its disk for longer than the design says that it does. A container has no such timeout. */
-const timesOut = ({network}: WatchedRun, outage: Outage): boolean =>
-	lengthOf(outage.span) > (network.times?.['guest-disk-timeout'] ?? Infinity) &&
-	guestNamed(network, outage.name)?.kind === 'vm' &&
-	outage.entries.every(({state, cause}) => state === 'paused' && cause.kind !== 'node-frozen');
+const timesOut = (network: Network, entry: Disruption): boolean =>
+	entry.state === 'paused' &&
+	entry.cause.kind !== 'node-frozen' &&
+	lengthOf(spanOf(entry)) > (network.times?.['guest-disk-timeout'] ?? Infinity) &&
+	entry.ids.some(name => guestNamed(network, name)?.kind === 'vm');
 
 /**
  * Finds guests that run but are out of their users' reach, for long or until a long fault ends. Of the faults, only the one that cuts off most guests is
  * reported. The wait for a restarted guest's address belongs to its restart.
  */
-function usersCutOff(watchedRun: WatchedRun, all: readonly Outage[]): readonly TestHarm[] {
-	const {network, run, repairMs, claims} = watchedRun;
+function usersCutOff(watchedRun: WatchedRun, all: readonly Disruption[]): readonly TestHarm[] {
+	const {network, run, repairMs, watched} = watchedRun;
 	const {faults} = runTimeline(network, run);
 	const cutOffs = inState(all, 'unreachable').filter(
-		outage =>
-			!hasCause(outage, 'address-moves') &&
-			!isMentioned(watchedRun, outage.span, claims.get(`users:${outage.name}`)),
+		entry =>
+			entry.cause.kind !== 'address-moves' &&
+			!isMentioned(watchedRun, spanOf(entry), claimsOn(watchedRun, entry, 'users')),
 	);
 	const longFaults = faults.filter(fault => isLongOutage(fault, repairMs));
-	const endsWith = (fault: Span) => cutOffs.filter(({span}) => lastsTo(span, fault.toMs));
+	const endsWith = (fault: Span) => cutOffs.filter(entry => lastsTo(spanOf(entry), fault.toMs));
 	const [worst] = longFaults.toSorted((a, b) => endsWith(b).length - endsWith(a).length);
-	const passing = difference(cutOffs, longFaults.flatMap(endsWith)).filter(({span}) =>
-		isLongOutage(span, repairMs),
+	const passing = difference(cutOffs, longFaults.flatMap(endsWith)).filter(entry =>
+		isLongOutage(spanOf(entry), repairMs),
 	);
-	return [{fault: worst, outages: worst ? endsWith(worst) : []}, {outages: passing}].flatMap(
-		({fault, outages}) => {
-			const [first] = outages;
-			if (first === undefined) {
+	return [{fault: worst, entries: worst ? endsWith(worst) : []}, {entries: passing}].flatMap(
+		({fault, entries}) => {
+			const spans = clip(entries.map(spanOf), watched);
+			if (spans[0] === undefined) {
 				return [];
 			}
-			const atMs = fault ? fault.toMs - 1 : middleOf(first.span);
+			const atMs = fault ? fault.toMs - 1 : middleOf(spans[0]);
 			const active = fault ? faults.filter(other => lastsTo(other, atMs)) : [];
 			return {
 				kind: 'users',
-				text: describeCutOffs(network, outages, active),
+				text: describeCutOffs(
+					network,
+					entries,
+					active.length === 0 ? forLength(spans) : `while ${brokenWords(active)}`,
+				),
 				atMs,
 				about: 'users',
-				guest: first.name,
-				size: idsOf(entriesOf(outages)).length,
-				waits: listWaits(
-					watchedRun,
-					fault ? [fault] : outages.map(({span}) => span),
-					HARM_MS.diskTimeout,
+				guest: idsOf(entries)[0],
+				size: idsOf(entries).length,
+				waits: (fault ? [fault] : spans).map(span =>
+					waitBehindOutage(watchedRun, {span, spareMs: HARM_MS.diskTimeout - lengthOf(span)}),
 				),
-				outages,
+				entries,
 			};
 		},
 	);
 }
 
-const listWaits = (watchedRun: WatchedRun, spans: readonly Span[], harmlessMs: number) =>
-	spans.map(span => waitBehindOutage(watchedRun, {span, spareMs: harmlessMs - lengthOf(span)}));
-
 /** Reports the nodes that lacked memory, the worst first, unless a failed claim has named one of the guests that did not fit there. */
-function outOfMemory({claims}: WatchedRun, all: readonly Outage[]): readonly TestHarm[] {
+function outOfMemory({claims}: WatchedRun, all: readonly Disruption[]): readonly TestHarm[] {
 	const reported = [...claims.values()]
 		.flat()
-		.flatMap(({asked, lacksMemory}) => (lacksMemory === true && 'name' in asked ? asked.name : []));
-	const refusedBy = (node: Outage): readonly Outage[] =>
+		.flatMap(claim =>
+			claim.lacksMemory === true && 'name' in claim.asked ? claim.asked.name : [],
+		);
+	const refusedBy = (node: Disruption): readonly Disruption[] =>
 		inState(all, 'down').filter(
-			({span, entries: [{cause}]}) =>
-				cause.kind === 'no-memory' &&
-				cause.node === node.name &&
-				clip([span], node.span).length > 0,
+			entry =>
+				entry.cause.kind === 'no-memory' &&
+				node.ids.includes(entry.cause.node) &&
+				overlapsSpan([spanOf(entry)], spanOf(node)),
 		);
 	const nodes = inState(all, 'overfilled').filter(
-		node => !refusedBy(node).some(({name}) => reported.includes(name)),
+		node => !intersects(idsOf(refusedBy(node)), reported),
 	);
-	const worst = findWorstShortage(entriesOf(nodes));
+	const worst = findWorstShortage(nodes);
 	if (worst === undefined) {
 		return [];
 	}
-	const others = idsOf(entriesOf(nodes)).filter(node => node !== worst.cause.node);
+	const others = idsOf(nodes).filter(node => node !== worst.cause.node);
 	return [
 		{
 			kind: 'guests',
 			text:
 				worst.text + (others.length === 0 ? '' : `, and memory is short on ${listed(others)} too`),
-			atMs: minOf(nodes.map(({span}) => span.fromMs)),
-			outages: nodes.flatMap(node => [node, ...refusedBy(node)]),
+			atMs: minOf(nodes.map(({fromMs}) => fromMs)),
+			entries: nodes.flatMap(node => [node, ...refusedBy(node)]),
 		},
 	];
 }
 
-function servicesDown(watchedRun: WatchedRun, all: readonly Outage[]): readonly TestHarm[] {
+function servicesDown(watchedRun: WatchedRun, all: readonly Disruption[]): readonly TestHarm[] {
 	const {network, run, watched, repairMs, claims} = watchedRun;
-	const unmentioned = (topic: Topic, state: Disruption['state'], claim: string) =>
-		inState(all, state).filter(
-			({name, span, entries: [entry]}) =>
-				topicOf(entry) === topic &&
-				isLongOutage(span, repairMs) &&
-				!isMentioned(watchedRun, span, claims.get(topic === 'quorum' ? claim : `${claim}:${name}`)),
+	const long = all.filter(entry => isLongOutage(spanOf(entry), repairMs));
+	const unmentioned = (entries: readonly Disruption[], kind: Claim['kind']) =>
+		entries.filter(
+			entry => !isMentioned(watchedRun, spanOf(entry), claimsOn(watchedRun, entry, kind)),
 		);
 	// A stall that ends by itself counts by what it does to the guests, if the run has watched any.
 	const {ids = []} =
-		readOutcome(network, run, watched).unseen.find(({about}) => about === 'guests') ?? {};
+		readOutcome(network, run, watched).unseen.find(spot => spot.about === 'guests') ?? {};
 	const hasGuests = ids.length < network.workload.services.length;
-	const stores = unmentioned('storage', 'stalled', 'storage').filter(
-		({span}) => !hasGuests || lastsTo(span, repairMs),
+	const stores = inState(about(long, 'storage'), 'stalled').filter(
+		entry => !hasGuests || lastsTo(spanOf(entry), repairMs),
 	);
-	const quorum = unmentioned('quorum', 'without-quorum', 'quorate').filter(
-		({span}) => !isLimited(watchedRun, span, claims.get('without-quorum')),
+	const quorum = inState(about(long, 'quorum'), 'without-quorum').filter(
+		entry =>
+			!isMentioned(watchedRun, spanOf(entry), claims.get('quorate')) &&
+			!isLimited(watchedRun, spanOf(entry), claims.get('without-quorum')),
 	);
 	return [
-		...toHarm(watchedRun, 'storage', stores),
-		...toHarm(watchedRun, 'addresses', unmentioned('addresses', 'unheld', 'address')),
+		...toHarm(watchedRun, 'storage', unmentioned(stores, 'storage')),
+		...toHarm(watchedRun, 'addresses', unmentioned(inState(long, 'unheld'), 'address')),
 		...toHarm(watchedRun, 'quorum', quorum),
 	];
 }
 
-function resets(watchedRun: WatchedRun, all: readonly Outage[]): readonly TestHarm[] {
-	const outages = inState(all, 'reset').filter(
-		({span: {fromMs}}) =>
-			!isLimited(watchedRun, {fromMs, toMs: fromMs}, watchedRun.claims.get('reset')),
+function resets(watchedRun: WatchedRun, all: readonly Disruption[]): readonly TestHarm[] {
+	const entries = inState(all, 'reset').filter(
+		({fromMs}) => !isLimited(watchedRun, {fromMs, toMs: fromMs}, watchedRun.claims.get('reset')),
 	);
-	const timesMs = outages.map(({span}) => span.fromMs);
-	return outages.length === 0
+	const timesMs = entries.map(({fromMs}) => fromMs);
+	return entries.length === 0
 		? []
 		: [
 				{
 					kind: 'reset',
-					text: describeOutages(watchedRun.network, outages),
+					text: describeOutages(watchedRun.network, entries),
 					atMs: minOf(timesMs),
 					about: 'reset',
-					size: idsOf(entriesOf(outages)).length,
+					size: idsOf(entries).length,
 					waits: timesMs.map(atMs => waitBehindHarm(watchedRun, atMs)),
-					outages,
+					entries,
 				},
 			];
 }
@@ -311,30 +337,39 @@ const KINDS: Readonly<Record<OutageKind, readonly [HarmKind, Symptom['about']]>>
 function toHarm(
 	watchedRun: WatchedRun,
 	kind: OutageKind,
-	all: readonly Outage[],
+	all: readonly Disruption[],
 ): readonly TestHarm[] {
-	const {network, run, repairMs} = watchedRun;
-	const [harmKind, about] = KINDS[kind];
+	const {network, run, repairMs, watched} = watchedRun;
+	const [harmKind, symptom] = KINDS[kind];
 	// A stop is harm however short it is, and a pause only once guests' disks time out.
 	const harmlessMs = kind === 'down' ? 0 : HARM_MS.diskTimeout;
 	// A guest that hangs until a fault ends counts as down.
 	const state = kind === 'down' ? kind : undefined;
-	return [...groupBy(all, outage => describeEnding(network, run, outage))]
+	return [...groupBy(all, entry => describeEnding(network, run, entry))]
 		.sort(([ending], [other]) => Number(ending === null) - Number(other === null))
-		.map(([ending, outages]) => {
-			const [{span}] = outages;
+		.map(([ending, entries]) => {
+			const acted = clip(
+				entries.map(entry => actedSpanOf(network, entry)),
+				watched,
+			);
+			const [first = watched] = acted;
+			const whole = entries.map(({fromMs, toMs}) => ({fromMs, toMs: toMs ?? watched.toMs}));
 			return {
 				kind: harmKind,
-				text: `${describeOutages(network, outages, state)} ${ending ?? forLength(outages)}`,
-				atMs: lastsTo(span, repairMs) ? repairMs - 1 : middleOf(span),
-				about,
-				size: sum(outages.map(outageMs)),
-				waits: listWaits(
-					watchedRun,
-					outages.map(outage => outage.span),
-					harmlessMs,
+				text: `${describeOutages(network, entries, state)} ${ending ?? forLength(whole)}`,
+				atMs: lastsTo(first, repairMs) ? repairMs - 1 : middleOf(first),
+				about: symptom,
+				size: sum(whole.map(lengthOf)),
+				waits: entries.flatMap(entry =>
+					clip([actedSpanOf(network, entry)], watched).map(span =>
+						waitBehindOutage(watchedRun, {
+							span,
+							spareMs: harmlessMs - lengthOf(span),
+							stoppedMs: stoppedMsOf(entry),
+						}),
+					),
 				),
-				outages,
+				entries,
 			};
 		});
 }

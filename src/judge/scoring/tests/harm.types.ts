@@ -1,8 +1,8 @@
 /** One harm in a test's run. */
 import type {Symptom} from '../../../engines/readings/story/cause.ts';
-import type {Outage} from '../../../outcome/history/outages.ts';
 import type {AssumedWait} from '../../expectations/doubts/assumed-times.ts';
 import type {HarmKind} from './schema.ts';
+import type {Disruption} from '../../../outcome/outcome.types.ts';
 
 export type TestHarm = Symptom & {
 	readonly kind: HarmKind;
@@ -15,5 +15,6 @@ export type TestHarm = Symptom & {
 	 * such wait.
 	 */
 	readonly waits?: readonly (AssumedWait | undefined)[];
-	readonly outages?: readonly Outage[];
+	/** What it consists of, with one subject each and on the run's clock. */
+	readonly entries?: readonly Disruption[];
 };

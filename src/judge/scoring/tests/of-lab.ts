@@ -1,12 +1,12 @@
 /** Where the simulator answers a part of a live test, the real daemons' part keeps its own name. */
 import {FILL_IN_SUFFIX, isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {SPLIT_BRAIN_KEY, splitBrainsIn} from '../../../engines/readings/harm/split-brains.ts';
 import {reportedStores} from '../../../engines/readings/left-out/gaps.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
-import type {TestResult} from './schema.ts';
+import {type TestResult, SPLIT_BRAIN_KEY} from './schema.ts';
 import {describeRunStory} from '../../../report/failures/story.ts';
+import {readSplitBrains} from '../../../outcome/history/lasting-harm.ts';
 
 /** `runs` are those of the test, in both engines. */
 export function withLabAnswer(
@@ -18,7 +18,7 @@ export function withLabAnswer(
 	if (inLab.length === 0 || !runs.some(isFillIn)) {
 		return test;
 	}
-	const hasSplit = (run: ScenarioRun): boolean => splitBrainsIn(network, run).length > 0;
+	const hasSplit = (run: ScenarioRun): boolean => readSplitBrains(network, run).length > 0;
 	// What only the simulator fails is replayed there, in seconds.
 	const repeated = inLab.find(
 		({id}) => test.outcome === 'passed' && id + FILL_IN_SUFFIX === test.worstRun,

@@ -17,13 +17,13 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
 import {findRefusedOrder} from '../../../engines/readings/faults/refused-orders.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import {divergedStores} from '../../../engines/readings/harm/incidents.ts';
 import {reportedStores} from '../../../engines/readings/left-out/gaps.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storageSplitBrainNever} from '../../checks/split-brain/storage-split-brain-never.ts';
 import {clusterForms} from '../../checks/reachability/cluster-forms.ts';
 import {findPossibleSplit} from '../../checks/_possible-split.ts';
 import {failUnlessBusy} from './busy-host.ts';
+import {listDivergedStores} from '../../../outcome/history/lasting-harm.ts';
 
 type Premise = Pick<ClaimResult, 'key' | 'claim' | 'found'> & {readonly status: 'fail' | 'unknown'};
 
@@ -61,7 +61,7 @@ function findUnshownDivergence(network: Network, run: ScenarioRun): Premise | nu
 		run.id.startsWith(`${SPLIT_BRAIN_TEST}:${STORAGE_APART}:`) && run.status === 'completed';
 	const unshown = (isAsked ? sharedStores(network) : []).some(
 		({name, mayDiverge}) =>
-			mayDiverge && reportedStores(run).has(name) && divergedStores(run.events).length === 0,
+			mayDiverge && reportedStores(run).has(name) && listDivergedStores(network, run).length === 0,
 	);
 	return unshown
 		? {

@@ -6,11 +6,6 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {checksAfterRepair} from '../../../engines/readings/containers/container-health.ts';
 import {fasterQuestion} from '../../expectations/doubts/faster-times.ts';
 import type {JudgedClaim} from '../../expectations/answer.types.ts';
-import {
-	SPLIT_BRAIN_KEY,
-	splitBrainFailure,
-	splitBrainsIn,
-} from '../../../engines/readings/harm/split-brains.ts';
 import {claimId} from '../../../engines/readings/left-out/gaps.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {failUnlessBusy} from './busy-host.ts';
@@ -18,6 +13,10 @@ import type {ForbiddenHarm} from './forbidden-harm.ts';
 import {markIfSimulated} from './two-engines.ts';
 import type {TestHarm} from './harm.types.ts';
 import {toTexts} from '../../../core/named-items.ts';
+import {SPLIT_BRAIN_KEY} from './schema.ts';
+import type {Disruption} from '../../../outcome/outcome.types.ts';
+import {failForSplitBrains} from '../../expectations/split-brain-answer.ts';
+import {readSplitBrains} from '../../../outcome/history/lasting-harm.ts';
 
 export const HARM_KEY = 'failOnHarm';
 
@@ -51,13 +50,17 @@ function leftOutRows(run: ScenarioRun, row: Pick<RunRow, 'key' | 'claim'>): read
 	return doubt === null ? [] : [runRow({...row, status: 'unknown', ...doubt})];
 }
 
+/** Whether this split brain fails a test that does not ask about it. Two holders of an address fail it only as harm that the design forbids. */
+export const failsTest = ({test}: ScenarioRun, {state}: Disruption): boolean =>
+	test?.allowsSplitBrain !== true && state !== 'held-twice';
+
 /** A split brain fails a test even if no claim asks about it, unless the test allows it. There is a row only if one occurred. */
 export function splitBrainRows(
 	network: Network,
 	run: ScenarioRun,
 	answers: readonly JudgedClaim[],
 ): readonly RunRow[] {
-	const splits = splitBrainsIn(network, run);
+	const splits = readSplitBrains(network, run).filter(entry => failsTest(run, entry));
 	const hasRow = answers.some(
 		({asked, status}) => asked.kind === 'split-brain' && status === 'fail',
 	);
@@ -68,7 +71,7 @@ export function splitBrainRows(
 	if (splits.length === 0) {
 		return leftOutRows(run, row);
 	}
-	const {found, isCertain} = splitBrainFailure(splits);
+	const {found, isCertain} = failForSplitBrains(network, run, splits);
 	const stall = isCertain ? null : stallOf(network, run);
 	return [runRow({...row, ...failUnlessBusy(markIfSimulated(run, found), stall)})];
 }

@@ -9,6 +9,9 @@ const OUTCOMES = ['passed', 'failed', 'could-not-tell'] as const;
 export const REQUIREMENTS_KEY = 'requirements';
 export const ROUND_TRIP_KEY = 'requirements.rtt';
 
+/** The key of the expectation, and of the row that a test without it gets. */
+export const SPLIT_BRAIN_KEY = 'splitBrain';
+
 const claimSchema = z.object({
 	moment: z.string().describe('When it had to be true: `step 3`, `after the steps`.'),
 	key: z.string().describe('Its key under `expect`.'),

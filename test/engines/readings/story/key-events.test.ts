@@ -55,16 +55,13 @@ test('an outage that begins as a stall begins so in the timeline too', async t =
 	t.true(timeline.some(({text}) => text === 'Ceph usable again'));
 });
 
-for (const [mode, why] of [
-	['silent', 'eth2 of node2 has a link, but no traffic passes'],
-	['no-carrier', 'node2 cannot reach office'],
-] as const) {
-	test(`users who are cut off by a ${mode} cut are in the timeline, because ${why}`, async t => {
+for (const mode of ['silent', 'no-carrier']) {
+	test(`users who are cut off by a ${mode} cut are in the timeline, with the outcome’s cause`, async t => {
 		const {lines, cause} = await keyEventsAfter(CEPH_CLUSTER, {
 			steps: [{fault: 'cable-cut', target: 'cable:office2', mode}],
 			expect: {users: 'reached'},
 		});
-		t.true(cause.endsWith(`${why}.`), cause);
+		t.true(cause.endsWith('node2 cannot reach office.'), cause);
 		t.true(lines.includes('the 4 guests of node2 unreachable'), lines.join('\n'));
 	});
 }
