@@ -33,7 +33,7 @@ export type ExplainOptions = {
 	readonly file?: string;
 	/** Gives the year, which many logs leave out. The latest year that puts a line in the past is assumed. */
 	readonly clock?: Clock;
-	/** Whether hosts, addresses and people get other names, in quoted lines as well. */
+	/** Whether all names and addresses are replaced, and only understood lines are quoted. */
 	readonly mask?: boolean;
 	readonly onProgress?: OnProgress;
 	readonly signal?: AbortSignal;

@@ -24,7 +24,7 @@ export const explainCommand: CliCommand = (program, terminal) => {
 		.option('--html <file>', 'also write a page with the timeline and a replay')
 		.option('--design <file>', 'name the failure in this design that explains the logs')
 		.option('--scenario <file>', 'with --design: write a scenario that reproduces the outage')
-		.option('--mask', 'replace host names and IP, MAC and e-mail addresses, also in quoted lines')
+		.option('--mask', 'replace all names and addresses, and quote no line that was not understood')
 		.option('--json', 'print the answer as JSON')
 		.addHelpText('after', EXAMPLES)
 		.run(async (files: readonly string[], flags: ExplainFlags) => {

@@ -227,6 +227,53 @@ test('a masked answer names no node, not even inside a lock’s or a file’s na
 	t.notRegex(JSON.stringify(explanation), /tiger/i);
 });
 
+const PRIVATE_LINES = `Nov 21 02:17:01 pve1 corosync[901]:   [QUORUM] Members[3]: 1 2 3
+Nov 21 03:00:05 pve1 pvestatd[11]: metrics send error: 500 Can't connect to http://graf.acme.example/write?p=Pw4Metrics
+Nov 21 03:00:06 pve1 pvestatd[11]: storage 'payroll-files' is not online
+Nov 21 03:00:16 pve1 pvestatd[11]: storage 'payroll-files' is not online
+Nov 21 03:00:17 pve1 pvestatd[11]: mount error: smb://filer/x?pin=73917391 password=disk,user=jdoe for \\\\ledger.acme.example
+Nov 21 03:00:18 pve1 kernel: nfs: server vault.acme.example not responding, still trying
+Nov 21 03:00:19 pve1 kernel: drbd mergers/0 drbd1: Split-Brain detected but unresolved, dropping connection!
+Nov 21 03:00:20 pve1 pmxcfs[8]: [main] crit: invalid ticket 55115511 for the node
+Nov 21 03:00:21 pve1 acme-sync[9]: error: cannot write 66226622`;
+
+test('a masked answer has no private word, and quotes no line that was not understood', async t => {
+	const secrets =
+		'Pw4Metrics acme payroll 73917391 password=disk jdoe ledger vault mergers 55115511 66226622'.split(
+			' ',
+		);
+	const found = new Set<string>();
+	const [first = '', ...lines] = PRIVATE_LINES.split('\n');
+	for (const text of [PRIVATE_LINES, ...lines.map(line => `${first}\n${line}`)]) {
+		const answer = async (mask: boolean) =>
+			JSON.stringify(await explain([{name: 'acme/acme-1.log', text: [text]}], {mask}));
+		const [plain, masked] = [await answer(false), await answer(true)];
+		for (const secret of secrets) {
+			if (plain.includes(secret)) found.add(secret);
+			t.false(masked.includes(secret), secret);
+		}
+	}
+	t.deepEqual([...found].sort(), secrets.toSorted());
+});
+
+test('masking changes no finding', async t => {
+	const findings = async (mask: boolean) => {
+		const {explanation} = await explain([{name: 'a.log', text: [PRIVATE_LINES]}], {mask});
+		const {outage, unrest, warnings, open} = explanation;
+		const {first, timeline = []} = outage ?? unrest ?? {};
+		return [
+			first?.cause,
+			first?.certainty,
+			timeline.map(({kind}) => kind),
+			warnings.length,
+			open.length,
+		];
+	};
+	const plain = await findings(false);
+	t.truthy(plain[0]);
+	t.deepEqual(await findings(true), plain);
+});
+
 test('logs without a line of corosync are placed on a design by their host names', async t => {
 	const text = `Nov 21 03:00:00 a cron[8]: a job
 Nov 21 03:00:00 backup cron[8]: a job

@@ -100,6 +100,17 @@ const readerOf = (program: string): Reader | undefined =>
 
 export const KNOWN_PROGRAMS: readonly string[] = [...READERS.keys()];
 
+/** The names of the programs, the patterns of their messages and the fixed values of their events, as texts. */
+export const knownWordings = (): readonly string[] => [
+	...KNOWN_PROGRAMS,
+	...[HARMLESS_PVESTATD, HARMLESS_STORAGE_DRIVERS, HARMLESS_TASKS].map(({source}) => source),
+	...[...new Set(READERS.values())].flatMap(({rules, any, harmless}) => [
+		any.source,
+		harmless?.source ?? '',
+		...rules.map(([, , fields]) => `${fields?.what ?? ''} ${fields?.detail ?? ''}`),
+	]),
+];
+
 export const isKnownProgram = (program: string): boolean => readerOf(program) !== undefined;
 
 export const logSourceOf = (program: string): Source => READERS.get(program)?.source ?? 'system';

@@ -6,8 +6,8 @@ import type {LogEvent} from '../../../engines/logs/words/sign.types.ts';
 
 export type Renaming = {
 	readonly nameOf: (name: string) => string;
-	/** Rewrites free text from the logs, such as a line's detail. By default it stays as it is. */
-	readonly textOf?: (text: string) => string;
+	/** Rewrites free text from the logs, such as the detail that was read from `line`. By default it stays as it is. */
+	readonly textOf?: (text: string, line?: string) => string;
 	readonly quoteOf?: (quote: Quote) => Quote;
 };
 
@@ -18,7 +18,7 @@ export function renameLoggedNodes(
 	{nameOf, textOf = text => text, quoteOf = quote => quote}: Renaming,
 ): NamedLog {
 	const rename = (observation: Observation): Observation => ({
-		...withTexts(observation, textOf, nameOf),
+		...withTexts(observation, text => textOf(text, observation.quote.text), nameOf),
 		node: nameOf(observation.node),
 		quote: quoteOf(observation.quote),
 	});
@@ -38,7 +38,7 @@ export function renameLoggedNodes(
 				firstError: program.firstError === null ? null : quoteOf(program.firstError),
 				unknownLines: program.unknownLines.map(quoteOf),
 			})),
-			unplacedFiles: merged.unplacedFiles.map(textOf),
+			unplacedFiles: merged.unplacedFiles.map(file => textOf(file)),
 			bootSpans: merged.bootSpans.map(bootSpan => ({
 				...bootSpan,
 				node: nameOf(bootSpan.node),
