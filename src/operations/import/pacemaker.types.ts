@@ -4,6 +4,8 @@ export type Cib = {
 	/** `admin_epoch` and `epoch`: the higher one is in force. */
 	readonly version: readonly [number, number];
 	readonly properties: ReadonlyMap<string, string>;
+	/** The name of each node by its id, which is corosync's nodeid. */
+	readonly nodeNames: ReadonlyMap<string, string>;
 	readonly standbyNodes: readonly string[];
 	readonly fenceDevices: readonly CibFenceDevice[];
 	readonly resources: readonly CibResource[];

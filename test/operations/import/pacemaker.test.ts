@@ -35,6 +35,21 @@ test('fencing, resources and constraints are read from what Pacemaker prints, wi
 	t.notRegex(JSON.stringify(importFiles(FILES)), /hunter2/);
 });
 
+test('nodes that corosync.conf lists only by address get their names from the CIB, and keep their constraints', t => {
+	const nameless = changed(FILES, [/^ *name: \w+\n/gm, ''], /corosync/);
+	// Without a nodeid, corosync takes the address as a number.
+	const idOf = (id: string): number => 10 * 2 ** 24 + 20 * 2 ** 16 + 10 + Number(id);
+	const withoutIds = nameless.map(({name, text}) => ({
+		name,
+		text: text
+			.replaceAll(/^ *nodeid: \d+\n/gm, '')
+			.replaceAll(/(?<=<node id=")\d/g, id => String(idOf(id))),
+	}));
+	for (const files of [nameless, withoutIds]) {
+		t.like(judged(files).services, {web: {group: {ash: 500, birch: 0}}, batch: {group: ['ash']}});
+	}
+});
+
 test('the configuration that the lab writes for a design is read back as that design', t => {
 	const network = loadNetwork(importFiles(FILES).text ?? '', 'design.yaml');
 	const {cluster} = network;

@@ -12,6 +12,7 @@ import {
 } from '../../../model/draft/import-notes.ts';
 import {canonical, isAddress} from '../addresses.ts';
 import {hasNamed} from '../named.ts';
+import {newestCib} from '../pacemaker.ts';
 import {nodeSections, ringsOf} from './members.ts';
 import {nameInHosts, ownAddresses, resolved, serverNameOfHost} from './names.ts';
 
@@ -146,6 +147,7 @@ export function configuredNodes(
 		]);
 		const written = serverNameOfHost(
 			sectionValueOf(node, 'name') ??
+				nameInCib(node, known) ??
 				nameAt(sectionValueOf(node, 'ring0_addr') ?? '', known) ??
 				`node${index + 1}`,
 		);
@@ -182,6 +184,17 @@ function boundOnly(configuration: ConfigSection | null): readonly (readonly [num
 			? []
 			: [[number, subnet.replace(/\d+$/, 'x')] as const];
 	});
+}
+
+/** Constraints use Pacemaker's name for a node. Without a `nodeid`, corosync takes the IPv4 address as a number. */
+function nameInCib(node: ConfigSection, {facts}: Known): string | undefined {
+	const address = resolved(facts, sectionValueOf(node, 'ring0_addr') ?? '');
+	const number = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+	const nodeid = atLeast(1, sectionValueOf(node, 'nodeid'));
+	// `clear_node_high_bit` leaves 31 bits.
+	const ids = nodeid === null ? [number, number % 2 ** 31] : [nodeid];
+	const names = ids.map(id => newestCib(facts)?.nodeNames.get(String(id)) ?? '');
+	return names.find(name => name !== '');
 }
 
 /** Returns the node's name for a `ring0_addr`, which is a name itself or an address. A masked one, such as `x.x.0.1`, gives none. */

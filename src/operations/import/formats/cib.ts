@@ -56,6 +56,9 @@ export const cib: Format = {
 			properties: new Map(
 				[...properties].map(([key, text]) => [key.replace(/^fencing-/, 'stonith-'), text]),
 			),
+			nodeNames: new Map(
+				childrenOf(part('nodes'), 'node').map(node => [idOf(node), attributeOf(node, 'uname')]),
+			),
 			standbyNodes: childrenOf(part('nodes'), 'node')
 				.filter(node => ['standby', 'maintenance'].some(key => isTrue(parametersOf(node).get(key))))
 				.map(node => attributeOf(node, 'uname')),
