@@ -50,6 +50,8 @@ export type GlusterVolume = {
 	readonly bricks: readonly StackEnd[];
 	/** Whether the last brick is an arbiter, which holds only metadata. */
 	readonly arbiter: boolean;
+	/** The volumes that stand for its other replica sets, if it is distributed. */
+	readonly distributedWith: readonly string[];
 	readonly clients: readonly StackEnd[];
 	readonly pingTimeoutMs: number;
 	readonly frameTimeoutMs: number;

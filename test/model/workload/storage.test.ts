@@ -44,6 +44,25 @@ test('Ceph does without one host on its cluster network, but not without that ne
 	);
 });
 
+test('a distributed Gluster volume needs every replica set', t => {
+	const sets = (first: string) =>
+		`gluster: {over: eth0, volumes: {v: {bricks: [pve1, pve2]${first}}, w: {bricks: [pve3], clients: [pve1, pve2]}}}`;
+	const usersWithoutPve3 = (storage: string) => {
+		const network = cluster(storage);
+		const isUp = (device: string): boolean => device !== 'pve3';
+		return findStore(network, 'gluster:v')?.availability(network)({
+			isPowered: isUp,
+			runs: isUp,
+			isQuorate: isUp,
+			hasLink: ({device}) => isUp(device),
+			connected: (device, other) => isUp(device) && isUp(other),
+		}).users.length;
+	};
+	t.is(usersWithoutPve3(sets('')), 2);
+	t.is(usersWithoutPve3(sets(', distributedWith: [w]')), 0);
+	t.throws(() => cluster(sets(', distributedWith: [v]')), {message: /another volume/});
+});
+
 async function started(storage: string) {
 	const sim = createSimulator({network: cluster(storage), seed: 1, onProgress: () => undefined});
 	await sim.up();

@@ -57,6 +57,7 @@ test('Gluster comes with its copies, and guests lie on it', t => {
 	t.like(stack.gluster?.volumes['images'], {
 		bricks: ['quay', 'pier', 'dock'],
 		arbiter: true,
+		distributedWith: ['images-2'],
 		options: {
 			'network.ping-timeout': 10,
 			'cluster.quorum-type': 'auto',

@@ -122,6 +122,14 @@ const glusterVolumeSchema = section('A replicated volume.', {
 	clients: exercised(
 		servers('The servers that mount it. Default: those with data or with guests on it.'),
 	),
+	distributedWith: exercised(
+		z
+			.array(thingName)
+			.max(64)
+			.describe(
+				'The other replica sets of a distributed volume, each written as a volume of its own. A guest on this volume needs all of them.',
+			),
+	),
 	options: glusterOptions,
 });
 

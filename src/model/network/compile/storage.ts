@@ -3,7 +3,14 @@ import {uniq} from 'es-toolkit/array';
 import type {StackSpec} from '../../design/design.types.ts';
 import {writtenDisks} from '../../design/storage.ts';
 import type {GlusterQuorum, GlusterVolume, Sanlock, StorageName} from '../workload.types.ts';
-import {type Compilation, numberClaims, reportKey, reportMistake} from './compilation.ts';
+import {
+	type Compilation,
+	numberClaims,
+	reportKey,
+	entryAt,
+	isKnown,
+	reportMistake,
+} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 import {resolveEnds, findEnd, resolveServers} from './ends.ts';
 import {storageName} from './storage-name.ts';
@@ -31,9 +38,12 @@ export function compileGluster(
 				{over, path: ['stack', 'gluster', 'over']},
 			);
 		const {bricks, arbiter = false, options = {}} = volume;
+		const wholes = Object.entries(spec?.volumes ?? {})
+			.filter(([other, {distributedWith = []}]) => other === name || distributedWith.includes(name))
+			.map(([other]) => `gluster:${other}`);
 		const withData = arbiter ? bricks.slice(0, -1) : bricks;
 		const withGuests = Object.values(compilation.spec.services ?? {})
-			.filter(({storage}) => storage === `gluster:${name}`)
+			.filter(({storage = ''}) => wholes.includes(storage))
 			.map(({server}) => server)
 			.filter(server => {
 				const device = devices.get(server);
@@ -44,6 +54,7 @@ export function compileGluster(
 			name,
 			bricks: endsUnder('bricks', bricks),
 			arbiter,
+			distributedWith: otherSetsOf(compilation, name, path),
 			clients: endsUnder('clients', volume.clients ?? uniq([...withData, ...withGuests])),
 			pingTimeoutMs: 1000 * (options['network.ping-timeout'] ?? PING_TIMEOUT_S),
 			frameTimeoutMs: 1000 * (options['network.frame-timeout'] ?? FRAME_TIMEOUT_S),
@@ -51,6 +62,25 @@ export function compileGluster(
 			serverQuorum: options['cluster.server-quorum-type'] === 'server',
 		};
 	});
+}
+
+function otherSetsOf(
+	compilation: Compilation,
+	name: string,
+	path: readonly string[],
+): readonly string[] {
+	const volumes = compilation.spec.stack.gluster?.volumes ?? {};
+	const candidates = Object.keys(volumes).filter(
+		other => other !== name && entryAt(volumes, other)?.distributedWith === undefined,
+	);
+	return (entryAt(volumes, name)?.distributedWith ?? []).filter((other, index) =>
+		isKnown(compilation, {
+			name: other,
+			path: [...path, 'distributedWith', index],
+			what: 'another volume without `distributedWith`',
+			candidates,
+		}),
+	);
 }
 
 /** glusterd refuses an arbiter with any other number of bricks (glusterd-volume-ops.c). */

@@ -53,7 +53,10 @@ export const gluster: StorageKind<GlusterVolume> = {
 			reactionMs: stallMsMax(pingTimeoutMs) + 10_000,
 			silenceMs: Math.max(stallMsMax(pingTimeoutMs), 8000),
 			memoryBytes: new Map(),
-			availability: () => state => availability(volume, state),
+			availability({workload}) {
+				const sets = replicaSetsOf(volume, workload);
+				return state => availabilityOfAll(sets.map(set => availability(set, state)));
+			},
 		};
 	},
 };
@@ -73,6 +76,21 @@ export function mayBeWrittenApart({bricks, quorum}: GlusterVolume): boolean {
 	const needed = quorum.type === 'fixed' ? quorum.count : 1;
 	return quorum.type !== 'auto' && 2 * needed <= bricks.length;
 }
+
+/** A distributed volume spreads the shards of every disk over all its replica sets. */
+export const replicaSetsOf = (
+	volume: GlusterVolume,
+	{gluster}: {readonly gluster: readonly GlusterVolume[]},
+): readonly GlusterVolume[] => [
+	volume,
+	...gluster.filter(({name}) => volume.distributedWith.includes(name)),
+];
+
+const availabilityOfAll = (sets: readonly Availability[]): Availability =>
+	sets.reduce((all, {users, isSplit}) => ({
+		users: all.users.filter(user => users.includes(user)),
+		isSplit: all.isSplit || isSplit,
+	}));
 
 function availability(volume: GlusterVolume, state: StorageState): Availability {
 	const bricks = devicesOfEnds(volume.bricks);

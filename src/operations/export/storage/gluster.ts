@@ -1,6 +1,7 @@
 /** A Gluster volume with the options that it was proven with, and its clients. */
 import {compact} from 'es-toolkit/array';
 import {isIpv6} from '../../../core/address-family.ts';
+import {joined} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {GlusterVolume} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
@@ -28,6 +29,10 @@ export function glusterStep(volume: GlusterVolume, {network}: ExportContext): Se
 		title: `Gluster volume ${name}`,
 		left: [
 			`Mount a file system for the brick at \`${folder}\` on ${formatNameRanges(servers)}.`,
+			...when(
+				volume.distributedWith.length > 0,
+				`The commands create each replica set as a volume of its own. For one distributed volume, skip the steps for ${joined(volume.distributedWith)}, and add those bricks with \`gluster volume add-brick ${name}\`.`,
+			),
 			...when(
 				usesIpv6(bricks),
 				'Gluster 11’s clients misread an IPv6 address. With that version, mount the volume by a host name.',

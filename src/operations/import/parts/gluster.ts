@@ -10,6 +10,7 @@ import {
 	type Notes,
 	type Scope,
 } from '../../../model/draft/import-notes.ts';
+import {freeName} from '../../../model/edit/spec.ts';
 import {canonical} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {resolved} from '../cluster/names.ts';
@@ -55,7 +56,7 @@ function clientsOf(volume: string, {facts, members}: ImportedCluster): string[] 
 	);
 }
 
-/** Imports a volume. A distributed volume becomes one replicated volume for each set of bricks. */
+/** Imports a volume. A distributed volume becomes one replicated volume for each set of bricks, and the first names the others. */
 function volumesOf(
 	info: Sourced<GlusterInfo>,
 	cluster: ImportedCluster,
@@ -73,8 +74,20 @@ function volumesOf(
 	if (copies < 2) return leaveOut(`it keeps no copies (${info.type})`, {});
 	if (unknown.length > 0) return leaveOut(`no file describes ${listed(unknown)}`);
 	const owners = bricks.map(host => ownerOf(nodes, facts, host)?.name ?? '');
-	return chunk(owners, copies).map((group, index) => {
-		const storeName = index === 0 ? name : `${name}-${index + 1}`;
+	const sets = chunk(owners, copies);
+	const otherSets = sets
+		.slice(1)
+		.map((_, index) => freeName(`${name}-${index + 2}`, namesOf(facts.gluster)));
+	if (otherSets.length > 0) {
+		noteDropped(
+			notes,
+			`Gluster volume ${name} is distributed over ${sets.length} replica sets, and its guests need all: ${listed([name, ...otherSets])} in the design. ` +
+				'`check` forecasts that, but the simulator and the lab stop a guest only with the first set.',
+			{from, ...ANY_FAILURE},
+		);
+	}
+	return sets.map((group, index) => {
+		const storeName = otherSets[index - 1] ?? name;
 		cite(notes, ['stack', 'gluster', 'volumes', storeName], from);
 		return [
 			storeName,
@@ -82,6 +95,7 @@ function volumesOf(
 				bricks: group,
 				clients: clientsOf(name, cluster),
 				arbiter: arbiter || null,
+				distributedWith: index === 0 ? unlessEmpty(otherSets) : null,
 				options: unlessEmpty(optionsOf(info)),
 			}),
 		] as const;
