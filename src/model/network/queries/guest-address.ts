@@ -7,6 +7,7 @@ import type {Network, PortRef} from '../network.types.ts';
 import {isPrivateAddress, overlaps, subnetOf} from '../subnet.ts';
 import type {Guest} from '../workload.types.ts';
 import {isBridged} from './guest-network.ts';
+import {guestUplinks} from './guest-uplinks.ts';
 import {deviceOf, lookupOf, portOf, segmentAt} from './lookup.ts';
 import {accessOf} from './users.ts';
 import {describeUnreached} from './unreached-text.ts';
@@ -73,7 +74,12 @@ const knownTies = memoize((network: Network) => {
 function providerTie(network: Network, guest: Guest): AddressTie | null {
 	const {basis, attachments} = accessOf(network, guest, guest.server);
 	const direct = basis === 'unknown' ? [] : attachments.filter(({gateway}) => gateway === null);
-	const provider = direct.flatMap(({at}) => at).find(id => deviceOf(network, id).kind === 'router');
+	const providers = direct
+		.flatMap(({at}) => at)
+		.filter(id => deviceOf(network, id).kind === 'router');
+	// Users may come in at several hosters, but the address is from the one at which the guest's node is.
+	const own = guestUplinks(network, guest, guest.server).map(uplink => uplink.provider.id);
+	const provider = providers.find(id => own.includes(id)) ?? providers[0];
 	return provider === undefined ? null : {kind: 'provider', provider};
 }
 
