@@ -132,7 +132,8 @@ test('flags that give all five answers lead to no question about places', async 
 
 test('the hoster is asked for, unless a flag names it or flags give all five answers', async t => {
 	const steps = ['3', 'rented', '', '', 'home', ''];
-	t.like((await talk([...steps, 'aws', 'hetzner'])).answers, {hoster: 'hetzner'});
+	t.like((await talk([...steps, '9', 'hetzner'])).answers, {hoster: 'hetzner'});
+	t.like((await talk([...steps, 'netcup'])).answers, {hoster: 'netcup'});
 	t.is((await talk(steps, {hoster: 'dedibox'})).asked.length, 8);
 	const {answers} = await talk(steps);
 	t.false('hoster' in answers);

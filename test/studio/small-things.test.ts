@@ -33,7 +33,9 @@ test.serial(
 		await button(page, 'New cluster').click();
 		await page.locator('[name=where][value=rented]').check();
 		await page.getByLabel('Where is the second node?').fill('Munich');
-		await page.getByLabel('Who hosts the second node?').selectOption('hetzner');
+		await page.getByLabel('Who hosts the first node?').fill('Hetzner');
+		await page.getByLabel('Who hosts the second node?').fill('netcup');
+		await page.getByLabel('Which tunnel').selectOption('tinc');
 		await page.getByLabel('Ports of a node').fill('many');
 		await button(page, 'Create').click();
 		await page.getByText(/^Write the ports as/).waitFor();
@@ -42,7 +44,8 @@ test.serial(
 		await page.getByText(/^A place is empty/).waitFor();
 		await page.getByLabel('Where is the first node?').fill('Paris');
 		await button(page, 'Create').click();
-		const {servers, sites = {}} = specOf(await designOf(page));
+		const {servers, sites = {}, providers = {}} = specOf(await designOf(page));
+		t.deepEqual(Object.keys(providers), ['hetzner', 'netcup']);
 		t.deepEqual(
 			['node1', 'node2'].map(node => sites[servers[node]?.site ?? '']?.place),
 			['Paris', 'Munich'],

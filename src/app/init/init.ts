@@ -20,10 +20,10 @@ import {
 	VPN_QUESTION,
 	YES_OR_NO,
 } from '../../model/draft/answers.types.ts';
-import {sitePlaces} from '../../model/draft/distance.ts';
+import {lengthBetweenRooms, sitePlaces} from '../../model/draft/distance.ts';
 import {type Draft, draftDesign} from '../../model/draft/draft.ts';
 import {hosterOf} from '../../model/draft/hosters.ts';
-import {spansHosters} from '../../model/draft/machines.ts';
+import {isHosterName, spansHosters} from '../../model/draft/machines.ts';
 import {impliedBy, meshPortsMin} from '../../model/draft/mesh.ts';
 import {networkMisfit} from '../../model/draft/misfits.ts';
 import {bpsOf, fastestPort, PORT_FORMS, readPorts} from '../../model/draft/ports.ts';
@@ -50,7 +50,7 @@ const choices = Object.entries({...QUESTIONS, ...PART_QUESTIONS, vpn: VPN_QUESTI
 	([name, question]) => [name, z.enum(Object.keys(question.choices))] as const,
 );
 
-const hoster = z.enum(Object.keys(PART_QUESTIONS.hoster.choices));
+const hoster = z.string().refine(isHosterName, 'expected a hoster’s name, such as hetzner');
 
 const listedGuest = z.object({
 	name: z.string().min(1),
@@ -74,7 +74,7 @@ const answersSchema = z
 		nodes: z.int().min(NODES.min).max(NODES.max),
 		...Object.fromEntries(choices),
 		hoster: z.union([hoster, z.array(hoster).min(1)], {
-			error: `expected ${hoster.options.join(', ')}, or a list of them`,
+			error: 'expected a hoster’s name such as hetzner, or a list of them',
 		}),
 		title: z.string().refine(isTitle, `expected ${TITLE_RULE}`),
 		places: z.array(z.string().refine(isTitle, `expected ${TITLE_RULE}`)),
@@ -193,12 +193,20 @@ function tooFewPorts(count: number, answers: Answers): readonly [string, string]
 
 function checkPlaces(answers: Answers): void {
 	const {where, nodes} = answers;
+	const isGiven = (answers.places ?? []).length > 0;
+	if (where === 'rooms' && isGiven && lengthBetweenRooms(answers) === undefined) {
+		throw usage(
+			'usage',
+			'With `--where rooms`, `--places` takes the length of the cables between them.',
+			'Give one such as 300m, or take `--where sites` for towns.',
+		);
+	}
 	const places = sitePlaces(answers);
 	const placesMax = {room: 0, rooms: 0, sites: 2, rented: nodes}[where];
 	if (places.length > placesMax) {
 		throw usage(
 			'usage',
-			'`--places` takes one place for each site with `--where sites`, or for each node with `--where rented`.',
+			'`--places` takes one place for each site with `--where sites`, one for each node with `--where rented`, or a length with `--where rooms`.',
 			'Put a place of several words in quotes, or change that answer.',
 		);
 	}

@@ -4,7 +4,6 @@ import {portsMistake} from '../../app/init/init.ts';
 import {
 	canTie,
 	GUESTS_MAX,
-	type HosterName,
 	isAsked,
 	isNetworkRate,
 	isTitle,
@@ -17,7 +16,7 @@ import {
 	THIRD_MACHINE_QUESTION,
 	VPN_QUESTION,
 } from '../../model/draft/answers.types.ts';
-import {isTunnelOnly, spansHosters} from '../../model/draft/machines.ts';
+import {isHosterName, isTunnelOnly, spansHosters} from '../../model/draft/machines.ts';
 import {MESH_NODES, meshPortsMin} from '../../model/draft/mesh.ts';
 import {fastestPort, PORT_FORMS, readPorts} from '../../model/draft/ports.ts';
 import {distanceKmOf} from '../../model/network/places/distances.ts';
@@ -197,21 +196,24 @@ function ratedPorts(known: Replies): string {
 /** Enter leaves the question open, so that the design lists its layout as an assumption. */
 function hosterPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
 	const prompt = wordPrompt('hoster', PART_QUESTIONS.hoster, before);
-	return {...prompt, parse: reply => (reply === '' ? before : prompt.parse(reply))};
+	const named = (hoster: string) => (isHosterName(hoster) ? {hoster} : undefined);
+	return {
+		text: `${prompt.text}\n  or type the name of another hoster`,
+		parse: reply => (reply === '' ? before : (prompt.parse(reply) ?? named(reply))),
+		help: 'Give one of the numbers, or a hoster’s name.',
+	};
 }
 
 function hostersPrompt({nodes = NODES.usual}: Replies): InitPrompt<Replies> {
-	const names = Object.keys(PART_QUESTIONS.hoster.choices);
-	const isHoster = (word: string): word is HosterName => names.includes(word);
 	return {
 		text: 'Who hosts each node? Give a name for each, such as: hetzner hetzner ovh',
 		parse(reply) {
 			const hoster = reply.split(/[\s,]+/);
-			return hoster.every(isHoster) && hoster.length <= nodes && spansHosters({hoster})
+			return hoster.every(isHosterName) && hoster.length <= nodes && spansHosters({hoster})
 				? {hoster, network: 'single', wantsTunnel: true}
 				: undefined;
 		},
-		help: `Give up to ${nodes} names, not all the same, from: ${names.join(', ')}.`,
+		help: `Give up to ${nodes} names, not all the same.`,
 	};
 }
 

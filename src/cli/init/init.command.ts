@@ -92,17 +92,18 @@ export const initCommand: CliCommand = (program, terminal) => {
 			upTo(NODES.max, NODES.min),
 		);
 	for (const [name, {text, choices}] of Object.entries({...QUESTIONS, ...PART_QUESTIONS})) {
-		const option =
+		const words = Object.keys(choices);
+		command.addOption(
 			name === 'hoster'
 				? new Option(
-						'--hoster <hoster...>',
-						'the hoster of all nodes, or of each; a tunnel joins several',
+						'--hoster <name...>',
+						`the hoster of all nodes, or of each: ${words.join(', ')} or any other; a tunnel joins several`,
 					)
 				: new Option(
 						`${flagOf(name)} <${name in QUESTIONS ? name : 'answer'}>`,
 						decapitalised(text),
-					);
-		command.addOption(option.choices(Object.keys(choices)));
+					).choices(words),
+		);
 	}
 	command
 		.addOption(
@@ -112,7 +113,8 @@ export const initCommand: CliCommand = (program, terminal) => {
 		)
 		.option(
 			'--places <place...>',
-			`where the two sites or the rented nodes are, each ${PLACE_FORMS}; \`${TOGETHER}\` for one data centre`,
+			`where the two sites or the rented nodes are, each ${PLACE_FORMS}; \`${TOGETHER}\` for one data centre; ` +
+				'for two rooms, the length of their cables, such as 300m',
 		)
 		.option('--ports <ports>', `network ports of a node: ${PORT_FORMS} (default: a guess)`, ports)
 		.option(

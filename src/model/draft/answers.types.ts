@@ -128,6 +128,10 @@ export const PART_QUESTIONS = {
 			starlink: 'the internet, by Starlink',
 		},
 	},
+	arrays: {
+		text: 'How many arrays are there?',
+		choices: {two: 'two that mirror each other, one in each place', one: 'one, in the first place'},
+	},
 	controllers: {
 		text: 'How many controllers does the array have?',
 		choices: {two: 'two, in one chassis', one: 'one'},
@@ -176,6 +180,7 @@ export const RISKS = {
 
 export type RiskName = keyof typeof RISKS;
 
+/** The hosters whose private networks are known. */
 export type HosterName = keyof typeof PART_QUESTIONS.hoster.choices;
 
 export type PartName = keyof typeof PART_QUESTIONS;
@@ -212,6 +217,10 @@ export const PART_CONDITIONS: Readonly<Record<PartName, Condition>> = {
 	line: {
 		text: '`--where sites` with `--network single`',
 		holds: ({where, network = 'single'}) => where === 'sites' && network === 'single',
+	},
+	arrays: {
+		text: '`--storage san` with `--survive-site yes`; any other draft has at most one array',
+		holds: answers => OWN_ARRAY.holds(answers) && answers.surviveSite === 'yes',
 	},
 	controllers: OWN_ARRAY,
 	protocol: OWN_ARRAY,
@@ -285,10 +294,10 @@ export type Answers = {
 	readonly nodes: number;
 	/** The heading of reports. Default: the number of nodes and their place. */
 	readonly title?: string;
-	/** The `place` of each of the two sites, or of each rented node. The last one holds for the remaining nodes. */
+	/** The `place` of each of the two sites, or of each rented node. The last one holds for the remaining nodes. For two rooms, the length of their cables. */
 	readonly places?: readonly string[];
-	/** The hoster of all rented nodes, or of each. The last one holds for the remaining nodes. */
-	readonly hoster?: HosterName | readonly HosterName[];
+	/** The hoster of all rented nodes, or of each. The last one holds for the remaining nodes. It may have any name. */
+	readonly hoster?: string | readonly string[];
 	/** The tunnel that corosync prefers, between rented nodes or two sites. Default: none. */
 	readonly vpn?: keyof typeof VPN_QUESTION.choices;
 	/** The number of guests. The default is one on each node. */

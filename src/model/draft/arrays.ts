@@ -3,14 +3,14 @@ import type {ArraySpec} from '../design/design.types.ts';
 import type {Notes} from './import-notes.ts';
 import {type Answers, GUEST_SIZE} from './answers.types.ts';
 import {disksGibOf, sizedGuests} from './guest-list.ts';
-import {draftControllers, hasArbiter, survivesSite} from './machines.ts';
+import {draftControllers, hasArbiter, hasMirror} from './machines.ts';
 import {hasTwoPaths} from './nics.ts';
 import {diskFor, parseSizeGib} from './sizes.ts';
 import type {DraftWiring} from './wiring.types.ts';
 
 /** Returns the name of the array in each room or site. */
 export const arrayNames = (answers: Answers): readonly [string, ...string[]] =>
-	survivesSite(answers) ? ['san-a', 'san-b'] : ['san'];
+	hasMirror(answers) ? ['san-a', 'san-b'] : ['san'];
 
 export function withArrays(wiring: DraftWiring, answers: Answers, {questions}: Notes): DraftWiring {
 	if (answers.storage !== 'san') {

@@ -3,6 +3,7 @@
  * A cable's "route" is its length and medium. `line1` is the first cable between the two rooms or sites.
  */
 import {uniq} from 'es-toolkit/array';
+import {parseLengthKm} from '../../core/units.ts';
 import type {CableRoute} from '../edit/routes.ts';
 import {distanceKmOf} from '../network/places/distances.ts';
 import {type Answers, TOGETHER} from './answers.types.ts';
@@ -33,12 +34,22 @@ const INTERNET = {
 	text: 'How fast are the two sites’ lines to the internet? 1Gbit is assumed.',
 } as const;
 
+/** Returns `places` if it is a length. A shell makes two entries of `300 m`. */
+export function lengthBetweenRooms({places = []}: Partial<Answers>): string | undefined {
+	const length = places.join(' ');
+	return (parseLengthKm(length) ?? 0) > 0 ? length : undefined;
+}
+
 /** Returns the route of a cable between the two rooms or sites. Between sites, their places give it. */
-export function trunkRoute({where, medium = 'ethernet'}: Answers): CableRoute {
+export function trunkRoute(answers: Answers): CableRoute {
+	const {where, medium = 'ethernet'} = answers;
 	if (where !== 'rooms') {
 		return {};
 	}
-	return {length: BETWEEN_ROOMS, ...(medium !== 'ethernet' && medium !== 'usb' && {medium})};
+	return {
+		length: lengthBetweenRooms(answers) ?? BETWEEN_ROOMS,
+		...(medium !== 'ethernet' && medium !== 'usb' && {medium}),
+	};
 }
 
 /** Returns the route of a server's own cables. In one room, the last node is the one without an Ethernet cable. */
@@ -50,7 +61,10 @@ export function plugRoute({name, kind}: DraftMachine, answers: Answers): CableRo
 }
 
 /** Returns the places of the sites or the rented nodes. Where only distances are given, they count from a first one without a place. */
-export function sitePlaces({places = []}: Partial<Answers>): readonly (string | null)[] {
+export function sitePlaces({where, places = []}: Partial<Answers>): readonly (string | null)[] {
+	if (where === 'rooms') {
+		return [];
+	}
 	if (places.length === 1 && places[0] === TOGETHER) {
 		return [null];
 	}
@@ -62,7 +76,7 @@ const siteWith = (place: string | null) => (place === null ? {} : {place});
 
 /** Gives the two sites their places, and asks for the distance between two rooms. */
 export function withPlaces(wiring: DraftWiring, answers: Answers, notes: Notes): DraftWiring {
-	if (answers.where === 'rooms') {
+	if (answers.where === 'rooms' && lengthBetweenRooms(answers) === undefined) {
 		const text = `How long are the cables between the rooms? ${BETWEEN_ROOMS} is assumed.`;
 		notes.questions.push({weight: 1, text, path: ['cables', 'line1']});
 	}

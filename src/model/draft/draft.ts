@@ -5,18 +5,13 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {shortenDesign} from '../edit/edit-design.ts';
 import {createNotes, type Question} from './import-notes.ts';
 import {byWeight, writeDesign} from './write.ts';
+import {listAdditions} from './additions.ts';
 import {type Answers, flagOf, type RiskName} from './answers.types.ts';
 import {guestListQuestions, guestListText} from './guest-list.ts';
 import {keptRulesText, leftOutRuleQuestions} from './guest-rules.ts';
 import {withGuestSize} from './guest-size.ts';
 import {draftGuests, nodeResources} from './draft-guests.ts';
-import {
-	isTunnelOnly,
-	isUnmanaged,
-	monitorBesideNodes,
-	qdeviceHost,
-	spansHosters,
-} from './machines.ts';
+import {isTunnelOnly, isUnmanaged, qdeviceHost, spansHosters} from './machines.ts';
 import {findDraftObstacle} from './obstacle.ts';
 import {portUsesText} from './port-plan.ts';
 import {fastestPort} from './ports.ts';
@@ -126,7 +121,7 @@ export function draftDesign(
 		command,
 		...guestsText(answers, services),
 		ports: `Ports of each node: ${isRented ? rentedPortsText(answers) : portUsesText(answers)}.`,
-		additions: host === null ? [] : [qdeviceText(answers, host)],
+		additions: listAdditions(answers, hardware),
 		questions,
 		unanswered,
 		openRisks,
@@ -214,29 +209,6 @@ const hasBond = ({servers}: DesignSpec): boolean =>
 	Object.values(servers).some(({interfaces}) =>
 		Object.values(interfaces).some(({kind}) => kind === 'bond'),
 	);
-
-const QDEVICES = {
-	arbiter: 'That is a small extra server, named `arbiter`, whose vote breaks the tie.',
-	own: 'That is a daemon on your small machine, named `arbiter`, whose vote breaks the tie.',
-	backup: 'That is a daemon on the backup server, whose vote breaks the tie.',
-} as const;
-
-const THIRD_PLACE =
-	'It has to stand in a third place, apart from all nodes, and be reached from each of their places directly.';
-
-function qdeviceText(answers: Answers, host: keyof typeof QDEVICES): string {
-	const {nodes, thirdMachine, where} = answers;
-	return [
-		`It adds a QDevice, because ${nodes} nodes can split into equal halves.`,
-		QDEVICES[host === 'arbiter' && thirdMachine === 'yes' ? 'own' : host],
-		host === 'arbiter' &&
-			(where === 'rooms' || where === 'sites' || spansHosters(answers)) &&
-			THIRD_PLACE,
-		monitorBesideNodes(answers) !== null && 'That machine runs a Ceph monitor too.',
-	]
-		.filter(Boolean)
-		.join(' ');
-}
 
 const withOption = (question: Unanswered): Question => ({
 	...question,

@@ -1,4 +1,5 @@
 /** How each hoster delivers a server's private network and its public address. */
+import {joined} from '../../core/text.ts';
 import type {ProviderSpec} from '../design/design.types.ts';
 import {PROVIDER_PRESETS} from '../design/presets/providers.ts';
 import type {Answers, HosterName} from './answers.types.ts';
@@ -23,6 +24,8 @@ type Hoster = {
 	readonly prefixLength: 24 | 32;
 	/** A guess of the private network's speed in servers that a company rents for shared storage. */
 	readonly storageRate: string;
+	/** Set if all of this is assumed. */
+	readonly isGuess?: true;
 	/** What the owner has to look up or order. */
 	readonly question: string;
 };
@@ -80,8 +83,23 @@ const PUBLIC_ONLY: Hoster = {
 		'Does the hoster’s firewall let the tunnel and corosync pass between the public addresses? That is assumed.',
 };
 
-export const hosterOf = (answers: Answers): Hoster =>
-	isTunnelOnly(answers) ? PUBLIC_ONLY : HOSTERS[hosterNames(answers)[0] ?? 'ovh'];
+const unknownHoster = (name: string): Hoster => ({
+	provider: {preset: 'hoster-private', title: `Private network at ${name}`},
+	sharesNic: false,
+	vlan: null,
+	prefixLength: 24,
+	storageRate: SLOW_RATE,
+	isGuess: true,
+	question:
+		`Does ${name} have a private network on a NIC of its own? That is assumed, because Ringproof knows only ${joined(Object.keys(HOSTERS))}. ` +
+		'Without one, give `--vpn` in place of `--hoster`.',
+});
+
+export function hosterOf(answers: Answers): Hoster {
+	const [name = 'ovh'] = hosterNames(answers);
+	if (isTunnelOnly(answers)) return PUBLIC_ONLY;
+	return Object.hasOwn(HOSTERS, name) ? HOSTERS[name as HosterName] : unknownHoster(name);
+}
 
 /** Names the public network of a machine. Beside nodes at several hosters, a QDevice or a backup server is at yet another. */
 export function publicProviderOf({name}: Pick<DraftMachine, 'name'>, answers: Answers): string {

@@ -1,6 +1,7 @@
 /** The servers that the answers call for, before they are cabled. */
 import {uniq} from 'es-toolkit/array';
-import {type Answers, canTie, hasOneSwitch, type HosterName, isAsked} from './answers.types.ts';
+import {deburr} from 'es-toolkit/string';
+import {type Answers, canTie, hasOneSwitch, isAsked} from './answers.types.ts';
 
 export type DraftMachine = {
 	readonly name: string;
@@ -32,8 +33,27 @@ export const survivesSite = ({surviveSite}: Answers): boolean => surviveSite ===
 export const hasNetworkStorage = ({storage, protocol}: Answers): boolean =>
 	storage !== 'local' && storage !== 'zfs' && protocol !== 'fc';
 
-export const hosterNames = ({hoster = []}: Partial<Answers>): readonly HosterName[] =>
-	[hoster].flat();
+/** Whether each room or site has an array, and they mirror each other. */
+export const hasMirror = (answers: Answers): boolean =>
+	answers.storage === 'san' && survivesSite(answers) && answers.arrays !== 'one';
+
+/** Returns the hosters as a design names them, so that `OVHcloud` is `ovh`, and `Hetzner` is `hetzner`. */
+export const hosterNames = ({hoster = []}: Partial<Answers>): readonly string[] =>
+	[hoster].flat().map(name =>
+		deburr(name.trim())
+			.toLowerCase()
+			.replaceAll(/[^a-z\d]+/g, '-')
+			.replace(/^ovh-?cloud$/, 'ovh'),
+	);
+
+/** The names that a draft gives its own parts, and `internet`, which means more than a hoster. */
+const TAKEN =
+	/^(?:private|public|internet|vpn|san|arbiter|backup|other-hoster|(?:node|guest|site)\d+)$/;
+
+export const isHosterName = (hoster: string): boolean =>
+	hosterNames({hoster}).every(
+		name => /^(?=.*[a-z])[a-z\d][a-z\d-]{0,39}$/.test(name) && !TAKEN.test(name),
+	);
 
 export const spansHosters = (answers: Partial<Answers>): boolean =>
 	uniq(hosterNames(answers)).length > 1;
@@ -128,11 +148,11 @@ function machine(
 	return {...identity, place: 0, side: 0, usesStorageNetwork: false, ...rest};
 }
 
-/** Returns the controllers of all arrays. A hoster's storage box counts as one. If the loss of a place has to be survived, each has an array. */
+/** Returns the controllers of all arrays. A hoster's storage box counts as one. */
 export function draftControllers(answers: Answers): readonly DraftMachine[] {
 	const {storage, where, controllers} = answers;
 	const perArray = where === 'rented' || controllers === 'one' ? 1 : 2;
-	const count = storage === 'san' ? perArray * (survivesSite(answers) ? 2 : 1) : 0;
+	const count = storage === 'san' ? perArray * (hasMirror(answers) ? 2 : 1) : 0;
 	return Array.from({length: count}, (_, index) =>
 		machine(
 			{name: where === 'rented' ? 'san' : `san${index + 1}`, kind: 'controller', host: 101 + index},

@@ -11,7 +11,7 @@ import {
 	hasNetworkStorage,
 	isTunnelOnly,
 	isUnmanaged,
-	survivesSite,
+	hasMirror,
 } from './machines.ts';
 import {type PlannedNic, type PortPlan, portPlanOf} from './port-plan.ts';
 import {fastRate, SLOW_RATE} from './rates.ts';
@@ -103,7 +103,7 @@ function otherServersPorts(machine: DraftMachine, answers: Answers): PortPlan {
 	const storage = atRate(names.slice(0, hasOneSwitch(answers) ? 1 : 2), fastRate(answers));
 	// An array needs the management network only for storage, or to reach the witness of its mirror.
 	const needsLan =
-		kind !== 'controller' || survivesSite(answers) || (usesStorageNetwork && !hasStoragePorts);
+		kind !== 'controller' || hasMirror(answers) || (usesStorageNetwork && !hasStoragePorts);
 	return {
 		corosync: [],
 		storage: hasStoragePorts ? storage : [],

@@ -24,7 +24,8 @@ type Obstacle = {
 /** With a witness in a third place, the loss of one place's only switch or line is like the loss of that place. */
 function outlivesOnePlace(answers: Answers): boolean {
 	const {where, nodes, firewall = 'none'} = answers;
-	const isMirrored = survivesSite(answers) || hasArbiterBrick(answers);
+	const isMirrored =
+		(survivesSite(answers) && answers.arrays !== 'one') || hasArbiterBrick(answers);
 	const keepsStorage =
 		!hasNetworkStorage(answers) || (isMirrored && (isHa(answers) || nodes === 2));
 	return where !== 'room' && hasArbiter(answers) && firewall === 'none' && keepsStorage;
@@ -50,6 +51,11 @@ const OBSTACLES: readonly Obstacle[] = [
 		applies: answers => survivesSite(answers) && canTie(answers) && qdeviceHost(answers) === null,
 		cause: 'Without a vote in a third place, neither half has quorum alone',
 		wayOut: 'take `--third-machine yes`',
+	},
+	{
+		applies: ({arrays}) => arrays === 'one',
+		cause: 'All guests stop with the place that has the only array',
+		wayOut: 'take `--arrays two`, or accept that with `--survive-site no`',
 	},
 	{
 		applies: answers => isHa(answers) && spansHosters(answers),

@@ -27,7 +27,7 @@ export function rentedWiring(answers: Answers, notes: Notes): DraftWiring {
 	const port = hasPublicSubnet(answers) ? 'vmbr1' : privatePort(hoster);
 	notes.questions.push(
 		{
-			weight: 1,
+			weight: hoster.isGuess ? 3 : 1,
 			text: hoster.question,
 			path: ['providers', hasPrivate ? 'private' : publicProviderOf({name: 'node1'}, answers)],
 		},

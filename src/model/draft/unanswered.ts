@@ -69,6 +69,13 @@ const FIXED_TOPICS = Object.entries({
 		path: ['cables', 'line1'],
 		worse: 'ftth',
 	},
+	arrays: {
+		weight: 3,
+		brief: 'two arrays that mirror each other',
+		text: 'Does each place have an array, and do they mirror each other? That is assumed.',
+		path: ['arrays'],
+		worse: 'one',
+	},
 	controllers: {
 		weight: 3,
 		brief: 'an array with two controllers',

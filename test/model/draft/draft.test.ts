@@ -9,6 +9,7 @@ import {
 	PART_QUESTIONS,
 	QUESTIONS,
 } from '../../../src/model/draft/answers.types.ts';
+import {specOf} from '../../../src/model/design/load-design.ts';
 import {draftDesign} from '../../../src/model/draft/draft.ts';
 import {networkMisfit} from '../../../src/model/draft/misfits.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
@@ -258,6 +259,35 @@ test('only an array with two controllers is asked for its takeover', t => {
 	const asks = (controllers: 'one' | 'two') =>
 		init({storage: 'san', controllers}).questions.some(({text}) => text.includes('takeover'));
 	t.deepEqual([asks('one'), asks('two')], [false, true]);
+});
+
+const TWO_ROOMS = {
+	nodes: 4,
+	where: 'rooms',
+	network: 'redundant',
+	storage: 'san',
+	purpose: 'company-ha',
+	surviveSite: 'yes',
+} as const;
+
+test('a quote with one array gets one, and a second that nobody asked for is listed', t => {
+	const [two, one] = [init(TWO_ROOMS), init({...TWO_ROOMS, arrays: 'one', power: 'one'})];
+	t.deepEqual(Object.keys(specOf(two.text).arrays ?? {}), ['san-a', 'san-b']);
+	t.regex(two.additions.join(' '), /second array/);
+	t.deepEqual(Object.keys(specOf(one.text).arrays ?? {}), ['san']);
+	t.notRegex(one.additions.join(' '), /second array/);
+	t.regex(one.additions.join(' '), /2 switches and 1 UPS in each room, and 2 lines/);
+	t.regex(one.obstacle ?? '', /only array/);
+	t.is(withoutAdvice(one.text).verdict, 'not-ready');
+});
+
+test('two rooms take the length of their cables', t => {
+	for (const length of ['300m', '1,5 km']) {
+		const {text, questions} = init({...TWO_ROOMS, places: [length]});
+		t.like(specOf(text).cables, {line1: {length}, line2: {length}});
+		t.false(questions.some(question => question.text.startsWith('How long are the cables')));
+	}
+	t.throws(() => init({...TWO_ROOMS, places: ['Munich']}), {message: /length of the cables/});
 });
 
 test('every answer that applies and is not given is listed as an assumption', t => {

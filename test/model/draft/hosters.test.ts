@@ -1,6 +1,8 @@
 /** Drafts and the gallery have the private networks that hosters deliver. src/model/draft/hosters.ts names the sources. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
+import {deviceId} from '../../../src/core/ids.ts';
+import {addressTieAt} from '../../../src/model/network/queries/guest-address.ts';
 import {init} from '../../../src/app/init/init.ts';
 import {GALLERY_GROUPS} from '../../../scripts/site/gallery-groups.ts';
 import {galleryPlace} from '../../../src/model/draft/gallery.ts';
@@ -64,6 +66,34 @@ test('without a hoster the draft is OVHcloud’s, and says so', t => {
 	t.deepEqual(layoutsOf(text), thrice(DELIVERED.ovh));
 	t.regex(unanswered.find(({answer}) => answer === 'hoster')?.brief ?? '', /OVHcloud/);
 	t.throws(() => init({hoster: 'hetzner'}), {message: /--hoster.*--where rented/});
+});
+
+test('a hoster may have any name, and the draft says what it assumes of one that it does not know', t => {
+	const {text, questions} = init({where: 'rented', hoster: 'netcup'});
+	t.regex(text, /Private network at netcup/);
+	t.true(questions.some(({weight, text: words}) => weight > 1 && words.includes('netcup')));
+	t.deepEqual(
+		layoutsOf(init({where: 'rented', hoster: 'Hetzner'}).text),
+		thrice(DELIVERED.hetzner),
+	);
+	t.throws(() => init({where: 'rented', hoster: ['ovh', 'node1']}), {message: /hoster’s name/});
+});
+
+test('the address of a guest stays at the hoster of its own node', t => {
+	const {text} = init({
+		where: 'rented',
+		hoster: ['Hetzner', 'OVHcloud', 'My Host'],
+		storage: 'zfs',
+		purpose: 'home-ha',
+	});
+	const network = networkOf(text);
+	const ties = network.workload.services.map(guest =>
+		addressTieAt(network, guest, deviceId(guest.server === 'node1' ? 'node2' : 'node1')),
+	);
+	t.deepEqual(
+		ties,
+		['hetzner', 'ovh', 'my-host'].map(provider => ({kind: 'provider', provider})),
+	);
 });
 
 test('each rented design of the gallery has the layout of its hoster', t => {

@@ -76,6 +76,13 @@ export const PROVIDER_PRESETS = {
 		source: 'An Ethernet switch floods multicast that it does not snoop (IEEE 802.1D).',
 		unverified: ['oneWayDelayMs', 'rateBps'],
 	},
+	'hoster-private': {
+		...HOSTERS_LAN,
+		title: 'A hoster’s private network',
+		carriesMulticast: false,
+		source: 'Assumed for a hoster without a preset: layer 2 like the others, and like most of them without multicast.',
+		unverified: ['carriesMulticast', 'mtuBytes', 'oneWayDelayMs', 'rateBps'],
+	},
 	'hetzner-vswitch': {
 		...HOSTERS_LAN,
 		title: 'Hetzner vSwitch',

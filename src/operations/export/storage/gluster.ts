@@ -31,7 +31,8 @@ export function glusterStep(volume: GlusterVolume, {network}: ExportContext): Se
 			`Mount a file system for the brick at \`${folder}\` on ${formatNameRanges(servers)}.`,
 			...when(
 				volume.distributedWith.length > 0,
-				`The commands create each replica set as a volume of its own. For one distributed volume, skip the steps for ${joined(volume.distributedWith)}, and add those bricks with \`gluster volume add-brick ${name}\`.`,
+				'The commands create each replica set as a volume of its own. ' +
+					`For one distributed volume, skip the steps for ${joined(volume.distributedWith)}, and add those bricks with \`gluster volume add-brick ${name}\`.`,
 			),
 			...when(
 				usesIpv6(bricks),

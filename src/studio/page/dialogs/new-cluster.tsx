@@ -18,7 +18,7 @@ import {
 	RATES,
 	VPN_QUESTION,
 } from '../../../model/draft/answers.types.ts';
-import {isTunnelOnly} from '../../../model/draft/machines.ts';
+import {hosterNames, isHosterName} from '../../../model/draft/machines.ts';
 import {impliedBy} from '../../../model/draft/mesh.ts';
 import {PORT_FORMS, readPorts} from '../../../model/draft/ports.ts';
 import {distanceKmOf} from '../../../model/network/places/distances.ts';
@@ -107,7 +107,13 @@ function findMistake(form: FormData): string | undefined {
 		return `Write the ports as ${PORT_FORMS}.`;
 	}
 	if (textIn(form, 'hoster') === '' && textIn(form, 'hoster2') + textIn(form, 'hoster3') !== '') {
-		return 'Choose a hoster for the first node too.';
+		return 'Name the hoster of the first node too.';
+	}
+	const odd = HOSTER_FIELDS.map(([name]) => textIn(form, name)).find(
+		name => name !== '' && !isHosterName(name),
+	);
+	if (odd !== undefined) {
+		return `“${odd}” cannot be a hoster’s name in a design. Write another, in Latin letters.`;
 	}
 	const [first = '', ...others] = places;
 	// Distances count from a first site that has no place.
@@ -128,7 +134,7 @@ function hostersIn(form: FormData): readonly (readonly [string, readonly string[
 		0,
 		Number(form.get('nodes')),
 	);
-	return new Set(all).size === 1 ? [] : [['hoster', all]];
+	return new Set(hosterNames({hoster: all})).size === 1 ? [] : [['hoster', all]];
 }
 
 const answersIn = (form: FormData): Partial<Answers> =>
@@ -207,6 +213,7 @@ export function NewCluster({onClose}: DialogProps) {
 					))}
 				</div>
 				<div class="parts">
+					{choices.where === 'rented' && <Hosters nodes={choices.nodes} />}
 					<Places choices={choices} />
 					<Parts choices={choices} />
 				</div>
@@ -246,7 +253,45 @@ const UNLISTED: Readonly<Record<string, string>> = {
 	guestDisk: 'Disk in GiB, if not listed',
 };
 
+const HOSTER_FIELDS = [
+	['hoster', 'Who hosts the first node?', 'such as Hetzner, OVHcloud or any other'],
+	['hoster2', 'Who hosts the second node?', 'the hoster of the first'],
+	['hoster3', 'Who hosts the other nodes?', 'the hoster of the second'],
+] as const;
+
+function Hosters({nodes}: {readonly nodes: number | undefined}) {
+	return (
+		<>
+			{HOSTER_FIELDS.slice(0, nodes).map(([name, question, placeholder]) => (
+				<label key={name}>
+					{question}
+					<input
+						name={name}
+						list="hosters"
+						placeholder={placeholder}
+						maxLength={40}
+						spellcheck={false}
+					/>
+				</label>
+			))}
+			<datalist id="hosters">
+				{Object.entries(PART_QUESTIONS.hoster.choices).map(([value, words]) => (
+					<option key={value} value={value} label={words} />
+				))}
+			</datalist>
+		</>
+	);
+}
+
 function Places({choices}: {readonly choices: Partial<Answers>}) {
+	if (choices.where === 'rooms') {
+		return (
+			<label>
+				How long are the cables between the rooms?
+				<input name="places" placeholder="such as 300 m" maxLength={100} spellcheck={false} />
+			</label>
+		);
+	}
 	return placeQuestionsFor(choices).map(question => (
 		<label key={question} title={capital(PLACE_FORMS)}>
 			{question}
@@ -270,33 +315,11 @@ function Parts({choices}: {readonly choices: Partial<Answers>}) {
 			...VPN_QUESTION.choices,
 		},
 	};
-	const {hoster: _hoster, ...withoutHoster} = choices;
-	const needsNoHoster = isRented && isTunnelOnly(withoutHoster);
-	const hoster = {
-		...PART_QUESTIONS.hoster,
-		choices: {'': 'none: only the tunnel', ...PART_QUESTIONS.hoster.choices},
-	};
-	const further = (who: string, before: string) => ({
-		text: `Who hosts ${who}?`,
-		choices: {
-			'': `the hoster of the ${before} node`,
-			ovh: 'OVHcloud',
-			hetzner: 'Hetzner',
-			scaleway: 'Scaleway',
-			dedibox: 'Dedibox',
-		},
-	});
-	return Object.entries({
-		...(mayHaveTunnel(choices) && {vpn}),
-		...PART_QUESTIONS,
-		...(needsNoHoster && {hoster}),
-		...(isRented && {hoster2: further('the second node', 'first')}),
-		...(isRented && choices.nodes !== 2 && {hoster3: further('the other nodes', 'second')}),
-	})
+	const {hoster: _hoster, ...others} = PART_QUESTIONS;
+	return Object.entries({...(mayHaveTunnel(choices) && {vpn}), ...others})
 		.filter(([name]) => isAsked(name, choices))
 		.map(([name, question]) => (
-			// A list that gets another default is drawn anew.
-			<label key={`${name} ${Object.keys(question.choices)[0]}`}>
+			<label key={name}>
 				{question.text}
 				<select name={name}>
 					{Object.entries<string>(question.choices).map(([value, words]) => (
