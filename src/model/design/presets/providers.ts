@@ -80,7 +80,8 @@ export const PROVIDER_PRESETS = {
 		...HOSTERS_LAN,
 		title: 'A hoster’s private network',
 		carriesMulticast: false,
-		source: 'Assumed for a hoster without a preset: layer 2 like the others, and like most of them without multicast.',
+		source:
+			'Assumed for a hoster without a preset: layer 2 like the others, and like most of them without multicast.',
 		unverified: ['carriesMulticast', 'mtuBytes', 'oneWayDelayMs', 'rateBps'],
 	},
 	'hetzner-vswitch': {
