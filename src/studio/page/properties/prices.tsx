@@ -1,6 +1,6 @@
 /** The list of parts to buy, with one price field for each group of equal parts. */
 import {joined} from '../../../core/text.ts';
-import {priceText, withUnpriced} from '../../../core/money.ts';
+import {priceText, sumUnpriced, withUnpriced} from '../../../core/money.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {orderOf} from '../../../report/summary/order.ts';
 import {equalPieces, hardwareOf, priceOfPiece} from '../../../report/summary/hardware.ts';
@@ -15,11 +15,16 @@ export function Prices({spec, network}: DrawnDesign) {
 	const {prices = {}} = network;
 	const kinds = equalPieces(network).map(pieces => ({
 		pieces,
+		// The field has only the amount, so that it can be edited.
+		change: withUnpriced(
+			'',
+			sumUnpriced(pieces.map(piece => priceOfPiece(network, piece).unpriced)),
+		),
 		each: pieces.map(piece => {
 			const {monthlyEur = null} = piece;
-			const {price, unpriced} = priceOfPiece(network, piece);
+			const {price} = priceOfPiece(network, piece);
 			return [
-				...(price === null ? [] : [withUnpriced(priceText(price), unpriced)]),
+				...(price === null ? [] : [priceText(price)]),
 				...(monthlyEur === null ? [] : [`${monthlyEur} EUR a month`]),
 			].join(' + ');
 		}),
@@ -33,7 +38,7 @@ export function Prices({spec, network}: DrawnDesign) {
 				write <code>89 a month</code>.
 			</p>
 			<ul class="prices">
-				{kinds.map(({pieces, each}) => {
+				{kinds.map(({pieces, change, each}) => {
 					const [{item, name, specification = ''}] = pieces;
 					const names = nameRanges(pieces.map(piece => piece.name));
 					return (
@@ -49,6 +54,11 @@ export function Prices({spec, network}: DrawnDesign) {
 									.filter(Boolean)
 									.join(': ')}
 							</p>
+							{change !== '' && (
+								<p class="hint">
+									Changed since this price, in all:{change}. Enter the new price of one piece.
+								</p>
+							)}
 						</li>
 					);
 				})}
