@@ -60,6 +60,59 @@ test('a split brain is bad news in the picture, the headline and the events', as
 	t.like(end, {tone: 'bad', text: 'Split brain: two partitions have quorum at once.'});
 	t.like(end.cards.get('node1'), {tone: 'bad', word: 'split brain, 1 of 2'});
 	t.like(lines.at(-1), {tone: 'bad', text: end.text});
+	t.deepEqual(
+		lines.filter(({text}) => text.includes('keeps running')).map(({tone}) => tone),
+		['plain', 'plain'],
+	);
+});
+
+test('copies that diverge are a split brain in the headline, and on their servers', async t => {
+	const {end} = await play(
+		shippedText('dedibox-gluster'),
+		[...atOnce('switch-down', 'switch:rpn'), {atMs: 60_000, step: {heal: 'b1'}}],
+		70_000,
+	);
+	t.regex(end.text, /Split brain: the storage/);
+	t.like(end.cards.get('dedi1'), {tone: 'bad', word: 'split brain'});
+});
+
+test('both holders of an address are marked, and taking it is no good news', async t => {
+	const {end, lines} = await play(
+		shippedText('gallery/two-firewalls'),
+		atOnce('multicast-block', 'switch:switch1'),
+		30_000,
+	);
+	t.deepEqual(
+		['fw1', 'fw2'].map(name => end.cards.get(name)?.word),
+		['same address', 'same address'],
+	);
+	t.is(lines.find(({text}) => text.includes('is now at'))?.tone, 'plain');
+});
+
+test('a later failure does not rewrite the events of an earlier one', async t => {
+	const clicks = [
+		...atOnce('cable-cut', 'cable:node3-switch1'),
+		{atMs: 300_000, step: {heal: 'b1'}},
+		{atMs: 400_000, step: {fault: 'switch-down', target: 'switch:switch1', id: 'b2'}},
+	];
+	const early = async (endMs: number) =>
+		(await play(THREE, clicks, endMs)).lines.flatMap(({atMs, text}) =>
+			atMs < 390_000 ? text : [],
+		);
+	t.deepEqual(await early(700_000), await early(390_000));
+});
+
+test('a click shows in the same moment, whichever way its time is rounded', async t => {
+	for (const atMs of [1000.0003, 1000.0007, 1000.9999]) {
+		const step = {fault: 'node-kill', target: 'node:node1', id: 'b1'};
+		const {end} = await play(THREE, [{atMs, step}], atMs);
+		t.deepEqual([[...end.scene.faults], end.cards.get('node1')?.tone], [['b1'], 'off']);
+	}
+});
+
+test('the headline says that a node is off after its guests have moved', async t => {
+	const {end} = await play(THREE, atOnce('node-kill', 'node:node1'), 300_000);
+	t.is(end.text, 'node2 and node3 keep running. node1 is off.');
 });
 
 test('guests that wait for their restart are down, and nothing is blamed', async t => {

@@ -1,10 +1,12 @@
 /** What a newcomer meets first: outage examples, the form for a new cluster, and the page on a phone. */
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import type {Browser} from 'playwright-core';
 import {specOf} from '../../src/model/design/load-design.ts';
 import {startBrowser, violations} from '../_support/browser.ts';
+import {withKeys} from '../_support/key-edits.ts';
 import {arrive, type Site, startSite, visit} from '../_support/site.ts';
-import {button, designOf, flaws} from './_page.ts';
+import {button, chooseFiles, designOf, enter, flaws, showTab} from './_page.ts';
 
 let browser: Browser;
 let site: Site;
@@ -25,6 +27,53 @@ test.serial('a click repairs what an outage example broke (long)', async t => {
 	await button(page, /node2-vrack: works$/).waitFor();
 	t.deepEqual(incidents, []);
 });
+
+test.serial(
+	'a click repairs a cable that a partition has cut, and a split brain has no green line (long)',
+	async t => {
+		const {page} = await arrive(t, browser, site);
+		await button(page, 'Open a file or another example').click();
+		await button(page, /^Two nodes lose contact/).click();
+		await page
+			.locator('.story li.bad')
+			.getByText(/^Split brain/)
+			.waitFor();
+		t.deepEqual(await page.locator('.story li.good').allInnerTexts(), []);
+		await button(page, /^cable .*: (?:cut|no link)$/).press('Enter');
+		await page.locator('.story li.repaired').waitFor();
+	},
+);
+
+test.serial('a click during a pause shows at once, and a second one repairs (long)', async t => {
+	const {page, incidents} = await visit(t, browser, site);
+	await button(page, /^node node3: quorate/).waitFor();
+	await button(page, 'Pause').click();
+	await button(page, /^node node3/).press('Enter');
+	await page.locator('.story li.broken').waitFor();
+	await page.locator('.situation:not(.good)').waitFor();
+	await button(page, /^node node3: no power/).press('Enter');
+	await page.locator('.story li.repaired').waitFor();
+	t.deepEqual(incidents, []);
+});
+
+test.serial(
+	'a price stays in its field after a change of the part, and can be edited (long)',
+	async t => {
+		const {page} = await visit(t, browser, site);
+		const design = readFileSync('src/studio/designs/three-servers.yaml', 'utf8');
+		const priced = withKeys(design, {
+			'servers/node1/price': '10000 EUR + 1 × NIC port',
+			'servers/node2/price': '10000 EUR',
+			'servers/node3/price': '10000 EUR',
+		});
+		await chooseFiles(page, {name: 'a.yaml', mimeType: 'text/yaml', buffer: Buffer.from(priced)});
+		await showTab(page, 'Prices');
+		await page.getByText('Changed since this price, in all: + 1 × NIC port').waitFor();
+		t.is(await page.getByLabel('3 × Cluster node').inputValue(), '10,000 EUR');
+		await enter(page, '3 × Cluster node', '10,200 EUR');
+		await page.getByText('30,600 EUR').waitFor();
+	},
+);
 
 test.serial(
 	'New cluster gives each node its own place and hoster, or says what is missing (long)',

@@ -10,7 +10,7 @@ import {
 	hitsSamePart,
 } from '../play/failure-modes.ts';
 import {sendStep, setMode, startAfresh} from './simulation.ts';
-import {allClicks, activeFaultSteps, mode, stage, tab} from './store.ts';
+import {allClicks, activeFaultSteps, mode, scene, stage, tab} from './store.ts';
 
 /** A selected part. If it was renamed, `firstId` is the id that it had when it was selected. */
 export type Selection = ClickablePart & {readonly firstId?: string};
@@ -38,7 +38,14 @@ function toggle(part: ClickablePart): void {
 		return;
 	}
 	const plain = defaultFaultOf(network, part);
-	const partFaults = activeFaultSteps.value.filter(step => hitsSamePart(step, plain));
+	const index = network.cables.findIndex(({id}) => part.kind === 'cable' && id === part.id);
+	// A partition names nodes, but is drawn as the cables that it cuts.
+	const isCut = scene.value?.moment.cables[index] === 'down';
+	const own = activeFaultSteps.value.filter(step => hitsSamePart(step, plain));
+	const partFaults =
+		own.length === 0 && isCut
+			? activeFaultSteps.value.filter(({fault}) => fault === 'partition')
+			: own;
 	if (partFaults.length === 0) {
 		injectFault(plain);
 	} else {

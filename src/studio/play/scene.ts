@@ -39,14 +39,17 @@ export type Scene = {
 	readonly faults: ReadonlySet<string>;
 };
 
+/** Events are stamped in whole microseconds, so a click while time stands still may lie just after the present. */
+const STAMP_MS = 0.001;
+
 /** Reads the whole history up to a moment. Its times, and those of the scene's disruptions, count from 0. */
 export function sceneAt(network: Network, history: readonly HistoryEvent[], atMs: number): Scene {
-	const events = history.filter(event => event.atMs <= atMs);
+	const events = history.filter(event => event.atMs <= atMs + STAMP_MS);
 	const follower = followRun(network, {events: []});
 	events.forEach(follower.see);
 	const moment = follower.moment(atMs);
 	// The reader takes the last event for the end of the run, and rounds to milliseconds.
-	const nowMs = Math.ceil(atMs);
+	const nowMs = Math.ceil(Math.max(atMs, events.at(-1)?.atMs ?? atMs));
 	const run = toRun(events, nowMs + 1);
 	const soFar = readOutcome(network, run, {fromMs: 0, toMs: nowMs + 1}).disruptions;
 	const disruptions = soFar.filter(entry => coversMoment(entry, nowMs));

@@ -8,6 +8,7 @@ import type {Scene} from '../play/scene.ts';
 import {counted, listed} from '../../core/text.ts';
 import {SAFE_STALL_MS} from '../../model/cluster/ha/times.ts';
 import {resetterOf} from '../../model/network/queries/moved-guests.ts';
+import {sharedStores} from '../../model/workload/storage/index.ts';
 import {hasState} from '../../outcome/disruptions.ts';
 
 export type CardTone = 'good' | 'bad' | 'wait' | 'off' | 'plain';
@@ -45,23 +46,35 @@ export function deviceCard(network: Network, device: Device, now: Now): NodeCard
 			: card('off', 'no power');
 	}
 	const view = moment.nodes[placeAmongMembers(network, device)];
+	const trouble = troubleOf(network, now.scene, device);
 	const shown =
 		power === 'frozen'
 			? card('bad', 'frozen')
 			: view === undefined
 				? (qdeviceCard(network, device, {scene: now.scene, card}) ??
-					card('plain', runningWord(device)))
-				: memberCard(view, card, {
-						total: moment.nodes.length,
-						trouble: troubleOf(now.scene, device),
-					});
+					(trouble === null ? card('plain', runningWord(device)) : card('bad', trouble)))
+				: memberCard(view, card, {total: moment.nodes.length, trouble});
 	return withCountdown(shown, (now.resetsDueMs.get(device.id) ?? Infinity) - now.nowMs);
 }
 
-/** What is wrong with a node although it has quorum. */
-function troubleOf({disruptions}: Scene, {id}: Device): string | null {
-	if (hasState(disruptions, 'cluster', 'split-brain')) {
+/** What is wrong with a server although it runs, and has quorum if it needs that. */
+function troubleOf(network: Network, {disruptions}: Scene, {id}: Device): string | null {
+	const holdsDivergedCopy = sharedStores(network).some(
+		({name, dataHosts}) => dataHosts.includes(id) && hasState(disruptions, name, 'diverged'),
+	);
+	if (
+		holdsDivergedCopy ||
+		(memberIds(network).includes(id) && hasState(disruptions, 'cluster', 'split-brain'))
+	) {
 		return 'split brain';
+	}
+	if (
+		disruptions.some(
+			({state, cause}) =>
+				state === 'held-twice' && 'holders' in cause && cause.holders.includes(id),
+		)
+	) {
+		return 'same address';
 	}
 	return hasState(disruptions, id, 'overfilled') ? 'memory full' : null;
 }

@@ -38,7 +38,7 @@ export function describeDisruptions(network: Network, disruptions: readonly Disr
 		return {
 			entry: group.reduce((first, entry) => (entry.fromMs < first.fromMs ? entry : first)),
 			text:
-				state === 'split-brain'
+				state === 'split-brain' || state === 'diverged'
 					? `Split brain: ${clause}`
 					: toSentence(clause) + (state === 'stalled' ? ', so guests wait for their disks' : ''),
 		};
@@ -48,11 +48,12 @@ export function describeDisruptions(network: Network, disruptions: readonly Disr
 /** The reader blames these if a run ends before the guest is back. In a run that goes on, that may still happen. */
 const PENDING: readonly Cause['kind'][] = ['not-started', 'unfenced'];
 
-/** A store that has stalled may still recover, and its guests then restart. */
+/** A store that has stalled may still recover, and its guests then restart. A guest that has come back did not stay down. */
 function whileUnderWay({atMostMs: _, ...entry}: Disruption, isStoreStalled: boolean): Disruption {
 	const {state, cause} = entry;
 	const awaitsStore = isStoreStalled && state === 'down' && rootOf(cause) === 'storage-path';
-	const isPending = PENDING.includes(cause.kind) || 'isReset' in cause || awaitsStore;
+	const comesBack = state === 'down' && entry.toMs !== null;
+	const isPending = PENDING.includes(cause.kind) || 'isReset' in cause || awaitsStore || comesBack;
 	return {...entry, toMs: null, cause: isPending ? {kind: 'restarted'} : cause};
 }
 

@@ -36,12 +36,17 @@ export function describeScene(network: Network, now: Now): SceneHeadline {
 	const powerless = network.devices.flatMap(({id, kind}, index) =>
 		kind === 'server' && moment.devices[index] === 'down' && !members.includes(id) ? id : [],
 	);
+	// While its guests are down, their sentence says enough.
+	const off = disruptions.some(({state}) => state === 'down')
+		? []
+		: members.filter(id => hasState(disruptions, id, 'off'));
 	const troubles = [
 		...(clusterIs('stalled') ? ['The cluster takes no changes.'] : []),
 		...(clusterIs('without-quorum')
 			? [NO_QUORUM]
 			: say(difference(alone, counting), 'has no quorum', 'have no quorum')),
 		...countdownText(cards, alone),
+		...say(off, 'is off', 'are off'),
 		...say(powerless, 'has no power', 'have no power'),
 		...harms,
 	];

@@ -3,6 +3,7 @@ import {followBeliefs} from '../../engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
+import type {Disruption} from '../../outcome/outcome.types.ts';
 import {faultSentence} from './faults.ts';
 import {followLinks} from './links.ts';
 import type {StoryLine, StorySentence} from './line.types.ts';
@@ -22,11 +23,30 @@ export function createStory(network: Network) {
 			told.push(...see(event).filter(({atMs}) => atMs >= 0));
 		}
 		seen = events.length;
-		return [...told, ...tellDisruptions(network, scene.soFar, scene.moment.atMs)].sort(
-			(a, b) => Math.round(a.atMs) - Math.round(b.atMs),
-		);
+		const splits = scene.soFar.filter(({state}) => SPLITS.includes(state));
+		return [...told, ...tellDisruptions(network, scene.soFar, scene.moment.atMs)]
+			.map(line =>
+				line.tone === 'good' && isDuring(splits, line) ? {...line, tone: 'plain' as const} : line,
+			)
+			.sort((a, b) => Math.round(a.atMs) - Math.round(b.atMs));
 	};
 }
+
+const SPLITS: readonly Disruption['state'][] = [
+	'split-brain',
+	'diverged',
+	'held-twice',
+	'runs-twice',
+];
+
+/** The side that goes on first does so a moment before the other. */
+const BEFORE_SPLIT_MS = 2000;
+
+/** That one side keeps running, or takes an address, is no good news while the other does the same. */
+const isDuring = (splits: readonly Disruption[], {atMs}: StoryLine): boolean =>
+	splits.some(
+		({fromMs, toMs}) => atMs >= fromMs - BEFORE_SPLIT_MS && atMs < (toMs ?? Infinity) - 1,
+	);
 
 function createNarrator(network: Network): (event: HistoryEvent) => readonly StoryLine[] {
 	const members = memberIds(network);
