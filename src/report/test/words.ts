@@ -79,7 +79,7 @@ function summaryOf(tests: readonly TestResult[]): string {
 		...(open > 0 ? [`${open} ${oneOrMany(open, 'has', 'have')} no answer`] : []),
 		...(unjudged > 0 ? [`${unjudged} more cannot be judged on this design`] : []),
 		...(withoutEffect.length > 0
-			? [`${counted(withoutEffect.length, 'fault')} touched nothing`]
+			? [`${counted(withoutEffect.length, 'fault')} hit nothing in use`]
 			: []),
 		...(unfinished.length > 0 ? [`${counted(unfinished.length, 'scenario')} did not finish`] : []),
 		...(skipped > 0 ? [`${counted(skipped, 'scenario')} skipped`] : []),
@@ -113,7 +113,7 @@ export type TestFact = readonly [label: string, text: string];
 
 const FAULT_LINES_MAX = 6;
 
-/** What the faults of the worst run did, and those of other runs that touched nothing. */
+/** What the faults of the worst run did, and those of other runs that hit nothing in use. */
 export function faultFacts({faults = [], worstRun}: TestResult): readonly TestFact[] {
 	const ofWorstRun = faults.filter(({run}) => run === worstRun);
 	const keyOf = ({title, touchedNothing}: (typeof faults)[number]) => `${touchedNothing} ${title}`;

@@ -94,7 +94,7 @@ test('`--max-rtt` holds in a user’s own test', async t => {
 	t.deepEqual([await outcomeWith(2), await outcomeWith(9)], ['failed', 'passed']);
 });
 
-test('each fault has its line, which says if it touched nothing', async t => {
+test('each fault has its line, which says if it hit nothing in use', async t => {
 	const steps = [
 		KILL,
 		{wait: 'settled'},
@@ -109,7 +109,7 @@ test('each fault has its line, which says if it touched nothing', async t => {
 		[false, true, true, true, true],
 	);
 	t.regex(single.lines, /n1 was already down/);
-	t.regex(summariseTests(single.result).summary, /4 faults touched nothing/);
+	t.regex(summariseTests(single.result).summary, /4 faults hit nothing in use/);
 	t.is(
 		faultFacts(single)
 			.map(([, text]) => text)

@@ -40,7 +40,8 @@ export type Violation = {
 
 /** Lists the properties that a run violates. A run that did not complete, as when the cluster never formed, violates none. */
 export function findPropertyViolations(network: Network, run: ScenarioRun): readonly Violation[] {
-	if (run.status !== 'completed') {
+	// What the other faults of a schedule did counts, even if one of them missed.
+	if (run.status !== 'completed' && run.hasMissedFault !== true) {
 		return [];
 	}
 	const splitMs = longestMsOf(

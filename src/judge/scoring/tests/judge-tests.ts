@@ -124,7 +124,7 @@ function disagreementsIn(run: ScenarioRun): readonly string[] {
 		: [labelled(labelOf(run), [...disagreements, why].join(' '))];
 }
 
-/** Says in one line what happened. It counts the faults that touched nothing, so that they do not read like faults that were survived. */
+/** Says in one line what happened. It counts the faults that hit nothing in use, so that they do not read like faults that were survived. */
 function happenedIn(
 	network: Network,
 	run: ScenarioRun,
@@ -134,7 +134,7 @@ function happenedIn(
 	const {length} = faults.filter(fault => fault.run === run.id && fault.touchedNothing);
 	return story === null || length === 0
 		? story
-		: `${story}; ${counted(length, 'fault')} touched nothing`;
+		: `${story}; ${counted(length, 'fault')} hit nothing in use`;
 }
 
 /** Returns the share of a limit that was used by the claim that comes closest to its limit, or misses it by most. */

@@ -1,5 +1,5 @@
 /**
- * The premises of every test, such as that the cluster forms and that each fault takes place. A premise gets a row in the test's result only if it
+ * The premises of every test, such as that the cluster forms and that each fault has time to show. A premise gets a row in the test's result only if it
  * does not hold.
  */
 import {groupBy} from '../../../core/group-by.ts';
@@ -15,7 +15,6 @@ import {isRecoveryCutShort} from '../../../engines/readings/recovery.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
-import {findRefusedOrder} from '../../../engines/readings/faults/refused-orders.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {reportedStores} from '../../../engines/readings/left-out/gaps.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
@@ -32,7 +31,6 @@ export function findBrokenPremises(network: Network, run: ScenarioRun): readonly
 		neverFormed(network, run) ?? fellApart(network, run),
 		deadContainers(network, run),
 		findInstantFault(run),
-		findIgnoredOrder(network, run),
 		findUntriedSplit(network, run),
 		findUnshownDivergence(network, run),
 	].filter(premise => premise !== null);
@@ -71,24 +69,6 @@ function findUnshownDivergence(network: Network, run: ScenarioRun): Premise | nu
 				found: `${storageSplitBrainNever.judge({network, runs: []}).reason} That is a forecast.`,
 			}
 		: null;
-}
-
-/** Finds a step that the cluster refused to carry out. It is not reported if the test says on which node a guest has to run, because that claim shows it. */
-function findIgnoredOrder(network: Network, run: ScenarioRun): Premise | null {
-	const claims = (run.expectations ?? []).flatMap(expectation => expectation.claims);
-	// `at` is `any`, `none` or a list of nodes.
-	if (claims.some(claim => claim.kind === 'service' && typeof claim.at !== 'string')) {
-		return null;
-	}
-	const [found] = run.events
-		.filter(event => event.kind === 'fault')
-		.flatMap(event => {
-			const refused = event.action === 'start' ? findRefusedOrder(network, run, event) : null;
-			return refused === null ? [] : `“${event.title}” was not carried out. ${refused.reason}`;
-		});
-	return found === undefined
-		? null
-		: {key: 'steps', claim: 'every step takes place', status: 'unknown', found};
 }
 
 function deadContainers(network: Network, run: ScenarioRun): Premise | null {

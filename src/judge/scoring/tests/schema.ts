@@ -62,7 +62,9 @@ const faultSchema = z.object({
 	run: z.string().describe('An id of `runs`.'),
 	title: z.string(),
 	text: z.string().describe('The title, how long the fault lasted, and what it hit.'),
-	touchedNothing: z.boolean().describe('It hit only what was already down, or what nothing uses.'),
+	touchedNothing: z
+		.boolean()
+		.describe('It was injected, and hit only what was already down or what nothing uses.'),
 });
 
 const testSchema = z.object({
