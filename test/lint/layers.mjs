@@ -50,7 +50,7 @@ const MAY_IMPORT = {
 	network: 'overlays design',
 	edit: 'overlays design network',
 	cluster: '',
-	workload: 'design network cluster',
+	workload: 'overlays design network cluster',
 	draft: 'overlays design network edit workload',
 
 	interface: 'network workload',

@@ -56,7 +56,7 @@ export const claimBodySchema = z.discriminatedUnion('kind', [
 	variantSchema('config', {isApplied: z.boolean()}),
 	// `links`: all links of the shared corosync.conf are connected. `mtu`: no cable drops full-size packets.
 	z.object({kind: z.enum(['links', 'mtu'])}),
-	// Since the first step, no two partitions had quorum, no guest ran twice, and no copies diverged.
+	// Since the first step, no two partitions had quorum, no guest ran twice, no copies diverged, and no address had two holders.
 	variantSchema('split-brain', {}),
 	// The 99th percentile between any two running nodes, on any corosync link that is not cut.
 	variantSchema('round-trip', {rttMsMax: amountSchema}),

@@ -3,7 +3,7 @@ import {sharedStoresOf} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {leasedDisk} from '../../model/network/queries/leases.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
-import {hasMtuPair} from './measurements/mtu-answer.ts';
+import {hasMtuPath} from './measurements/mtu-answer.ts';
 
 type WhyMissing = (network: Network) => string | null;
 
@@ -44,10 +44,11 @@ const NEEDED_PARTS: Readonly<Record<string, WhyMissing>> = {
 	storage: network =>
 		sharedStoresOf(network).length === 0 ? 'the design has no shared storage' : null,
 	splitBrain: network =>
-		network.cluster === null && sharedStoresOf(network).length === 0
-			? 'the design has neither corosync nor shared storage'
+		network.cluster === null &&
+		sharedStoresOf(network).length + network.workload.addresses.length === 0
+			? 'the design has no corosync, shared storage or virtual IP'
 			: null,
-	mtu: network => (hasMtuPair(network) ? null : 'no cable joins two servers of one subnet'),
+	mtu: network => (hasMtuPath(network) ? null : 'no cable joins two servers of one subnet'),
 };
 
 /** These expectations rule out a harm. Their subject exists, but nothing in the design can do that harm to it. */

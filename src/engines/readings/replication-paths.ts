@@ -2,9 +2,9 @@
 import {memoizePair} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type GuestMove, replicationPairs} from '../../model/workload/traffic/networks.ts';
-import {effectiveCable} from '../interface/effective.ts';
-import {mtuGap} from './measurements/mtu-answer.ts';
+import {mtuGap} from './mtu-gaps.ts';
 import {type BrokenParts, sshPaths} from './tcp-paths.ts';
+import {networkUnder} from './network-under.ts';
 
 const NOTHING_BROKEN: BrokenParts = {effects: [], devices: []};
 
@@ -42,11 +42,6 @@ const listThrottles = ({effects}: BrokenParts) =>
 		effect.kind === 'impair' && effect.settings.rateBps !== undefined ? effect : [],
 	);
 
-const withThrottles = memoizePair((network: Network, broken: BrokenParts): Network => {
-	const cables = network.cables.map(cable => {
-		const throttles = listThrottles(broken).filter(effect => effect.cable === cable.id);
-		const {aToB, bToA} = effectiveCable(network, cable, throttles);
-		return {...cable, impairment: {aToB, bToA}};
-	});
-	return {...network, cables};
-});
+const withThrottles = memoizePair((network: Network, broken: BrokenParts) =>
+	networkUnder(network, listThrottles(broken)),
+);

@@ -76,7 +76,8 @@ export const expectSchema = z.strictObject({
 	splitBrain: z
 		.literal('none', {error: '`none`'})
 		.describe(
-			'Since the first step, no two partitions had quorum for 100 ms unless Pacemaker fences first, no guest ran twice, and no copies of storage diverged.',
+			'Since the first step, no two partitions had quorum for 100 ms unless Pacemaker fences first, no guest ran twice, no copies of storage diverged, ' +
+				'and no two servers answered for one virtual IP.',
 		)
 		.optional(),
 	membershipsMax: wholeNumber(
@@ -90,7 +91,8 @@ export const expectSchema = z.strictObject({
 		'The longest time without any quorum since the first step. The milliseconds of a change of membership do not count.',
 	).optional(),
 	downtimeMax: durationMsSchema(
-		'The longest time for which any guest was down since the first step: stopped, or without its disk until a fault ended. `0s`: none is.',
+		'The longest time for which any guest was down since the first step: stopped, or without its disk until a fault ended. ' +
+			'It counts from when its users lost it. `0s`: none is.',
 	).optional(),
 	stallMax: durationMsSchema(
 		'The longest time for which any running guest waited for its disk since the first step.',
@@ -107,7 +109,7 @@ export const expectSchema = z.strictObject({
 		.optional(),
 	roundTripMax: durationMsSchema(
 		'The 99th percentile of 200 round trips, at this moment and once the cluster has settled, between any two running nodes, on each uncut corosync link. ' +
-			'A lost one counts as too slow.',
+			'A lost one counts as too slow. A limit inside the range of an estimated delay has no answer.',
 	).optional(),
 	since: z
 		.literal('first-expect', {error: '`first-expect`'})
@@ -130,7 +132,7 @@ export const expectSchema = z.strictObject({
 	mtu: z
 		.literal('fits')
 		.describe(
-			'Between two servers of a subnet, the cables pass the largest packet that both interfaces allow. It is computed from the MTUs in force.',
+			'Full-size packets pass between the servers of each subnet, on corosync’s links, to storage and beneath tunnels. It is computed from the MTUs in force.',
 		)
 		.optional(),
 	...commandKeys,

@@ -31,7 +31,7 @@ export const hadBegunBy = (
 	{fromMs}: Pick<Span, 'fromMs'>,
 ): boolean =>
 	fromMs === event.atMs
-		? positionOf(run, fromMs) <= orderedEvents(run).indexOf(event)
+		? positionOf(run, fromMs) <= orderedEvents(run).findIndex(({seq}) => seq === event.seq)
 		: fromMs < event.atMs;
 
 /** Whether something began in the covered time. */

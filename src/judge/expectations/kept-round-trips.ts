@@ -18,6 +18,7 @@ import {
 } from '../../engines/readings/measurements/round-trip-answer.ts';
 import {unknownAnswer} from '../../engines/readings/measurements/answers.ts';
 import type {MeasuredCase} from '../../engines/readings/measurements/measurement.types.ts';
+import {unlessEstimated} from './round-trip-range.ts';
 
 type RoundTrip = Extract<Claim, {kind: 'round-trip'}>;
 
@@ -29,9 +30,14 @@ export function judgeRoundTripsInWatch(
 ): ClaimAnswer {
 	const watch = context.span.watchOf(claim);
 	const repeats = repeatsIn(watch, context);
-	let open: ClaimAnswer | undefined;
+	const first = unlessEstimated(answer, claim.rttMsMax, context);
+	let open = first.status === 'unknown' ? first : undefined;
 	for (const repeat of repeats) {
-		const again = judgeRoundTripClaim(claim.rttMsMax, repeat);
+		const again = unlessEstimated(
+			judgeRoundTripClaim(claim.rttMsMax, repeat),
+			claim.rttMsMax,
+			repeat,
+		);
 		const {atMs} = repeat.later[0] ?? context.mark;
 		const found = `it held at first, but after ${formatDurationMs(atMs - context.mark.sinceMs)} ${again.found}`;
 		if (again.status === 'fail') {

@@ -11,6 +11,7 @@ import {
 	type MeasuredClaim,
 	judgeMeasuredClaim,
 } from '../../engines/readings/measurements/measured-claims.ts';
+import {unlessEstimated} from './round-trip-range.ts';
 
 /** Judges a measurement together with its deadline and its watch. */
 export function judgeMeasuredClaimInTime(claim: MeasuredClaim, context: Case): ClaimAnswer {
@@ -19,11 +20,13 @@ export function judgeMeasuredClaimInTime(claim: MeasuredClaim, context: Case): C
 		context,
 		arrivalsOf(claim, context),
 	);
-	if (answer.status !== 'pass' || claim.kind === 'config' || claim.kind === 'mtu') {
-		return answer;
-	}
 	if (claim.kind === 'round-trip') {
-		return judgeRoundTripsInWatch(answer, context, claim);
+		return answer.status === 'pass'
+			? judgeRoundTripsInWatch(answer, context, claim)
+			: unlessEstimated(answer, claim.rttMsMax, context);
+	}
+	if (answer.status !== 'pass' || claim.kind !== 'links') {
+		return answer;
 	}
 	const [loss] = context.span.watchOf(claim).flatMap(event => {
 		const why = lostLink(event);

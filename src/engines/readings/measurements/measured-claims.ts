@@ -2,8 +2,8 @@
 import type {Answer, MeasuredCase} from './measurement.types.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import {judgeConfigClaim, judgeLinksClaim} from './config-answers.ts';
-import {judgeMtuClaim} from './mtu-answer.ts';
 import {judgeRoundTripClaim} from './round-trip-answer.ts';
+import {judgeMtuClaim} from './mtu-answer.ts';
 
 export type MeasuredClaim = Extract<Claim, {kind: 'config' | 'links' | 'mtu' | 'round-trip'}>;
 

@@ -1,18 +1,20 @@
 import {counted} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {losesNoSize, pathFigures} from '../../../model/network/queries/figures.ts';
-import {underlayQuestion} from '../../../model/network/queries/nat.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
 import {distinctStorageDetours, storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
-import {carriedBytesMax, pieceBytesMax} from '../../../model/overlays/index.ts';
 import type {Check, Subject, Cost} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {failsFor, pairName, pathName, about} from '../_costs.ts';
 import {withEquivalentFailures} from '../_caveats.ts';
-import {packetSizes} from '../../../outcome/forecast/mtu.ts';
 import {sum} from 'es-toolkit/math';
 import {minBy} from 'es-toolkit/array';
+import {
+	packetSizes,
+	type PacketSizes,
+	listJumboTunnels,
+	listTunnelPackets,
+	losesPackets,
+} from '../../../model/workload/packet-sizes.ts';
 
 const TEXT = {
 	fits: (ways: number, split: number) =>
@@ -22,15 +24,10 @@ const TEXT = {
 		`${title} sends packets of up to ${sentBytes} bytes, but at most ${passesBytes} pass: large packets are lost, small ones get through.`,
 };
 
-/** A path, with the size of the largest packet that is sent on it and of the largest that arrives unfragmented. */
-type PacketPath = {
+type PacketPath = PacketSizes & {
 	readonly title: string;
 	/** Its name in a comparison. */
 	readonly subject: Subject | string;
-	readonly sentBytes: number;
-	readonly passesBytes: number;
-	/** Whether the sender fragments oversized packets, so that none is lost. */
-	readonly splits: boolean;
 	readonly carriesStorage: boolean;
 	readonly remedy?: string;
 };
@@ -96,43 +93,22 @@ export const pathMtuCheck: Check = {
 	},
 };
 
-/** Returns the tunnels whose MTU is more than their software carries. */
-const listJumboPaths = ({overlays}: Network): readonly PacketPath[] =>
-	overlays
-		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
-		.map(overlay => ({
-			title: `The interface of ${overlay.id}`,
-			subject: overlay.id,
-			sentBytes: overlay.innerMtuBytes,
-			passesBytes: carriedBytesMax(overlay),
-			splits: false,
-			carriesStorage: false,
-			remedy: `Set the \`mtu\` of ${overlay.id} to 1500 or less: ${overlay.kind} carries no jumbo frames.`,
-		}));
+const listJumboPaths = (network: Network): readonly PacketPath[] =>
+	listJumboTunnels(network).map(({overlay, ...sizes}) => ({
+		title: `The interface of ${overlay.id}`,
+		subject: overlay.id,
+		...sizes,
+		carriesStorage: false,
+		remedy: `Set the \`mtu\` of ${overlay.id} to 1500 or less: ${overlay.kind} carries no jumbo frames.`,
+	}));
 
-/** Returns the underlay path of each tunnel, with the size of its largest packet after encapsulation. */
-function listTunnelPaths(network: Network): readonly PacketPath[] {
-	return network.overlays.flatMap(overlay =>
-		overlay.tunnels.flatMap(({a, b}) => {
-			const path = pathTo(network, underlayQuestion(network, overlay, {from: a, to: b}));
-			return path === null
-				? []
-				: [
-						{
-							title: `The tunnel of ${overlay.id} from ${a} to ${b}`,
-							subject: about`${overlay.id} between ${pairName(a, b)}`,
-							sentBytes: Math.min(
-								overlay.innerMtuBytes + overlay.overheadBytes,
-								pieceBytesMax(overlay),
-							),
-							passesBytes: pathFigures(network, path).mtuBytes,
-							splits: overlay.splitsLargePackets && losesNoSize(network, path),
-							carriesStorage: false,
-						},
-					];
-		}),
-	);
-}
+const listTunnelPaths = (network: Network): readonly PacketPath[] =>
+	listTunnelPackets(network).map(({overlay, a, b, ...sizes}) => ({
+		title: `The tunnel of ${overlay.id} from ${a} to ${b}`,
+		subject: about`${overlay.id} between ${pairName(a, b)}`,
+		...sizes,
+		carriesStorage: false,
+	}));
 
 function listStoragePaths(network: Network): readonly PacketPath[] {
 	return storagePaths(network).map(way => toPacketPath(network, way));
@@ -152,9 +128,6 @@ const listPacketPaths = (network: Network): readonly PacketPath[] => [
 	...listTunnelPaths(network),
 	...listStoragePaths(network),
 ];
-
-const losesPackets = ({sentBytes, passesBytes, splits}: PacketPath): boolean =>
-	!splits && passesBytes < sentBytes;
 
 function listCosts(network: Network): readonly Cost[] {
 	const lossyDetours = distinctStorageDetours(network).filter(detour =>

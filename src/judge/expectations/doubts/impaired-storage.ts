@@ -17,11 +17,7 @@ import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
 import {lengthOf, underWayAt} from '../../../engines/interface/spans.ts';
 import {type FaultSpan, runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../answer.types.ts';
-import {
-	gapWords,
-	mtuGap,
-	openConnectionGap,
-} from '../../../engines/readings/measurements/mtu-answer.ts';
+import {gapWords, mtuGap, openConnectionGap} from '../../../engines/readings/mtu-gaps.ts';
 import {cripplingBy, NEEDED_BYTES} from '../../../engines/readings/crippled.ts';
 import {effectsOfAll} from '../../../engines/interface/effect-lists.ts';
 import {expectsAbsence} from '../../../engines/readings/claims.ts';

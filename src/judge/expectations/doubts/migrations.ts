@@ -9,7 +9,7 @@ import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {migrationDataPairs, migrationPairs} from '../../../model/workload/traffic/networks.ts';
 import type {Case, ClaimAnswer, Pass, Reservation} from '../answer.types.ts';
 import {isAboutGuest, subjectOf} from '../../../engines/readings/claims.ts';
-import {gapWords, mtuGap} from '../../../engines/readings/measurements/mtu-answer.ts';
+import {gapWords, mtuGap} from '../../../engines/readings/mtu-gaps.ts';
 import {
 	effectsDuring,
 	type MigrationInRun,

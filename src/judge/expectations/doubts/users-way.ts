@@ -20,7 +20,7 @@ import type {Removal} from '../../../model/network/queries/removal.ts';
 import {accessOf, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {ClaimAnswer} from '../answer.types.ts';
-import {loweredBeneath} from '../../../engines/readings/measurements/mtu-answer.ts';
+import {loweredBeneath} from '../../../engines/readings/mtu-gaps.ts';
 import {measuredReach, type RunningGuest, visitOf} from '../../../engines/readings/reach.ts';
 import {showsFailovers} from '../../../engines/readings/remaining-network.ts';
 import type {RunSituation} from '../../../engines/readings/situation.ts';

@@ -41,8 +41,7 @@ function delayOf({spec}: Compilation, cable: Cable, {serverCount, isGuessed}: Fa
 	const jitter = jitterParts(aToB.jitterMs + bToA.jitterMs);
 	const written = {medium: line.medium, lengthMs: line.lengthMs};
 	if (line.isStated && !isGuessed) {
-		const parts = [statedPart(roundTripMs), ...jitter];
-		return {...written, parts, statedMs: roundTripMs, guessedDistanceMs: 0};
+		return {...written, ...statedDelayOf(cable)};
 	}
 	// The rest is the guess of `init` or of the preset `internet`, or a delay that only `reverse` states.
 	const restMs = Math.max(0, roundTripMs - 2 * oneWayMsOf(line.published));
@@ -53,6 +52,14 @@ function delayOf({spec}: Compilation, cable: Cable, {serverCount, isGuessed}: Fa
 		statedMs: null,
 		guessedDistanceMs: isRestStated ? 0 : restMs,
 	};
+}
+
+/** What is known of a cable whose delay is stated. */
+export function statedDelayOf(cable: Cable): Omit<CableDelay, 'medium' | 'lengthMs'> {
+	const {aToB, bToA} = cable.impairment;
+	const statedMs = roundTripMsOf(cable);
+	const parts = [statedPart(statedMs), ...jitterParts(aToB.jitterMs + bToA.jitterMs)];
+	return {parts, statedMs, guessedDistanceMs: 0};
 }
 
 const statedPart = (ms: number): DelayPart => ({

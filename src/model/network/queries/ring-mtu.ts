@@ -5,6 +5,7 @@ import type {Network} from '../network.types.ts';
 import {pathFigures} from './figures.ts';
 import {portOf} from './lookup.ts';
 import {ringPath, type RingEnd} from './reach.ts';
+import {NOTHING_REMOVED} from './removal.ts';
 
 export type RingMtu = {
 	readonly from: RingEnd;
@@ -17,10 +18,10 @@ export type RingMtu = {
 };
 
 /** Returns the MTU of every pair of members with a path between them, in one direction. */
-export function ringMtus(network: Network): readonly RingMtu[] {
+export function ringMtus(network: Network, removal = NOTHING_REMOVED): readonly RingMtu[] {
 	return (network.cluster?.rings ?? []).flatMap(ring =>
 		unorderedPairs(ring.addresses).flatMap(([from, to]) => {
-			const path = ringPath(network, {from, to});
+			const path = ringPath(network, {from, to}, removal);
 			return path === null
 				? []
 				: [

@@ -6,7 +6,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {arbiterReach} from '../../../model/network/queries/arbiter.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
 import {formatPartNames, combineParts} from '../parts.ts';
-import {mtuGap} from '../../../engines/readings/measurements/mtu-answer.ts';
+import {mtuGap} from '../../../engines/readings/mtu-gaps.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {Plan} from '../plan.types.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
