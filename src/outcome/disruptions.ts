@@ -143,3 +143,6 @@ export const disruptionsOf = (
 	topic: Topic,
 	id: string,
 ): readonly Disruption[] => indexBySubject(disruptions).get(joinKey(topic, id)) ?? [];
+
+/** How much later it can end with other timing. */
+export const laterMsOf = ({toMs, atMostMs}: Times): number => (atMostMs ?? toMs ?? 0) - (toMs ?? 0);

@@ -19,7 +19,7 @@ import {clip, lengthOf, middleOf} from '../../engines/interface/spans.ts';
 import {figuresByGuest} from './by-guest.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {guestsText, lengthText} from '../../engines/readings/words.ts';
-import {inState, spanOf} from '../../outcome/disruptions.ts';
+import {inState, spanOf, about, laterMsOf} from '../../outcome/disruptions.ts';
 import {orderedEvents} from './positions.ts';
 import {partition, uniq} from 'es-toolkit/array';
 import {readDisruptions} from '../../outcome/history/read.ts';
@@ -64,6 +64,7 @@ function listCounted(
 						isOpen,
 						longestMs,
 						spareMs: limitMs - longestMs,
+						laterMs: laterMsOf(entry),
 						stoppedMs: stoppedMsOf(entry),
 					};
 					return entry.ids.map(name => ({
@@ -108,16 +109,21 @@ function judgeOutages(
 				answer,
 				tooLong.map(outage => waitBehindOutage(covered, outage)),
 			)
-		: unlessSlowerWouldMiss(answer, covered, {outages, booting: outages});
+		: unlessSlowerWouldMiss(answer, covered, {outages});
 }
 
 export function judgeQuorumLimit(limitMs: number, covered: Covered): ClaimAnswer {
-	const outages = listCounted(listQuorumLosses(covered.network, covered.run), limitMs, covered);
-	return judgeOutages(outages, covered, ([first]) =>
+	const {network, run} = covered;
+	const losses = listCounted(listQuorumLosses(network, run), limitMs, covered);
+	const answer = judgeOutages(losses, covered, ([first]) =>
 		first === undefined
 			? 'there was quorum all the time'
 			: `no node had quorum for ${formatDurationMs(first.longestMs)}${first.isOpen ? ', and it had not come back' : ''}`,
 	);
+	// A stall that lasts longer with other timing waits for a vote, and so goes on without quorum.
+	const stalls = inState(about(readDisruptions(network, run), 'quorum'), 'stalled');
+	const whole = listCounted(stalls, limitMs, covered).map(stall => ({...stall, spareMs: limitMs}));
+	return unlessSlowerWouldMiss(answer, covered, {outages: [], whole});
 }
 
 /** A guest whose writes have failed has waited for its disk in vain. */

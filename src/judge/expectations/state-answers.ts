@@ -3,7 +3,7 @@ import {bug} from '../../core/errors.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import {timeMs} from '../../model/network/times.ts';
-import {clip, lengthOf} from '../../engines/interface/spans.ts';
+import {clip, lengthOf, lastsTo} from '../../engines/interface/spans.ts';
 import {WAITED} from '../../engines/interface/stored-words.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import {expectsHealth, isAboutGuest, type MomentaryClaim} from '../../engines/readings/claims.ts';
@@ -211,7 +211,13 @@ function withAnyAssumedTime(state: State, answer: ClaimAnswer): ClaimAnswer {
 	}
 	// A claim that held while a machine was still booting has not waited for it.
 	const waiting = clip(gaps, outage.span).map(span => ({...outage, span}));
-	// A guest runs from its start on, so only a limit that is itself shorter than a boot is in doubt.
-	const booting = 'at' in claim && claim.at !== 'none' ? [{...outage, spareMs: withinMs}] : [];
-	return unlessSlowerWouldMiss(answer, state, {outages: waiting, booting});
+	const ending = disruptionsBehind(state, claim).filter(entry =>
+		lastsTo(outage.span, spanOf(entry).toMs - AT_ONCE_MS),
+	);
+	const latestMs = maxOf(
+		ending.map(({atMostMs = 0}) => atMostMs),
+		outage.span.toMs,
+	);
+	const whole = expectsHealth(claim) ? [{...outage, laterMs: latestMs - outage.span.toMs}] : [];
+	return unlessSlowerWouldMiss(answer, state, {outages: waiting, whole});
 }

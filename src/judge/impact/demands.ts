@@ -4,12 +4,15 @@ import type {Survival} from '../../model/design/presets/purposes.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
 import {demandOn} from '../../outcome/catalogue/demand.ts';
 import {isLenientHome, stopsRouterGuest} from '../../outcome/catalogue/home.ts';
-import {durationMs} from '../../outcome/disruptions.ts';
+import {durationMs, disruptionsOf, isRestart, spanOf} from '../../outcome/disruptions.ts';
 import type {Forecast} from '../../outcome/forecast/forecast.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {isForbidden} from '../../outcome/rows.ts';
 import {consequenceOf} from '../../outcome/severity.ts';
 import {type Exemption, listExemptions} from './exemptions.ts';
+import {guestMachines} from '../../model/workload/guest-machines.ts';
+import {lastsTo} from '../../engines/interface/spans.ts';
+import {timeMs} from '../../model/network/times.ts';
 
 export type FailureOutcome = Pick<Forecast, 'failure' | 'outcome'>;
 
@@ -23,10 +26,11 @@ export function markDisruptions(
 	{demand, demands = network.requirements.survival}: Demanded,
 ): readonly Disruption[] {
 	const {disruptions} = failed.outcome;
+	const bootMs = awaitedBootMs(network, disruptions);
 	const sparesRouter = isLenientHome(demands) && stopsRouterGuest(network, disruptions);
 	return listExemptions(network, failed).map(([entry, exemption]) => {
 		const isJudged = !sparesRouter || !mayFollowRouter(entry);
-		if (isJudged && exceeds(entry, exemption, {demand, demands})) {
+		if (isJudged && exceeds(entry, exemption, {demand, demands, bootMs})) {
 			return {...entry, mark: 'not-allowed'};
 		}
 		const isStranded = demand === 'restart' && exemption.startsWith('by-hand');
@@ -35,6 +39,21 @@ export function markDisruptions(
 }
 
 type Demanded = {readonly demand: Survival; readonly demands?: SurvivalDemands};
+
+/** `bootMs` says how much of a disruption is a guest's boot. */
+export type Limited = Required<Demanded> & {readonly bootMs: (entry: Disruption) => number};
+
+/** A restart includes the stated boot of its guest. So does whatever waits for a restarted guest that serves it, such as a router or a NAS. */
+export function awaitedBootMs(network: Network, all: readonly Disruption[]): Limited['bootMs'] {
+	const bootMs = timeMs(network, 'guest-boot');
+	const servers = (bootMs === 0 ? [] : guestMachines(network))
+		.flatMap(({name}) => disruptionsOf(all, 'guests', name))
+		.filter(isRestart);
+	return entry =>
+		isRestart(entry) || servers.some(restart => lastsTo(spanOf(entry), spanOf(restart).toMs - 1))
+			? bootMs
+			: 0;
+}
 
 export const findViolations = (
 	network: Network,
@@ -46,7 +65,7 @@ export const findViolations = (
 export const mayFollowRouter = ({state, cause}: Disruption): boolean =>
 	state === 'unreachable' && cause.kind !== 'other-subnet';
 
-function exceeds(entry: Disruption, exemption: Exemption, demanded: Required<Demanded>): boolean {
+function exceeds(entry: Disruption, exemption: Exemption, demanded: Limited): boolean {
 	const {demand} = demanded;
 	switch (consequenceOf(entry)) {
 		case 'unnoticed':
@@ -65,25 +84,28 @@ function exceeds(entry: Disruption, exemption: Exemption, demanded: Required<Dem
 }
 
 /** Where the guests of a lost node may stay down, they may also take long to restart, unless the owner has set a limit. */
-export function lastsTooLong(entry: Disruption, {demand, demands}: Required<Demanded>): boolean {
+export function lastsTooLong(entry: Disruption, {demand, demands, bootMs}: Limited): boolean {
 	const mayStayDown =
 		['node-lost', 'address-moves'].includes(entry.cause.kind) &&
 		demand !== 'restart' &&
 		demands.ownBackWithinMs === undefined;
-	return !mayStayDown && durationMs(entry) > allowedInterruptionMs(entry, demands);
+	return !mayStayDown && durationMs(entry) > allowedInterruptionMs(entry, demands, bootMs);
 }
 
 /**
  * Returns how long an interruption may last. That is the purpose's limit, or the owner's if it is longer: a shorter one has a check of its own.
  * That check does not see a rerouted address, so there the owner's limit always applies. Without one, the time that hosters need is added.
+ * The purpose's limit ends when HA has started the guest, so a stated boot comes on top.
  */
 export function allowedInterruptionMs(
-	{cause}: Disruption,
+	entry: Disruption,
 	{backWithinMs, ownBackWithinMs}: SurvivalDemands,
+	bootMs: Limited['bootMs'],
 ): number {
-	return cause.kind === 'address-moves'
-		? (ownBackWithinMs ?? backWithinMs + FAILOVER_IP_MOVES_MS)
-		: Math.max(backWithinMs, ownBackWithinMs ?? 0);
+	const bootedWithinMs = backWithinMs + bootMs(entry);
+	return entry.cause.kind === 'address-moves'
+		? (ownBackWithinMs ?? bootedWithinMs + FAILOVER_IP_MOVES_MS)
+		: Math.max(bootedWithinMs, ownBackWithinMs ?? 0);
 }
 
 /**

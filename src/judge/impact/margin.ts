@@ -7,7 +7,7 @@ import {SAFE_STALL_MS} from '../../model/cluster/ha/times.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
-import {allowedInterruptionMs} from './demands.ts';
+import {allowedInterruptionMs, awaitedBootMs} from './demands.ts';
 import {type ObservedFault, observationsOf} from '../../outcome/history/single-fault.ts';
 import {isSlowestFailover} from '../../outcome/history/slowest-timing.ts';
 import {durationMs} from '../../outcome/disruptions.ts';
@@ -37,14 +37,16 @@ function outageLimitRatios(network: Network, observation: ObservedFault): readon
 	const {lines, survival} = network.requirements;
 	const limitsOf = (name: string) =>
 		lines.filter(({metric}) => metric === name).map(({value}) => value);
-	const interrupted = summariseRunOutcome(network, observation.run).disruptions.filter(
+	const {disruptions} = summariseRunOutcome(network, observation.run);
+	const bootMs = awaitedBootMs(network, disruptions);
+	const interrupted = disruptions.filter(
 		entry => recoversByItself(entry) && !isSlowestFailover(network, durationMs(entry)),
 	);
 	const awayMs = longestPassingMs(interrupted);
 	const watchdogMs = movedGuests(network).length > 0 ? [SAFE_STALL_MS] : [];
 	return [
 		maxOf(
-			interrupted.map(entry => durationMs(entry) / allowedInterruptionMs(entry, survival)),
+			interrupted.map(entry => durationMs(entry) / allowedInterruptionMs(entry, survival, bootMs)),
 			0,
 		),
 		...limitsOf('service-away').map(limitMs => awayMs / limitMs),

@@ -25,6 +25,8 @@ import {
 	findViolations,
 	lastsTooLong,
 	markDisruptions,
+	type Limited,
+	awaitedBootMs,
 } from './demands.ts';
 import {findRootCause} from '../../outcome/root-causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
@@ -112,7 +114,11 @@ export function judgeRow(
 				: describeStatus(
 						network,
 						{outcome, status},
-						findMissedLimit(judged.violated, {demand, demands}),
+						findMissedLimit(judged.violated, {
+							demand,
+							demands,
+							bootMs: awaitedBootMs(network, found),
+						}),
 					),
 	};
 }
@@ -136,12 +142,9 @@ const listContradicted = ({outcome}: Forecast, found: readonly Disruption[]) =>
 	);
 
 /** Returns the limit on interruptions, if it is all that these miss. */
-function findMissedLimit(
-	violations: readonly Disruption[],
-	demanded: Parameters<typeof lastsTooLong>[1],
-): MissedLimit | null {
-	const {demands} = demanded;
-	const limitMs = maxOf(violations.map(entry => allowedInterruptionMs(entry, demands)));
+function findMissedLimit(violations: readonly Disruption[], demanded: Limited): MissedLimit | null {
+	const {demands, bootMs} = demanded;
+	const limitMs = maxOf(violations.map(entry => allowedInterruptionMs(entry, demands, bootMs)));
 	return violations.length > 0 &&
 		violations.every(entry => recoversByItself(entry) && lastsTooLong(entry, demanded))
 		? {limitMs, isOwn: limitMs === demands.ownBackWithinMs}

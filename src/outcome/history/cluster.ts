@@ -30,6 +30,7 @@ import type {Cause} from '../cause.types.ts';
 import {isNoticed} from '../severity.ts';
 import {effectsOfAll} from '../../engines/interface/effect-lists.ts';
 import {isReset, listResetNodes} from '../../engines/interface/resets.ts';
+import {latestVoteMs} from './slowest-timing.ts';
 
 export function readNodes(reading: Reading): readonly Disruption[] {
 	const {network, run} = reading;
@@ -89,20 +90,24 @@ export function readQuorum(reading: Reading): readonly Disruption[] {
 	const resetNodes = listResetNodes(run.events.filter(({atMs}) => atMs < within.toMs));
 	const gone = new Set([...resetNodes, ...listDeadAtEnd(reading)]);
 	const areAllReset = resetNodes.length > 0 && memberIds(network).every(node => gone.has(node));
+	const stalls = outagesIn(reading, listStalls(network, run, within));
+	const latestMsOf = (span: Span): number => {
+		const stall = stalls.find(({toMs}) => toMs === span.toMs);
+		return stall === undefined ? span.toMs : latestVoteMs(reading, stall);
+	};
 	const entry = (state: 'stalled' | 'without-quorum', span: Span, cause: Cause): Disruption => {
 		// A cluster that only stalls has quorum, so it is not to blame for a node that is reset alone.
 		const resets = state === 'stalled' ? areAllReset : resetNodes.length > 0;
 		return {
 			...CLUSTER,
 			state,
-			...timesOf(reading, span),
+			...timesOf(reading, span, {latestMs: latestMsOf(span)}),
 			cause: resets && cause !== NEW_MEMBERSHIP ? {...cause, resetNodes} : cause,
 		};
 	};
 	const splits = readSplits(reading);
 	const endless = findEndlessCause(reading, splits.some(isNoticed));
 	const losses = lossesOfQuorum(nodes, within);
-	const stalls = outagesIn(reading, listStalls(network, run, within));
 	const causeOf = (span: Span): Cause => {
 		const stall = stalls.find(({toMs}) => toMs >= span.toMs) ?? span;
 		return whyStalled(reading, stall, areAllReset);

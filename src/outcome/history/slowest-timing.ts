@@ -1,13 +1,13 @@
 /**
- * A run has one HA master, and fails at one moment of its rounds. An outcome has to hold for any, so an outage that ends with a failover
- * by Proxmox VE's HA manager can last until the latest start that its timers allow.
+ * A run has one HA master, and fails at one moment of its daemons' rounds. An outcome has to hold for any, so an outage can last until the latest
+ * moment that the timers of Proxmox VE's HA manager, of Ceph and of the QDevice allow.
  */
 import {groupBy} from '../../core/group-by.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {migratingGuest, migrationKey} from '../../engines/interface/migrations.ts';
-import {clip} from '../../engines/interface/spans.ts';
-import type {Span} from '../../engines/interface/timeline.ts';
+import {clip, lengthOf} from '../../engines/interface/spans.ts';
+import {type Span, inTimeOrder, runTimeline} from '../../engines/interface/timeline.ts';
 import {downtimeOf} from './spans/away.ts';
 import {
 	HA_ROUND_MS,
@@ -28,6 +28,14 @@ import {startWaitMs} from '../../model/workload/start-turns.ts';
 import type {Reading} from './reading.ts';
 import {listGuestStays} from './places.ts';
 import {isReset} from '../../engines/interface/resets.ts';
+import {DEAD_PEER_HEARTBEATS} from '../../model/cluster/qdevice/qnetd.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import {droppedAddresses} from '../../engines/interface/effective.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {noticedRemoval} from '../../engines/readings/remaining-network.ts';
+import {pathTo} from '../../model/network/queries/path.ts';
+import {qdeviceConfigOf} from '../../model/cluster/qdevice/config.ts';
+import {situationAfter} from '../../engines/readings/situation.ts';
 
 /** The guest whose outage it is, and the store that it waits for. */
 type Waiting = {readonly guest?: string; readonly store?: string};
@@ -130,4 +138,35 @@ function findFailovers(
 			}),
 		),
 	);
+}
+
+/**
+ * Returns when a stall of the cluster ends at the latest. The QDevice gives no vote until it has dropped a node that fell silent, and it counts
+ * from that node's last heartbeat, which may have come just before the fault.
+ */
+export function latestVoteMs({network, run}: Reading, stall: Span): number {
+	const {cluster} = network;
+	const resolved = cluster && qdeviceConfigOf(cluster);
+	const fault = runTimeline(network, run).faults.findLast(({fromMs}) => fromMs < stall.toMs);
+	// A node that says goodbye holds nobody up for a token's timeout.
+	if (
+		!cluster?.qdevice ||
+		resolved?.ok !== true ||
+		fault === undefined ||
+		lengthOf(stall) < cluster.totem.effectiveTokenMs
+	) {
+		return stall.toMs;
+	}
+	const {device, address} = cluster.qdevice;
+	const now = situationAfter(
+		network,
+		inTimeOrder(run.events).filter(({atMs}) => atMs < stall.toMs),
+	);
+	const isSilent = (from: DeviceId): boolean =>
+		now.idle.has(from) ||
+		droppedAddresses(network, from, now.broken.effects).includes(address) ||
+		pathTo(network, {from, address}, noticedRemoval(network, now)) === null;
+	const waitsForDrop = !now.idle.has(device) && memberIds(network).some(isSilent);
+	const droppedMs = fault.fromMs + DEAD_PEER_HEARTBEATS * resolved.config.heartbeatMs;
+	return waitsForDrop ? Math.max(stall.toMs, droppedMs) : stall.toMs;
 }

@@ -148,8 +148,8 @@ export const FORMS = {
 			`${describeGuests(count)}${ofTotal(count)}${because(causes)}, ${ifFails(culprit)}`,
 	),
 	restartWithPart: form(
-		(restart: Interruption & {part: 'node' | 'node or site'}) =>
-			`${interruptionTime(restart)} if their ${restart.part} fails${describeDataLost(restart)}`,
+		(restart: Interruption & {part: 'node' | 'node or site'; bootFollows: boolean}) =>
+			`${interruptionTime(restart)}${restart.bootFollows ? ' plus boot' : ''} if their ${restart.part} fails${describeDataLost(restart)}`,
 	),
 	worstPause: form(
 		(pause: Interruption & Scope) =>

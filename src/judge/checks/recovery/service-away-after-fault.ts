@@ -8,7 +8,7 @@ import {evidenceOfReadings, failed, notApplicable, passed, unknown} from '../_ou
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {listGuestDowntimes, type GuestDowntimeInFault} from './_guest-downtime.ts';
 import {roundedMs, nameTests} from '../_words.ts';
-import {timeMs} from '../../../model/network/times.ts';
+import {timeMs, TIME_ASSUMPTIONS, guestBootRoomMs} from '../../../model/network/times.ts';
 import {startsInTurns} from '../../../model/workload/start-turns.ts';
 import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
@@ -65,7 +65,9 @@ export const serviceAwayAfterFault: Check = {
 					: '');
 			return failed({reason, remedy}, values, evidence);
 		}
-		const condition = findTimeCondition(network, downtimes, requirement.value - bootMs);
+		const condition =
+			findTimeCondition(network, downtimes, requirement.value - bootMs) ??
+			findBootCondition(network, longest.longestMs, requirement.value);
 		return condition === undefined
 			? {
 					...passed(reason, values, evidence),
@@ -101,4 +103,15 @@ function findTimeCondition(
 			return timeCondition(network, run, limited) ?? [];
 		});
 	return condition;
+}
+
+/** The owner's limit is about what users get, so it has to leave room for a real boot. */
+function findBootCondition(network: Network, longestMs: number, limitMs: number) {
+	const spareMs = limitMs - longestMs;
+	return longestMs > 0 && spareMs < guestBootRoomMs(network)
+		? {
+				text: `only if they boot within ${formatDurationMs(spareMs)}`,
+				key: TIME_ASSUMPTIONS['guest-boot'].key,
+			}
+		: undefined;
 }

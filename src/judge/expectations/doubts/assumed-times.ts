@@ -40,6 +40,8 @@ export type LimitedOutage = {
 	readonly span: Span;
 	/** How much longer the outage could have been within its limit. */
 	readonly spareMs: number;
+	/** How much later it can end when the daemons' rounds fall otherwise. */
+	readonly laterMs?: number;
 	/** The guest that was away, if the outage is that of a guest. */
 	readonly guest?: string;
 	/** When that guest stopped. Its users may have lost it earlier. */

@@ -1,6 +1,6 @@
 /** A limit that a run keeps is confirmed only if it leaves room for the times that the run has assumed, or has not counted at all. */
 import {formatDurationMs} from '../../../core/units.ts';
-import {fastestMs, TIME_ASSUMPTIONS, slowestMs, timeMs} from '../../../model/network/times.ts';
+import {fastestMs, TIME_ASSUMPTIONS, guestBootRoomMs} from '../../../model/network/times.ts';
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Case, ClaimAnswer} from '../answer.types.ts';
@@ -13,19 +13,25 @@ import {
 } from './assumed-times.ts';
 import {askForTimes} from '../../../engines/readings/words.ts';
 import {unknownAnswer} from '../../../engines/readings/measurements/answers.ts';
-import {touching, overlapsSpan} from '../../../engines/interface/spans.ts';
+import {touching, lastsTo, lengthOf} from '../../../engines/interface/spans.ts';
 import {listUnstatedBoots} from '../../../engines/readings/unstated-boots.ts';
 import {disruptionsOf, inState, spanOf} from '../../../outcome/disruptions.ts';
 import {listQuorumLosses} from '../../../outcome/history/downtimes.ts';
 import {readDisruptions} from '../../../outcome/history/read.ts';
+import {guestMachines} from '../../../model/workload/guest-machines.ts';
+import {maxBy} from 'es-toolkit/array';
+import {toNames} from '../../../core/named-items.ts';
 
 type Judged = Pick<Case, 'network' | 'run'> & {readonly claim?: Claim};
 
-/** `booting` are the outages whose limit needs room for the boot of their guest. */
+/** `whole` are the outages in full, of which `outages` may have only the parts in which the claim was false. */
 export function unlessSlowerWouldMiss(
 	answer: ClaimAnswer,
 	judged: Judged,
-	{outages, booting}: Readonly<Record<'outages' | 'booting', readonly LimitedOutage[]>>,
+	{
+		outages,
+		whole = outages,
+	}: {readonly outages: readonly LimitedOutage[]; readonly whole?: readonly LimitedOutage[]},
 ): ClaimAnswer {
 	if (answer.status !== 'pass') {
 		return answer;
@@ -33,26 +39,43 @@ export function unlessSlowerWouldMiss(
 	const condition = timeCondition(judged.network, judged.run, outages);
 	const doubt = condition
 		? `which confirms the limit ${condition.text}; ${askForTimes(condition.key)}`
-		: (findUncountedBoot(judged, outages) ?? findGuestBoot(judged, booting));
+		: (findUncountedBoot(judged, outages) ?? findLaterEnd(whole) ?? findGuestBoot(judged, whole));
 	return doubt === null ? answer : unknownAnswer(`${answer.found}, ${doubt}`);
 }
 
-/** Hardly any guest starts its system and its services sooner. It is a guess. */
+/** A run shows one timing of the daemons' rounds, and a limit has to hold with any. */
+function findLaterEnd(outages: readonly LimitedOutage[]): string | null {
+	const late = maxBy(outages, ({laterMs = 0, spareMs}) => laterMs - spareMs);
+	const {laterMs = 0, spareMs = 0} = late ?? {};
+	return Math.round(laterMs - spareMs) > 0
+		? `but with other timing it can take ${formatDurationMs(laterMs)} longer; allow for that`
+		: null;
+}
+
+/** A guest runs from its start on, so `services` is in doubt only with a limit in which hardly any guest boots. It is a guess. */
 const GUEST_BOOT_MS_MIN = 5000;
 
-/** Unless the design states how long a guest boots, a run counts no time for it. One that was only frozen with its node goes on without a boot. */
-function findGuestBoot({network, run}: Judged, outages: readonly LimitedOutage[]): string | null {
-	const uncountedMs = Math.min(
-		GUEST_BOOT_MS_MIN,
-		slowestMs(network, 'guest-boot') - timeMs(network, 'guest-boot'),
-	);
-	const isTooTight = ({guest, span, spareMs}: LimitedOutage): boolean =>
-		spareMs < uncountedMs &&
-		inState(disruptionsOf(readDisruptions(network, run), 'guests', guest ?? ''), 'down').some(
-			stop => overlapsSpan([spanOf(stop)], span),
-		);
-	return outages.some(isTooTight)
-		? `and the limit leaves no time for a guest to boot; ${askForTimes(TIME_ASSUMPTIONS['guest-boot'].key)}`
+/**
+ * Unless the design states how long a guest boots, a run counts no time for it. A limit on what users get has to leave room for a real boot, of the
+ * guest itself or of one that serves it, such as a router or a NAS.
+ */
+function findGuestBoot(
+	{network, run, claim}: Judged,
+	outages: readonly LimitedOutage[],
+): string | null {
+	const roomMs = guestBootRoomMs(network);
+	const disruptions = readDisruptions(network, run);
+	const hasWaited = ({guest, span}: LimitedOutage): boolean =>
+		[guest ?? [], toNames(guestMachines(network))]
+			.flat()
+			.flatMap(name => inState(disruptionsOf(disruptions, 'guests', name), 'down'))
+			.some(stop => lastsTo({...span, toMs: span.toMs + SAME_MOMENT_MS}, spanOf(stop).toMs));
+	const isTooTight = ({span, spareMs, laterMs = 0}: LimitedOutage): boolean =>
+		claim?.kind === 'service'
+			? lengthOf(span) + spareMs < GUEST_BOOT_MS_MIN
+			: spareMs - laterMs < roomMs;
+	return roomMs > 0 && outages.some(outage => isTooTight(outage) && hasWaited(outage))
+		? `and the limit leaves less than ${formatDurationMs(roomMs)} for a guest to boot; allow for it, or ${askForTimes(TIME_ASSUMPTIONS['guest-boot'].key)}`
 		: null;
 }
 

@@ -18,7 +18,7 @@ import {damagesData, recoversByItself} from '../../../outcome/severity.ts';
 import {isLasting, topicOf, inState, bootMsOf} from '../../../outcome/disruptions.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isForbidden} from '../../../outcome/rows.ts';
-import {allowedInterruptionMs, lastsTooLong} from '../../impact/demands.ts';
+import {allowedInterruptionMs, lastsTooLong, awaitedBootMs} from '../../impact/demands.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {TestHarm} from './harm.types.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
@@ -70,7 +70,11 @@ function forbiddenBy(
 	alone: FaultAlone,
 ): ForbiddenHarm | null {
 	const marked = row.outcome.disruptions.filter(isForbidden);
-	const demanded = {demand: row.demand, demands: network.requirements.survival};
+	const demanded = {
+		demand: row.demand,
+		demands: network.requirements.survival,
+		bootMs: awaitedBootMs(network, row.outcome.disruptions),
+	};
 	const forbidden = harm.flatMap(found =>
 		listJudged(found).flatMap(outage =>
 			marked
@@ -168,7 +172,7 @@ function describeRequirement(
 	const source = written.includes(row.class)
 		? `\`requirements.survive.${row.class}: ${row.demand}\``
 		: `the ${candidates === undefined ? '' : 'guessed '}purpose \`${purpose}\``;
-	const limit = formatDurationMs(allowedInterruptionMs(loss, survival));
+	const limit = formatDurationMs(allowedInterruptionMs(loss, survival, () => 0));
 	const demand =
 		loss.subject !== 'cluster' && !isLasting(loss) && !damagesData(loss) && row.demand !== 'restart'
 			? `that no outage lasts longer than ${limit}`

@@ -19,7 +19,7 @@ import {
 import {type InitRefusal, type QdeviceMessage, type QdeviceVote} from './qdevice.types.ts';
 
 /** Heartbeats without a word before a node is dropped (qnet-config.h:74). */
-const DEAD_PEER_HEARTBEATS = 1.5;
+export const DEAD_PEER_HEARTBEATS = 1.5;
 
 /** The heartbeat assumed of a connection that has not introduced itself (qnet-config.h:70). */
 const HEARTBEAT_MS_BEFORE_INIT = 120_000;

@@ -237,7 +237,7 @@ function stateRecovery(judged: AnswerInput): Said {
 	];
 	if (restarted !== null) {
 		const remarks = isOutright ? [FORMS.remark('outright')] : [];
-		return {word: 'restart', cause: describeRestart(rows, restarted), remarks};
+		return {word: 'restart', cause: describeRestart(judged, restarted), remarks};
 	}
 	return paused === null
 		? {word: 'keep running', cause: FORMS.anyPart({isOutright, parts: countParts(rows)})}
@@ -247,12 +247,21 @@ function stateRecovery(judged: AnswerInput): Said {
 			};
 }
 
-function describeRestart(rows: readonly Row[], restart: Interruption): FormText {
+function describeRestart(
+	{consequences: rows, assumed}: AnswerInput,
+	restart: Interruption,
+): FormText {
 	// A site counts only if guests restart when it fails. A second site may hold just a QDevice or a backup server.
 	const sites = rows.filter(row => failureKind(row) === 'site');
 	const isSiteSurvived =
 		sites.length > 1 &&
 		sites.every(({status}) => status === 'survived') &&
 		sites.some(row => countGuestsWith(row, 'restarted') > 0);
-	return FORMS.restartWithPart({...restart, part: isSiteSurvived ? 'node or site' : 'node'});
+	// A boot that the design states is a part of the time.
+	const bootFollows = assumed.some(({id}) => id === 'guest-boot');
+	return FORMS.restartWithPart({
+		...restart,
+		bootFollows,
+		part: isSiteSurvived ? 'node or site' : 'node',
+	});
 }
