@@ -78,7 +78,7 @@ export function mayBeWrittenApart({bricks, quorum}: GlusterVolume): boolean {
 }
 
 /** A distributed volume spreads the shards of every disk over all its replica sets. */
-export const replicaSetsOf = (
+const replicaSetsOf = (
 	volume: GlusterVolume,
 	{gluster}: {readonly gluster: readonly GlusterVolume[]},
 ): readonly GlusterVolume[] => [
