@@ -220,3 +220,8 @@ test('a calm cluster is read ever more seldom', async t => {
 	const {end} = await play(THREE, [], 3_600_000);
 	t.is(nextReadingMs(end.scene, 0), 4_500_000);
 });
+
+test('a clean shutdown is not called a loss of power', async t => {
+	const {end} = await play(THREE, atOnce('node-stop', 'node:node1'), 30_000);
+	t.is(end.cards.get('node1')?.word, 'shut down');
+});

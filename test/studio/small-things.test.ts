@@ -75,6 +75,14 @@ test.serial(
 	},
 );
 
+test.serial('after Enter on a row of the table, the headline has the focus (long)', async t => {
+	const {page, incidents} = await visit(t, browser, site);
+	await showTab(page, 'Findings');
+	await page.locator('.matrix button:enabled').first().press('Enter');
+	await page.locator('.situation:focus').waitFor();
+	t.deepEqual(incidents, []);
+});
+
 test.serial(
 	'New cluster gives each node its own place and hoster, or says what is missing (long)',
 	async t => {

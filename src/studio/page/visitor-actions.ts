@@ -72,6 +72,8 @@ export function playAlone(harms: readonly HarmfulStep[]): void {
 	setMode('break');
 	harms.forEach(injectFault);
 	scrollTo({top: 0});
+	// The row that had the focus is gone, so the headline takes it once it is drawn.
+	requestAnimationFrame(() => document.querySelector<HTMLElement>('.situation')?.focus());
 }
 
 function stepOf(wanted: HarmfulStep): ClickedFault | undefined {

@@ -33,6 +33,8 @@ export type Scene = {
 	readonly guests: readonly SceneGuest[];
 	/** Running nodes that do not reach the QDevice. */
 	readonly withoutQdevice: readonly DeviceId[];
+	/** The servers that were shut down in an orderly way, and not yet started again. */
+	readonly shutDown: readonly DeviceId[];
 	/** All disruptions up to this moment. */
 	readonly soFar: readonly Disruption[];
 	/** The faults in force, by the names under which they are repaired. */
@@ -72,6 +74,11 @@ export function sceneAt(network: Network, history: readonly HistoryEvent[], atMs
 			return {name, at, state: worstGuestState(own) ?? (off.includes(at) ? 'down' : undefined)};
 		}),
 		withoutQdevice: listWithoutQdevice(network, moment),
+		shutDown: faults
+			.flatMap(({effects, healed}) => (healed ? [] : effects))
+			.flatMap(effect =>
+				effect.kind === 'device' && effect.action === 'stop' ? effect.device : [],
+			),
 		faults: new Set(faults.flatMap(({id, healed}) => (healed ? [] : id))),
 	};
 }

@@ -43,7 +43,7 @@ export function deviceCard(network: Network, device: Device, now: Now): NodeCard
 		const by = resetterOf(network) === 'fencing' ? 'fencing' : 'its watchdog';
 		return hasState(disruptions, device.id, 'reset')
 			? card('off', 'restarting', `restarting after a reset by ${by}`)
-			: card('off', 'no power');
+			: card('off', now.scene.shutDown.includes(device.id) ? 'shut down' : 'no power');
 	}
 	const view = moment.nodes[placeAmongMembers(network, device)];
 	const trouble = troubleOf(network, now.scene, device);
