@@ -29,7 +29,7 @@ const EXAMPLES: {readonly [Name in keyof typeof FORMS]: Parameters<(typeof FORMS
 	anyKind: {survives: 'it holds', kinds: ['node', 'cable'], isOutright: false},
 	culprit,
 	guestsLost: {count, causes: ['memory'], culprit},
-	restartWithPart: {...restart, part: 'node'},
+	restartWithPart: {...restart, part: 'node', bootFollows: true},
 	worstPause: {...pause, isOutright: false},
 	fullLink: {traffic: 'ceph'},
 	reason: 'no-guest-network',

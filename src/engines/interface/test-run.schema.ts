@@ -12,6 +12,8 @@ export const testRunSchema = z.object({
 	allowsSplitBrain: flagSchema,
 	/** Set if the test leaves `failOnHarm` out. Harm that the design's requirements forbid then fails it. */
 	failsOnForbiddenHarm: flagSchema,
+	/** Set unless the scenario is a shipped one. It then also fails on the gravest harm, whatever the table says. */
+	isOwn: flagSchema,
 	/** Set for a shipped scenario without expectations, which the design's requirements judge. */
 	isByRequirements: flagSchema,
 	/** The place of `failOnHarm` in the scenario's file. */

@@ -102,6 +102,7 @@ function asTest(
 		source,
 		title,
 		...harmRules(failsOnHarm),
+		...(scenario.isShipped !== true && {isOwn: true}),
 		target: targetOf(plan),
 		seed,
 		isRepeated,

@@ -375,7 +375,7 @@ async function runSoFar(state: State, goesOn: boolean): Promise<ScenarioRun> {
 		durationMs: nowMs,
 		expectations: expectations.map(planned => lab.reached.get(planned) ?? planned),
 		...(isJudged(state) && {
-			test: {...test, ...harmRules(failOnHarm), isSkipped: false, isRepeated: false},
+			test: {...test, ...harmRules(failOnHarm), isOwn: true, isSkipped: false, isRepeated: false},
 		}),
 		...(hasChanged(state) && !hasSettled && {endedEarly: true}),
 		events: closedHistory(

@@ -14,7 +14,7 @@ import {
 } from '../../checks/latency/_resetting-load.ts';
 import type {ScenarioResult} from '../result.types.ts';
 import {demandedRoundTrips, judgeByRequirements} from './by-requirements.ts';
-import {findForbiddenHarm, type ForbiddenHarm} from './forbidden-harm.ts';
+import {findForbiddenHarm} from './forbidden-harm.ts';
 import {findUnmentionedHarm} from './harm.ts';
 import {findBrokenPremises} from './premises.ts';
 import {judgeAllowingForBusyHost, unlessQueueIsHidden} from './busy-host.ts';
@@ -35,7 +35,7 @@ import {
 	rowsOfThisEngine,
 	unwatchedBy,
 } from './two-engines.ts';
-import type {TestHarm} from './harm.types.ts';
+import type {TestHarm, ForbiddenHarm} from './harm.types.ts';
 
 export type AssessedRun = {
 	readonly run: ScenarioRun;

@@ -20,18 +20,12 @@ import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isForbidden} from '../../../outcome/rows.ts';
 import {allowedInterruptionMs, lastsTooLong, awaitedBootMs} from '../../impact/demands.ts';
 import {buildImpactTable} from '../../impact/table.ts';
-import type {TestHarm} from './harm.types.ts';
+import type {TestHarm, ForbiddenHarm} from './harm.types.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
 import {actedSpanOf} from '../../../outcome/history/downtimes.ts';
 import {intersects} from '../../../core/lists.ts';
-
-export type ForbiddenHarm = {
-	readonly harm: readonly TestHarm[];
-	/** A sentence on the requirement that forbids it, without a full stop. */
-	readonly requirement: string;
-	/** What to write if the harm is intended. */
-	readonly remedy: string;
-};
+import {findStopOfAll} from './stop-of-all.ts';
+import {judgedSinceMs} from './mentions.ts';
 
 /** The expectations that mention a kind of harm. */
 const KEYS: Partial<Record<HarmKind, readonly string[]>> = {
@@ -61,7 +55,7 @@ export function findForbiddenHarm(
 			return found;
 		}
 	}
-	return null;
+	return run.test?.isOwn === true ? findStopOfAll(network, run, harm) : null;
 }
 
 function forbiddenBy(
@@ -116,11 +110,10 @@ type FaultAlone = {
 	readonly isFinal: boolean;
 };
 
-/** Lists the faults that began while no other was active. With `since`, those before the first expectation are given, and cost nothing. */
+/** Lists the faults that began while no other was active. */
 function listFaultsAlone(network: Network, run: ScenarioRun): readonly FaultAlone[] {
 	const {faults, repairMs, toMs: endMs} = runTimeline(network, run);
-	const hasGiven = run.expectations?.some(({since}) => since !== undefined) === true;
-	const sinceMs = (hasGiven ? run.events.find(({kind}) => kind === 'expectation')?.atMs : 0) ?? 0;
+	const sinceMs = judgedSinceMs(run);
 	return faults.flatMap((fault, index) =>
 		fault.fromMs < sinceMs || faults.slice(0, index).some(({toMs}) => toMs > fault.fromMs)
 			? []

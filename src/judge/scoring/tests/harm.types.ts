@@ -18,3 +18,14 @@ export type TestHarm = Symptom & {
 	/** What it consists of, with one subject each and on the run's clock. */
 	readonly entries?: readonly Disruption[];
 };
+
+/** Unmentioned harm that fails a test. */
+export type ForbiddenHarm = {
+	/** The name of its row, unless the design forbids it. */
+	readonly claim?: string;
+	readonly harm: readonly TestHarm[];
+	/** A sentence on the requirement that forbids it, without a full stop. */
+	readonly requirement: string;
+	/** What to write if the harm is intended. */
+	readonly remedy: string;
+};

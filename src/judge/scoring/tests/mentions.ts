@@ -67,3 +67,9 @@ export function isLimited(
 			isCounted(expectation, mark),
 	);
 }
+
+/** With `since`, the faults before the first expectation are given, and cost nothing. */
+export function judgedSinceMs(run: ScenarioRun): number {
+	const hasGiven = run.expectations?.some(({since}) => since !== undefined) === true;
+	return (hasGiven ? run.events.find(({kind}) => kind === 'expectation')?.atMs : 0) ?? 0;
+}

@@ -9,14 +9,14 @@ import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import {claimId} from '../../../engines/readings/left-out/gaps.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {failUnlessBusy} from './busy-host.ts';
-import type {ForbiddenHarm} from './forbidden-harm.ts';
 import {markIfSimulated} from './two-engines.ts';
-import type {TestHarm} from './harm.types.ts';
+import type {TestHarm, ForbiddenHarm} from './harm.types.ts';
 import {toTexts} from '../../../core/named-items.ts';
 import {SPLIT_BRAIN_KEY} from './schema.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {failForSplitBrains} from '../../expectations/split-brain-answer.ts';
 import {readSplitBrains} from '../../../outcome/history/lasting-harm.ts';
+import {damagesData} from '../../../outcome/severity.ts';
 
 export const HARM_KEY = 'failOnHarm';
 
@@ -50,9 +50,13 @@ function leftOutRows(run: ScenarioRun, row: Pick<RunRow, 'key' | 'claim'>): read
 	return doubt === null ? [] : [runRow({...row, status: 'unknown', ...doubt})];
 }
 
-/** Whether this split brain fails a test that does not ask about it. Two holders of an address fail it only as harm that the design forbids. */
-export const failsTest = ({test}: ScenarioRun, {state}: Disruption): boolean =>
-	test?.allowsSplitBrain !== true && state !== 'held-twice';
+/**
+ * Whether this split brain fails a test that does not ask about it. Two holders of an address fail a user's test if they damage data, and
+ * otherwise only as harm that the design forbids.
+ */
+export const failsTest = ({test}: ScenarioRun, entry: Disruption): boolean =>
+	test?.allowsSplitBrain !== true &&
+	(entry.state !== 'held-twice' || (test?.isOwn === true && damagesData(entry)));
 
 /** A split brain fails a test even if no claim asks about it, unless the test allows it. There is a row only if one occurred. */
 export function splitBrainRows(
@@ -98,7 +102,7 @@ export function forbiddenHarmRow(
 	run: ScenarioRun,
 	forbidden: ForbiddenHarm | null,
 ): readonly RunRow[] {
-	const row = {key: HARM_KEY, claim: 'no harm that the design forbids'};
+	const row = {key: HARM_KEY, claim: forbidden?.claim ?? 'no harm that the design forbids'};
 	if (forbidden === null) {
 		return leftOutRows(run, row);
 	}
