@@ -76,7 +76,7 @@ test('a site counts as survived only if guests restart when it fails', t => {
 	const withFarQDevice = `${text.replace('role: arbiter', 'role: arbiter\n    site: far')}\nsites: {far: {}}\n`;
 	const result = withoutAdvice(withFarQDevice);
 	t.true(result.consequences.some(({id}) => id === 'site:far'));
-	tells(t, result.answers.guests?.text, ['if their node fails']);
+	tells(t, result.answers.guests?.text, ['plus boot if their node fails']);
 });
 
 test('slower traffic than the one that decides the mark is not kept quiet', t => {
