@@ -40,6 +40,9 @@ type Tally = (what: string) => void;
 /** Returns what is wrong on one design. */
 type Law = (design: string, prng: Prng, count: Tally) => Promise<readonly string[]>;
 
+/** A shipped design has few siblings, so it gets several questions. */
+const ROUNDS = {shipped: 3, drawn: 1};
+
 async function runTest(design: string, steps: readonly object[]) {
 	const scenario = JSON.stringify({schemaVersion: 2, failOnHarm: false, steps});
 	const proof = await proveWithoutAdvice(design, {seed: 1, seeds: 1, scenario}).catch(
@@ -222,13 +225,18 @@ const LAWS: Readonly<Record<string, Law>> = {
 };
 
 for (const [title, law] of Object.entries(LAWS)) {
-	for (const [which, designs] of Object.entries({shipped: SHIPPED, drawn: DRAWN})) {
+	for (const [which, designs] of [
+		['shipped', SHIPPED],
+		['drawn', DRAWN],
+	] as const) {
 		test.serial(`${title}, on ${which} designs`, async t => {
 			t.timeout(1_200_000);
 			const counts: Record<string, number> = {};
 			const count: Tally = what => void (counts[what] = (counts[what] ?? 0) + 1);
 			const breaches: string[] = [];
-			for (const [index, design] of designs.entries()) {
+			for (const [index, design] of range(ROUNDS[which])
+				.flatMap(() => designs)
+				.entries()) {
 				breaches.push(...(await law(design, createPrng(index, title), count)));
 				// The runner of the tests needs a turn now and then.
 				await setImmediate();

@@ -14,7 +14,7 @@ export const firstStepOf = (run: ScenarioRun): number =>
 /** The rounding of a time that was added up. */
 const SAME_INSTANT_MS = 1e-6;
 
-/** Returns where something that begins or ends at this time lies: at the last event of that instant's first change, or else at the next event. */
+/** Returns where something that begins or ends at this time lies: at the last event of that instant's first fault or change, or else at the next event. */
 export const positionOf = (run: ScenarioRun, atMs: number): number => positionsIn(run)(atMs);
 
 const positionsIn = memoize((run: ScenarioRun) =>
@@ -23,7 +23,9 @@ const positionsIn = memoize((run: ScenarioRun) =>
 		const next = events.findLastIndex(event => event.atMs <= atMs - SAME_INSTANT_MS) + 1;
 		const first = Math.max(next, firstStepOf(run));
 		const instant = takeWhile(events.slice(first), event => event.atMs < atMs + SAME_INSTANT_MS);
-		const begin = instant.findIndex(isChange);
+		// A daemon's timer may run out in the instant of a step, and then comes before it.
+		const step = instant.findIndex(({kind}) => kind === 'fault');
+		const begin = step === -1 ? instant.findIndex(isChange) : step;
 		const change = takeWhile(instant.slice(begin), event => !isOfDriver(event));
 		return begin === -1 ? first : first + begin + change.findLastIndex(isChange);
 	}),

@@ -76,7 +76,7 @@ function followMisses(
 	begin: Omit<Change, 'truth'>,
 ): readonly Change[] {
 	const misses = listMisses(judged, claim);
-	const edgesMs = uniq(misses.flatMap(({fromMs, toMs}) => [fromMs, toMs]));
+	const edgesMs = uniq([begin.fromMs, ...misses.flatMap(({fromMs, toMs}) => [fromMs, toMs])]);
 	const changes = edgesMs.filter(Number.isFinite).map(fromMs => ({
 		truth: misses.find(underWayAt(fromMs))?.miss ?? TRUE,
 		from: Math.max(begin.from, positionOf(judged.run, fromMs)),

@@ -283,3 +283,14 @@ test('a round trip that was timed after its fault says so', async t => {
 	t.is(late?.status, 'pass');
 	t.regex(late?.found ?? '', /timed at 5:\d\d, after “.*” had ended/);
 });
+
+test('a guest that the first step moves is in its new place from then on', async t => {
+	const design = office({rest: "  web: {server: n1, network: vmbr0, storage: 'nfs:files'}"});
+	const on = (node: string) =>
+		outcomeOf(design, [
+			{fault: 'guests-migrate', target: 'node:n1', to: {n2: ['web']}},
+			{wait: '50s'},
+			{expect: {services: {web: node}}},
+		]);
+	t.deepEqual([await on('n2'), await on('n1')], ['passed', 'failed']);
+});
