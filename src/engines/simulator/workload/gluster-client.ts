@@ -56,6 +56,8 @@ type Client = {
 	written: ReadonlySet<number>;
 	lastReported: {readonly state: StoreState; readonly reached: ReadonlySet<number>} | null;
 	readonly voice: StoreVoice;
+	/** The same server's mounts of the other replica sets of a distributed volume. */
+	readonly otherSets: () => readonly GlusterMount[];
 };
 
 /** Gets the bricks that took part in a request. */
@@ -66,19 +68,20 @@ export type GlusterMount = {
 	/** A request ends when every connected brick has answered it or has been given up. */
 	readonly request: (done: RequestDone) => void;
 	readonly isHeldUp: () => boolean;
+	readonly state: () => StoreState;
 };
 
 export function addGlusterClient(
 	world: World,
 	host: Host,
-	part: {readonly volume: GlusterVolume; readonly localEnd: StackEnd},
+	part: Pick<Client, 'volume' | 'localEnd' | 'otherSets'>,
 ): GlusterMount {
 	let mounted: Client | null = null;
 	addProcess(world, host, {
 		name: `gluster:${part.volume.name}`,
 		startMs: START_MS,
 		begin: process => {
-			const client = createClient(process, part.volume, part.localEnd);
+			const client = createClient(process, part);
 			mounted = client;
 			return run(client, () => {
 				mounted = null;
@@ -94,10 +97,14 @@ export function addGlusterClient(
 	return {
 		request: done => (mounted === null ? done(NOBODY) : request(mounted, done)),
 		isHeldUp: () => mounted !== null && isHeldUp(mounted),
+		state: () => mounted?.lastReported?.state ?? 'blocked',
 	};
 }
 
-function createClient(process: Process, volume: GlusterVolume, localEnd: StackEnd): Client {
+function createClient(
+	process: Process,
+	{volume, localEnd, otherSets}: Pick<Client, 'volume' | 'localEnd' | 'otherSets'>,
+): Client {
 	const {world, host} = process;
 	const prng = world.prng.fork(`${process.name} ${localEnd.device} ${world.nowMs}`);
 	const links = volume.bricks.map(({device, address}): Link => {
@@ -111,6 +118,7 @@ function createClient(process: Process, volume: GlusterVolume, localEnd: StackEn
 		process,
 		volume,
 		localEnd,
+		otherSets,
 		links,
 		dropsAfterMs: drawDropMs(volume.pingTimeoutMs, world.seed, prng),
 		reached: NOBODY,
@@ -306,7 +314,11 @@ function refuseWrites(client: Client): void {
 	recordState(client, client.written.size > 0 ? 'failed' : 'blocked');
 }
 
-function recordState(client: Client, state: StoreState): void {
+/** A write needs every replica set. Each set reports its own split brain. */
+function recordState(client: Client, own: StoreState): void {
+	const others = client.otherSets().map(mount => mount.state());
+	const worse = (['failed', 'blocked'] as const).find(other => others.includes(other));
+	const state = own === 'available' ? (worse ?? own) : own;
 	const {volume, reached, lastReported} = client;
 	if (lastReported?.state === state && lastReported.reached === reached) {
 		return;

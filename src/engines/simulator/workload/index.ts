@@ -30,7 +30,7 @@ import {addPool} from './ceph-pool.ts';
 import {addDrbdNode} from './drbd.ts';
 import {createPeerFencing} from './drbd-fencing.ts';
 import {addBricks} from './gluster-brick.ts';
-import {addGlusterClient} from './gluster-client.ts';
+import {addGlusterClient, type GlusterMount} from './gluster-client.ts';
 import {createLeaseFile} from './gluster-leases.ts';
 import {addDiskInitiator} from './iscsi-initiator.ts';
 import {addTarget, type DiskContent} from './iscsi-target.ts';
@@ -89,12 +89,16 @@ function addGluster(gluster: readonly GlusterVolume[], {world, beforePowerChange
 		addBricks(world, simulatedHostOf(world, device), here);
 	}
 	const leased = leasedDisk(world.network.workload);
+	const mounts = new Map<string, GlusterMount>();
 	for (const volume of gluster) {
 		const openLeases =
 			leased?.volume === volume ? createLeaseFile(world, volume, splitBrainRepairMs(leased)) : null;
 		for (const localEnd of volume.clients) {
 			const host = simulatedHostOf(world, localEnd.device);
-			const mount = addGlusterClient(world, host, {volume, localEnd});
+			const otherSets = () =>
+				volume.distributedWith.flatMap(name => mounts.get(`${name} ${localEnd.device}`) ?? []);
+			const mount = addGlusterClient(world, host, {volume, localEnd, otherSets});
+			mounts.set(`${volume.name} ${localEnd.device}`, mount);
 			const hostId = leased?.hosts.find(({device}) => device === localEnd.device)?.hostId;
 			if (leased !== null && openLeases !== null && hostId !== undefined) {
 				addSanlock(world, host, {leased, hostId, access: openLeases(mount), beforePowerChanges});

@@ -82,7 +82,7 @@ function volumesOf(
 		noteDropped(
 			notes,
 			`Gluster volume ${name} is distributed over ${sets.length} replica sets, and its guests need all: ${listed([name, ...otherSets])} in the design. ` +
-				'`check` forecasts that, but the simulator and the lab stop a guest only with the first set.',
+				'The live lab stops a guest only with the first set.',
 			{from, ...ANY_FAILURE},
 		);
 	}
