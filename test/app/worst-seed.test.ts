@@ -6,6 +6,7 @@ import {chaos, scenarioText} from '../_support/chaos.ts';
 import {labLike} from '../_support/lab-like.ts';
 import {TWO_HALLS} from '../_support/two-halls.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
+import {SLOWEST_FAILOVER_MS} from '../../src/model/cluster/ha/times.ts';
 
 async function siteLost(limit: string, options: ProveOptions = {}, head = '') {
 	const body = `${head}steps: [{fault: site-down, target: 'site:east'}, {wait: 20s}]\nexpect: {withoutQuorumMax: ${limit}}`;
@@ -15,8 +16,12 @@ async function siteLost(limit: string, options: ProveOptions = {}, head = '') {
 }
 
 test('a lucky seed passes no test, and the worst run is replayed by its seed', async t => {
-	t.is((await siteLost('1s', {seed: 1})).outcome, 'passed', 'the first seed has to be a lucky one');
-	t.is((await siteLost('1s', {}, 'seeds: 1\n')).outcome, 'passed');
+	t.like(
+		await siteLost('1s', {seed: 1}),
+		{outcome: 'could-not-tell'},
+		'the first seed has to be a lucky one',
+	);
+	t.is((await siteLost('1s', {}, 'seeds: 1\n')).outcome, 'could-not-tell');
 	const unseeded = await siteLost('1s');
 	t.like(unseeded, {outcome: 'failed', scenarios: {length: 1, 0: {id: 'chaos'}}});
 	t.false(unseeded.command.includes('--seed'));
@@ -36,13 +41,11 @@ const nodeDies = (expected: string, head = ''): string =>
 	`${head}steps: [{fault: node-kill, target: 'node:node2'}, {expect: {${expected}}}]`;
 
 test('a limit that leaves a guest no time to boot has no answer, unless the design states that time', async t => {
-	const tookMs =
-		(await chaos(nodeDies('downtimeMax: 10min'))).result.tests?.[0]?.claims[0]?.measured ?? 0;
-	const limit = (spareMs: number): string => `${Math.ceil(tookMs + spareMs)}ms`;
+	const limit = (spareMs: number): string => `${SLOWEST_FAILOVER_MS + spareMs}ms`;
 	const {result} = await chaos([
 		nodeDies(`downtimeMax: ${limit(800)}`),
 		nodeDies(`services: running, within: ${limit(800)}`),
-		nodeDies(`downtimeMax: ${limit(30_000)}`),
+		nodeDies(`downtimeMax: ${limit(60_800)}`),
 	]);
 	t.deepEqual(
 		result.tests?.map(({outcome}) => outcome),

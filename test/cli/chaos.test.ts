@@ -54,7 +54,8 @@ test('an expectation that does not hold fails the run, its JUnit test and its li
 		...options,
 	]);
 	t.is(exitCode, 1, stderr);
-	t.regex(stdout, /Failed {2}1 of 1 expectations failed/);
+	t.regex(stdout, /Failed {2}2 of 2 expectations failed/);
+	t.regex(stdout, /✕ in the whole run: no stop of every HA guest/);
 	t.regex(stderr, /✕ Two of three nodes lose power → no quorum until the repair/);
 	t.regex(stdout, /✕ step 2: quorate: others, within 20 s\s+no node has quorum/);
 	const latest = join(folder, 'latest');

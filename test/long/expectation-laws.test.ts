@@ -169,7 +169,7 @@ function listStates(network: Network, prng: Prng): readonly Written[] {
 			: [
 					...onCable({fault: 'impairment', delay}, {oneWayDelay: delay}),
 					...onCable({fault: 'impairment', mtu: 1400}, {mtu: 1400}),
-					...onCable({fault: 'cable-cut'}, null),
+					...onCable({fault: 'cable-cut', mode: 'no-carrier'}, null),
 				]),
 		...(switches.length === 0 ? [] : onSwitch()),
 	];

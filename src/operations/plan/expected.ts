@@ -22,6 +22,7 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Failure} from '../../outcome/catalogue/failure.types.ts';
 import {guestsOf, namesOf} from '../procedures/servers.ts';
 import {type WithState, isPowered, isQuorate, reachesStore} from './surviving.ts';
+import {guestBootRoomMs, timeMs} from '../../model/network/times.ts';
 
 export const runningMembers = (start: PlanStart): readonly DeviceId[] =>
 	memberIds(start.design).filter(node => isQuorate(start, node));
@@ -172,7 +173,7 @@ export function frameOf(
 			: expectStep(design, {quorate, hasStorage: false});
 	const expect = {
 		...(guestsOf(design).length > 0 && {
-			downtimeMax: hasRestarts ? '1min' : '0s',
+			downtimeMax: hasRestarts ? restartLimit(start.network) : '0s',
 			stallMax: '30s',
 		}),
 		...(design.cluster !== null && !isShutdown && {withoutQuorumMax: '30s'}),
@@ -192,3 +193,7 @@ export const disarming = (
 	nodes = runningMembers(start),
 ): Bracket =>
 	disarmedHa(start.design, {nodes, id, lacksCommand: start.live?.lacksDisarmCommand ?? false});
+
+/** A container that moves gets a minute to restart, and the time for its boot. */
+const restartLimit = (network: Network): string =>
+	`${Math.ceil((60_000 + guestBootRoomMs(network) + timeMs(network, 'guest-boot')) / 1000)}s`;

@@ -80,7 +80,7 @@ const CASES: readonly (readonly [
 	[
 		'a long fault is judged at its last moment',
 		`${WITH_HA}\nrequirements: {purpose: none}`,
-		[{...DARK, for: '5min'}, expect(MEMBERS)],
+		[{...DARK, for: '5min'}, expect({...MEMBERS, downtimeMax: '1h'})],
 		'passed',
 		'failed',
 	],

@@ -233,8 +233,8 @@ test('a reboot takes the registry’s time, or the design’s, and a stated boot
 		const {result} = await proveWithoutAdvice(timed(times), {scenario: [reboot(limit)]});
 		return result.tests?.every(testResult => testResult.outcome === 'passed') === true;
 	};
-	t.false(await passes('', '45s'));
-	t.true(await passes('serverBoot: 20s', '45s'));
+	t.false(await passes('guestBoot: 10s', '45s'));
+	t.true(await passes('serverBoot: 20s, guestBoot: 10s', '45s'));
 	t.false(await passes('serverBoot: 20s, guestBoot: 40s', '45s'));
 });
 

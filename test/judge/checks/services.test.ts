@@ -106,8 +106,8 @@ test('a power loss and a pulled cable cost a guest some minutes, and the watchdo
 		const awayMs = Number(values[`awayMs node-crash:${name}`]);
 		t.true(awayMs > 110_000 && awayMs < 236_000, `${name}: ${awayMs}`);
 		const cutMs = Number(values[`awayMs cable-cut:c${name.slice(1)}`]);
-		// What is cut off goes on until the watchdog's 70 s are over.
-		t.true(cutMs > 40_000 && cutMs < awayMs, `${name}: ${cutMs}`);
+		// What is cut off runs on until the reset, but its users have lost it with the cut.
+		t.true(cutMs > 110_000 && cutMs < 236_000, `${name}: ${cutMs}`);
 	}
 	t.is(values['awayMs node-crash:n3'], 0, 'nothing ran there');
 	t.is(values['reset'], 'n1 in “Cut of one cable: c1”, n2 in “Cut of one cable: c2”');

@@ -294,3 +294,10 @@ test('a guest that the first step moves is in its new place from then on', async
 		]);
 	t.deepEqual([await on('n2'), await on('n1')], ['passed', 'failed']);
 });
+
+test('a limit that lacks room has no answer, and its outage is no unmentioned harm', async t => {
+	const {statuses} = await judged(office(), [KILL, {expect: {downtimeMax: '4min'}}], {
+		failOnHarm: true,
+	});
+	t.deepEqual(statuses, {downtimeMax: 'unknown', failOnHarm: 'pass'});
+});

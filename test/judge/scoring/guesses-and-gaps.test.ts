@@ -120,15 +120,16 @@ const SWITCH = "fault: switch-restart, target: 'switch:sw'";
 
 for (const [step, expect, times, missingKey] of [
 	[REBOOT, 'downtimeMax: 90s', '', 'times.serverBoot'],
-	[REBOOT, 'downtimeMax: 90s', 'serverBoot: 1min', null],
-	[`${REBOOT}, downFor: 1min`, 'downtimeMax: 90s', '', null],
+	[REBOOT, 'downtimeMax: 90s', 'serverBoot: 1min', 'times.guestBoot'],
+	[REBOOT, 'downtimeMax: 90s', 'serverBoot: 1min, guestBoot: 20s', null],
+	[`${REBOOT}, downFor: 1min`, 'downtimeMax: 150s', '', null],
 	[REBOOT, 'downtimeMax: 11min', '', null],
 	[REBOOT, 'withoutQuorumMax: 20s', '', null],
 	[SWITCH, 'withoutQuorumMax: 4min', 'serverBoot: 1min', 'times.switchBoot'],
 	// The node is reset and boots meanwhile, but its guest does not wait for it.
 	[
 		"fault: cable-cut, target: 'cable:n1-lan'",
-		'downtimeMax: 4min, services: running, within: 4min',
+		'downtimeMax: 5min, services: running, within: 4min',
 		'',
 		null,
 	],
@@ -148,7 +149,7 @@ for (const [step, expect, times, missingKey] of [
 
 test('a limit on downtime says how long guests may boot, unless the design states that', async t => {
 	const noteOf = async (rest: string) => {
-		const text = design({requirements: "lines: ['service-away: max < 4min']", rest});
+		const text = design({requirements: "lines: ['service-away: max < 5min']", rest});
 		const {result} = await prove(text, {scenario: [findShippedScenario('node-crash')]});
 		return result.findings.find(({id}) => id === 'time:guest-boot');
 	};

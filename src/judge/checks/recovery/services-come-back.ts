@@ -53,11 +53,18 @@ export const servicesComeBack: Check = {
 		if (movedGuests(network).length === 0) {
 			return NO_MOVED_GUESTS;
 		}
+		const rows = buildImpactTable(network, runs) ?? [];
+		// Another check reports the loss of storage, without which no guest restarts.
+		const withoutStorage = new Set(
+			rows.flatMap(row => (stopsService(row, 'storage') ? row.runs : [])),
+		);
 		const downtimes = listGuestDowntimes(network, runs);
-		const longest = maxBy(downtimes, ({longestMs}) => longestMs);
+		const restarts = downtimes.filter(
+			({run, isBack, waitsForRepair}) => isBack || waitsForRepair || !withoutStorage.has(run.id),
+		);
+		const longest = maxBy(restarts, ({longestMs}) => longestMs) ?? downtimes[0];
 		const fenced = listWatchdogResets(network, runs);
 		const values = {...downtimeByRun(downtimes), reset: labelResets(fenced).join(', ')};
-		const rows = buildImpactTable(network, runs) ?? [];
 		const down = rows.filter(row => keepsHaGuestsDown(network, row));
 		if (down[0] !== undefined) {
 			return failed(
@@ -71,7 +78,7 @@ export const servicesComeBack: Check = {
 		}
 		const evidence = evidenceOfReadings(downtimes);
 		// The impact table has not reported these guests: it allows the failure, or they stayed down after the repair, which the table does not cover.
-		const stranded = downtimes.filter(({isBack}) => !isBack);
+		const stranded = restarts.filter(({isBack}) => !isBack);
 		if (stranded.length > 0) {
 			return failed(
 				{

@@ -40,7 +40,7 @@ export function unlessSlowerWouldMiss(
 	const doubt = condition
 		? `which confirms the limit ${condition.text}; ${askForTimes(condition.key)}`
 		: (findUncountedBoot(judged, outages) ?? findLaterEnd(whole) ?? findGuestBoot(judged, whole));
-	return doubt === null ? answer : unknownAnswer(`${answer.found}, ${doubt}`);
+	return doubt === null ? answer : {...answer, ...unknownAnswer(`${answer.found}, ${doubt}`)};
 }
 
 /** A run shows one timing of the daemons' rounds, and a limit has to hold with any. */

@@ -64,8 +64,9 @@ export function findUnmentionedHarm(
 	if (steps === null) {
 		return [];
 	}
+	// A claim that has timed an outage mentions it, even if its limit is in doubt.
 	const claims = groupBy(
-		answers.filter(({status}) => status !== 'unknown'),
+		answers.filter(({status, measured}) => status !== 'unknown' || measured !== undefined),
 		({asked}) => subjectOf(asked),
 	);
 	const watchedRun = {network, run, watched: wholeRun(network, run).within, repairMs, claims};
