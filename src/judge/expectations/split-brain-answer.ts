@@ -15,7 +15,8 @@ import {isFencedFirst} from '../../model/network/queries/fencing.ts';
 import {minOf} from '../../core/lists.ts';
 import {orderedEvents} from './positions.ts';
 import {readSplitBrains} from '../../outcome/history/lasting-harm.ts';
-import {runTimeline} from '../../engines/interface/timeline.ts';
+import {readDisruptions} from '../../outcome/history/read.ts';
+import {type Span, runTimeline} from '../../engines/interface/timeline.ts';
 import {splitBrainSpans} from '../../engines/interface/quorum-time.ts';
 
 /** A split brain may show late, so the faults so far are watched until the next one begins. */
@@ -35,14 +36,21 @@ export function judgeSplitBrainClaim({
 	if (found.length > 0) {
 		return failForSplitBrains(network, run, found);
 	}
+	return {status: 'pass', found: describeNoSplitBrain(network, run, within)};
+}
+
+/** Names what only looks like a split brain, because the screen shows it beside the pass. */
+function describeNoSplitBrain(network: Network, run: ScenarioRun, within: Span): string {
 	const overlapMs = longestMsOf(clip(splitBrainSpans(runTimeline(network, run)), within));
-	return {
-		status: 'pass',
-		found:
-			overlapMs < HARM_MS.outage
-				? 'there was no split brain'
-				: `both sides had quorum for ${formatDurationMs(overlapMs)}, but Pacemaker starts nothing until it has fenced one`,
-	};
+	if (overlapMs >= HARM_MS.outage) {
+		return `both sides had quorum for ${formatDurationMs(overlapMs)}, but Pacemaker starts nothing until it has fenced one`;
+	}
+	const unheard = inState(readDisruptions(network, run), 'held-twice').filter(entry =>
+		overlapsSpan([spanOf(entry)], within),
+	);
+	return unheard.length === 0
+		? 'there was no split brain'
+		: `two servers held ${formatNameList(idsOf(unheard))}, but one was cut off, so nobody heard both`;
 }
 
 /** Sums up the split brains of a run, with one clause for each kind. */

@@ -13,6 +13,7 @@ import type {RemovalSpan} from './paths.ts';
 import {outagesIn, type Reading, timesOf} from './reading.ts';
 import {latestEndMs} from './slowest-timing.ts';
 import type {Cause} from '../cause.types.ts';
+import type {FloatingAddress} from '../../model/network/workload.types.ts';
 import {ofKind} from '../../core/of-kind.ts';
 import {uniqBy} from 'es-toolkit/array';
 
@@ -97,13 +98,16 @@ export function readAddresses(
 			...timesOf(reading, span),
 			cause,
 		});
-		const harmful = twiceIn(heldWithout('directed'), HARM_MS.addressTwice);
+		const heldTwice = twiceIn(held, HARM_MS.addressTwice);
+		const harmful = twiceIn(heldWithout('directed'), HARM_MS.addressTwice).filter(
+			heard => !heldTwice.some(twice => isReunion(address, heard, twice)),
+		);
 		return [
 			...outagesIn(reading, mergeSpans(unheld)).map(span =>
 				entry('unheld', span, {kind: 'no-holder'}),
 			),
 			...harmful.map(span => entry('held-twice', span, twoHoldersOf(network, address, span.nodes))),
-			...twiceIn(held, HARM_MS.addressTwice).flatMap(({nodes: holders, ...twice}) =>
+			...heldTwice.flatMap(({nodes: holders, ...twice}) =>
 				clip(complement(harmful, twice), reading.within)
 					.filter(span => lengthOf(span) > HARM_MS.addressTwice)
 					.map(span => entry('held-twice', span, {kind: 'holder-cut-off', holders})),
@@ -111,3 +115,10 @@ export function readAddresses(
 		];
 	});
 }
+
+/**
+ * A holder that was cut off keeps the address until it hears the other one's next advertisement, in any design. With ucarp's skew, that takes
+ * less than two intervals.
+ */
+const isReunion = ({intervalMs}: FloatingAddress, heard: Span, twice: Span): boolean =>
+	twice.fromMs < heard.fromMs && twice.toMs === heard.toMs && lengthOf(heard) < 2 * intervalMs;

@@ -1,4 +1,4 @@
-/** Two holders of an address are harm that a test names, unless one of its expectations has failed for them. */
+/** Two holders of an address fail a test if other servers hear both. */
 import test from 'ava';
 import {chaosTest} from '../../_support/chaos.ts';
 
@@ -22,10 +22,19 @@ test('two holders that failed an expectation are not called unmentioned', async 
 	t.false(harm.some(({text}) => text === TWO_HOLDERS));
 });
 
-test('two holders are named if the expectation is only about the recovery', async t => {
-	const {harm} = await chaosTest(PAIR_WITH_ADDRESS, {
+test('two holders fail a test whose expectation is only about the recovery', async t => {
+	const {failed} = await chaosTest(PAIR_WITH_ADDRESS, {
 		steps: SPLIT,
 		expectAfterRepair: {addresses: 'held'},
 	});
-	t.true(harm.some(({text}) => text === TWO_HOLDERS));
+	t.deepEqual(failed, ['splitBrain']);
+});
+
+test('a pass of `splitBrain: none` names a second holder that was cut off, and yields after the repair', async t => {
+	const {outcome, claims} = await chaosTest(PAIR_WITH_ADDRESS, {
+		steps: [{fault: 'cable-cut', target: 'cable:node1-lan', for: '1min'}, {wait: '2min'}],
+		expect: {splitBrain: 'none'},
+	});
+	t.is(outcome, 'passed');
+	t.is(claims[0].found, 'two servers held vip, but one was cut off, so nobody heard both');
 });
