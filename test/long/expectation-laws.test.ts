@@ -67,6 +67,11 @@ const FAULTS = [
 
 const HEALTH = {services: 'running', users: 'reached', storage: 'usable', addresses: 'held'};
 
+const contradictsQuorum = (claim: Claim, {subject, ids, state}: Disruption): boolean =>
+	subject === 'node'
+		? state !== 'overfilled' && 'nodes' in claim && intersects<string>(claim.nodes, ids)
+		: subject === 'cluster' && state !== 'stalled';
+
 /** The disruptions that contradict a claim if they cover its time. Their states are listed here, apart from the judge's own choice. */
 function contradicts(claim: Claim, entry: Disruption): boolean {
 	const {subject, ids, state, cause} = entry;
@@ -76,10 +81,7 @@ function contradicts(claim: Claim, entry: Disruption): boolean {
 		users: subject === 'guest' && isNamed,
 		storage: subject === 'store' && isNamed,
 		address: subject === 'address' && isNamed,
-		quorate:
-			subject === 'node'
-				? state !== 'overfilled' && 'nodes' in claim && intersects<string>(claim.nodes, ids)
-				: subject === 'cluster' && state !== 'stalled',
+		quorate: contradictsQuorum(claim, entry),
 		downtime: state === 'down' || state === 'read-only',
 		stall: state === 'paused' && cause.kind !== 'node-frozen',
 		'without-quorum': subject === 'cluster' && state === 'without-quorum',

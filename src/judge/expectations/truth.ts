@@ -7,7 +7,7 @@ import type {MomentaryClaim, PlacedClaim} from '../../engines/readings/claims.ts
 import type {Network} from '../../model/network/network.types.ts';
 import type {Span} from '../../engines/interface/timeline.ts';
 import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
-import {isEqual} from '../../model/edit/fold.ts';
+import {isEqual} from 'es-toolkit/predicate';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {orderedEvents, positionOf, firstStepOf} from './positions.ts';
 import {quorumInstead} from '../../engines/readings/quorum-claim.ts';

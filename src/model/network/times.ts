@@ -1,6 +1,5 @@
 /** The assumptions about how long machines take, and the values that a design states for them under `times`. */
 import type {Assumption} from './assumption.types.ts';
-import type {Network} from './network.types.ts';
 
 type TimeAssumption = Assumption & {
 	/** The time that a plan allows by default. It is generous, because people book a maintenance window by it. */
@@ -67,7 +66,8 @@ export const TIME_ASSUMPTIONS = {
 		range: [0, 300_000],
 		source:
 			'Unless the design states it, a guest’s outage ends when the guest is started, ' +
-			'a limit on what users get needs 1 min of room for it, and a plan’s timetable allows 2 min. A stated time is added to every restart. The high end is an estimate.',
+			'a limit on what users get needs 1 min of room for it, and a plan’s timetable allows 2 min. ' +
+			'A stated time is added to every restart. The high end is an estimate.',
 		howToFind: 'Time the slowest guest from its start until it serves.',
 		key: 'times.guestBoot',
 	},
@@ -130,5 +130,5 @@ export function allowedTimeMs({times}: WithTimes, id: TimeId): number {
 const USUAL_GUEST_BOOT_MS = 60_000;
 
 /** The room that a limit on what users get has to leave for a guest's boot. A stated boot is counted instead. */
-export const guestBootRoomMs = ({times}: Pick<Network, 'times'>): number =>
+export const guestBootRoomMs = ({times}: WithTimes): number =>
 	times?.['guest-boot'] === undefined ? USUAL_GUEST_BOOT_MS : 0;

@@ -11,7 +11,7 @@ import {
 	storeUsers,
 } from '../../engines/readings/situation.ts';
 import {heldSpans} from '../../engines/interface/guest-spans.ts';
-import {isEqual} from '../../model/edit/fold.ts';
+import {isEqual} from 'es-toolkit/predicate';
 import {memoizePair} from '../../core/memoize.ts';
 import {partition} from 'es-toolkit/array';
 import {restartedGuests} from '../../model/network/queries/moved-guests.ts';

@@ -55,7 +55,7 @@ export function findForbiddenHarm(
 			return found;
 		}
 	}
-	return run.test?.isOwn === true ? findStopOfAll(network, run, harm) : null;
+	return run.test.isOwn === true ? findStopOfAll(network, run, harm) : null;
 }
 
 function forbiddenBy(
