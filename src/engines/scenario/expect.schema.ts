@@ -77,7 +77,7 @@ export const expectSchema = z.strictObject({
 		.literal('none', {error: '`none`'})
 		.describe(
 			'Since the first step, no two partitions had quorum for 100 ms unless Pacemaker fences first, no guest ran twice, no copies of storage diverged, ' +
-				'and no two servers answered for one virtual IP.',
+				'and nobody heard two servers answer for one virtual IP.',
 		)
 		.optional(),
 	membershipsMax: wholeNumber(

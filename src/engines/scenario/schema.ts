@@ -294,7 +294,8 @@ const scenarioWords = {
 		.describe(
 			'What harm that no expectation mentions does to the test. `true`: any harm fails it, such as guests down or nodes reset. ' +
 				'`false`: a pass only names the harm. ' +
-				'Default: a split brain fails it, and so does harm that the design’s requirements forbid for that single failure. Other harm is named.',
+				'Default: a split brain and a stop of every HA guest fail it, and so does harm that the design’s requirements forbid for that single failure. ' +
+				'Other harm is named.',
 		),
 	expect: expectSchema.optional().describe('Expectations after the last step, before any repair.'),
 	expectAfterRepair: expectSchema.optional().describe('Expectations after everything is repaired.'),
