@@ -7,6 +7,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
+import {cablesAreDead} from '../../engines/faults/_postconditions.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
 import {findById} from '../../core/named-items.ts';
 
@@ -31,10 +32,11 @@ export function aimAtSameCut(
 	}
 	const direction = old.a.device === now.a.device ? cut.direction : REVERSED[cut.direction];
 	const effects: readonly Effect[] = [{...cut, cable: old.id, direction}];
+	const ensures = cablesAreDead([old.id], cut.mode, direction);
 	return plan => ({
 		...plan,
 		steps: plan.steps.map(step =>
-			step.kind === 'fault' ? {...step, fault: {...step.fault, effects}} : step,
+			step.kind === 'fault' ? {...step, fault: {...step.fault, effects, ensures}} : step,
 		),
 	});
 }
