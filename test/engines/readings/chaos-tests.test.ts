@@ -119,7 +119,7 @@ test('a skipped scenario says why, and a run in which nothing was tested does no
 
 test('seeds are counted, and the command of a failure replays its seed', async t => {
 	const body = (limitMs: number) =>
-		`steps: [${kill('node2')}]\nexpect: {services: running, within: ${limitMs}ms}`;
+		`steps: [${kill('node2')}]\nexpect: {quorate: others, within: ${limitMs}ms}`;
 	const times: number[] = [];
 	for (const seed of [1, 2, 3]) {
 		times.push((await tested(body(600_000), {seed})).claims[0]?.measured ?? 0);

@@ -100,7 +100,7 @@ test('a lab that does not run a store confirms nothing about it', async t => {
 
 const REBOOT = "{fault: node-restart, target: 'node:n1'}";
 const SWITCH = "{fault: switch-restart, target: 'switch:sw'}, {wait: settled}";
-const FAST = '\ntimes: {serverBoot: 20s, switchBoot: 30s}';
+const FAST = '\ntimes: {serverBoot: 20s, switchBoot: 30s, guestBoot: 5s}';
 const TYPICAL = '\ntimes: {serverBoot: 1min, switchBoot: 3min}';
 
 for (const [text, steps, expect, key] of [
@@ -145,7 +145,9 @@ test('a stall that begins with a reset, and that a fast boot would end, asks for
 	const outcomeWith = async (times: string, limit: string) =>
 		(await claimsOf(CEPH_BESIDE_COROSYNC + times, steps, `expect: {stallMax: ${limit}}`)).outcome;
 	t.is(await outcomeWith('', '25s'), 'could-not-tell');
-	t.is(await outcomeWith(FAST, '25s'), 'passed');
+	// Ceph's slowest report of a silent host still has to fit.
+	t.is(await outcomeWith(FAST, '25s'), 'could-not-tell');
+	t.is(await outcomeWith(FAST, '45s'), 'passed');
 	t.is(await outcomeWith(TYPICAL, '25s'), 'failed');
 	t.is(await outcomeWith('', '10s'), 'failed');
 });

@@ -35,7 +35,13 @@ test('a failover IP may take as long as hosters need, and no longer', t => {
 });
 
 test('the time for an address is not granted to the restart itself', t => {
-	t.true(isTooSlow({movesIn: '1s', boot: '3min'}));
+	const manyGuests = designOf({movesIn: '1s'}).replace('shop:', 'shop1..9:');
+	t.false(violatedIn(manyGuests).includes('server:r1'));
+	t.true(violatedIn(`${manyGuests}times: {guestStart: 3min}\n`).includes('server:r1'));
+});
+
+test('a stated boot comes on top of the purpose’s time', t => {
+	t.false(isTooSlow({movesIn: '1s', boot: '3min'}));
 });
 
 test('the owner’s limit replaces the purpose’s time, whether it is longer or shorter', t => {

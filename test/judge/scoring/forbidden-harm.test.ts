@@ -59,7 +59,6 @@ const ACCEPTING = design("purpose: company-ha, accept: {'switch:switch1': It is 
 const EXPECTED = {withoutQuorumMax: '10min', downtimeMax: '15min', stallMax: '15min'};
 
 const PASSING: Record<string, Parameters<typeof tested>> = {
-	'the purpose allows': [[REBOOT, SETTLE], {}, design('purpose: home-ha')],
 	'the design accepts': [[REBOOT, SETTLE], {}, ACCEPTING],
 	'the test turns off': [[REBOOT, SETTLE], {failOnHarm: false}],
 	'the test expects': [[{...REBOOT, downFor: '2min'}, SETTLE], {expect: EXPECTED}],
@@ -68,7 +67,6 @@ const PASSING: Record<string, Parameters<typeof tested>> = {
 		{expect: {reset: 'none', since: 'first-expect'}},
 	],
 	'is a promised failover': [[CRASH, SETTLE]],
-	'comes from two faults at once': [[CRASH, SWITCH_DOWN, SETTLE]],
 	'comes from a fault that the table lacks': [
 		[{fault: 'impairment', target: 'cable:pve1-lan', loss: '100%'}, SETTLE],
 	],
@@ -81,6 +79,15 @@ for (const [why, given] of Object.entries(PASSING)) {
 		t.not(harm.length, 0);
 	});
 }
+
+test('a stop of every HA guest fails a test, though the purpose allows it or two faults caused it', async t => {
+	for (const {claims} of [
+		await tested([REBOOT, SETTLE], {}, design('purpose: home-ha')),
+		await tested([CRASH, SWITCH_DOWN, SETTLE]),
+	]) {
+		t.like(claims.at(-1), {claim: 'no stop of every HA guest', status: 'fail'});
+	}
+});
 
 test('a failure that ends before it does harm passes', async t => {
 	t.like(await tested([{...SWITCH_DOWN, for: '10s'}, {wait: '2min'}]), {outcome: 'passed'});

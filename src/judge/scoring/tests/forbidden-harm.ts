@@ -7,7 +7,7 @@ import {joined} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {lengthOf} from '../../../engines/interface/spans.ts';
-import {type FaultSpan, runTimeline} from '../../../engines/interface/timeline.ts';
+import {type FaultSpan, runTimeline, type Span} from '../../../engines/interface/timeline.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import type {Survival} from '../../../model/design/presets/purposes.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -24,6 +24,7 @@ import type {TestHarm, ForbiddenHarm} from './harm.types.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
 import {actedSpanOf} from '../../../outcome/history/downtimes.ts';
 import {intersects} from '../../../core/lists.ts';
+import {judgeRiskState} from '../../impact/risk-state.ts';
 import {findStopOfAll} from './stop-of-all.ts';
 import {judgedSinceMs} from './mentions.ts';
 
@@ -46,16 +47,26 @@ export function findForbiddenHarm(
 	if (!isJudged || run.status !== 'completed' || harm.every(({entries}) => entries === undefined)) {
 		return null;
 	}
+	const accepted: Span[] = [];
 	for (const alone of listFaultsAlone(network, run)) {
 		const {failures} = whatFailed(network, alone.fault);
-		const [found] = (failures.length === 0 ? [] : (buildImpactTable(network, [run]) ?? []))
-			.filter(({id}) => failures.includes(id))
-			.flatMap(row => forbiddenBy({network, row}, harm, alone) ?? []);
+		const rows = (failures.length === 0 ? [] : (buildImpactTable(network, [run]) ?? [])).filter(
+			({id}) => failures.includes(id),
+		);
+		const [found] = rows.flatMap(row => forbiddenBy({network, row}, harm, alone) ?? []);
 		if (found !== undefined) {
 			return found;
 		}
+		if (rows.some(row => isAcceptedByName(network, row))) {
+			accepted.push({fromMs: alone.fault.fromMs, toMs: alone.untilMs});
+		}
 	}
-	return run.test.isOwn === true ? findStopOfAll(network, run, harm) : null;
+	return run.test.isOwn === true ? findStopOfAll(network, run, {harm, accepted}) : null;
+}
+
+function isAcceptedByName(network: Network, row: Row): boolean {
+	const risk = judgeRiskState(network, row);
+	return risk?.state === 'accepted' && risk.by === 'design';
 }
 
 function forbiddenBy(

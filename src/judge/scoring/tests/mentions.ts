@@ -58,9 +58,9 @@ export function isLimited(
 		return start !== undefined && start.atMs <= (since === undefined ? span.toMs : span.fromMs);
 	};
 	return claims.some(
-		({asked, mark, status, expectation}) =>
+		({asked, mark, status, failedAtMs = 0, expectation}) =>
 			mark !== null &&
-			span.fromMs <= mark.atMs &&
+			span.fromMs <= Math.max(mark.atMs, status === 'fail' ? failedAtMs : 0) &&
 			(status === 'fail' ||
 				asked.kind !== 'without-quorum' ||
 				Math.min(span.toMs, repairMs) <= mark.atMs) &&

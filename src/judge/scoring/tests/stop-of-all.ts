@@ -1,6 +1,6 @@
 /**
  * A stop of every HA guest fails a user's test that does not mention it, whether or not the table has a row for its faults. A stop is no news if the
- * test has turned the guest's node off or expects its reset, or if the guests are those of one node and fail over.
+ * test has turned the guest's node off or expects its reset, if the design accepts the failure, or if the guests are those of one node and fail over.
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
@@ -14,16 +14,21 @@ import {isNoticed} from '../../../outcome/severity.ts';
 import {judgedSinceMs} from './mentions.ts';
 import {listGuestStays} from '../../../outcome/history/places.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import {fitsFailover} from '../../../outcome/history/slowest-timing.ts';
+import type {Span} from '../../../engines/interface/timeline.ts';
 import {overlapsSpan} from '../../../engines/interface/spans.ts';
 import {readDisruptions} from '../../../outcome/history/read.ts';
 import {uniq} from 'es-toolkit/array';
 
+/** `accepted` has the times of the failures that the design lists under `requirements.accept`. */
 export function findStopOfAll(
 	network: Network,
 	run: ScenarioRun,
-	harm: readonly TestHarm[],
+	{harm, accepted}: {readonly harm: readonly TestHarm[]; readonly accepted: readonly Span[]},
 ): ForbiddenHarm | null {
-	const stops = listStopsOfAll(network, run).filter(stop => isNews(network, run, stop));
+	const stops = listStopsOfAll(network, run).filter(
+		stop => isNews(network, run, stop) && !accepted.some(span => coversMoment(span, stop.fromMs)),
+	);
 	const isUnmentioned = (entry: Disruption): boolean =>
 		entry.state === 'down' &&
 		stops.some(
@@ -56,7 +61,7 @@ function listStopsOfAll(network: Network, run: ScenarioRun): readonly Stop[] {
 		})),
 	);
 	const isFailover = (stops: readonly Stop[], atMs: number): boolean =>
-		stops.every(({node, restartsOn = node}) => node === stops[0]?.node && restartsOn !== node) &&
+		stops.every(stop => stop.node === stops[0]?.node && isBackAsByFailover(stop)) &&
 		!about(disruptions, 'quorum').some(entry => isNoticed(entry) && coversMoment(entry, atMs));
 	return uniq(byGuest.flat().map(({fromMs}) => fromMs)).flatMap(atMs => {
 		const stops = byGuest.flatMap(own => own.find(stop => coversMoment(stop, atMs)) ?? []);
@@ -65,6 +70,11 @@ function listStopsOfAll(network: Network, run: ScenarioRun): readonly Stop[] {
 			: stops;
 	});
 }
+
+/** A node that returns early starts its guests itself, which is no worse than their failover. */
+const isBackAsByFailover = (stop: Stop): boolean =>
+	(stop.restartsOn ?? stop.node) !== stop.node ||
+	(stop.cause.kind === 'node-lost' && fitsFailover(spanOf(stop)));
 
 function isNews(network: Network, run: ScenarioRun, {node, fromMs}: Stop): boolean {
 	const isTurnedOff = disruptionsOf(readDisruptions(network, run), 'nodes', node).some(
