@@ -13,7 +13,8 @@ const USERS_CUT_OFF =
 	"steps: [{fault: switch-down, target: 'switch:office'}]\nexpectAfterRepair: {quorate: members}\nfailOnHarm: false";
 
 const ALL_RESET = `steps: [{fault: switch-down, target: 'switch:ring'}, {fault: switch-down, target: 'switch:storage'}]
-expectAfterRepair: {quorate: members}`;
+expectAfterRepair: {quorate: members}
+failOnHarm: false`;
 
 test('the headline names the worst harm, in whichever order the tests stand (long)', async t => {
 	const bodies = [USERS_CUT_OFF, crashOf('node:node1'), ALL_RESET];

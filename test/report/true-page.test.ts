@@ -36,7 +36,7 @@ const lan = (sections: Readonly<Record<string, unknown>>): string =>
 		...sections,
 	});
 
-test('a slow boot makes only the lost node’s guests late, and is named in the advice (long)', async t => {
+test('slow starts make only the lost node’s guests late, and the advice names them, but not the boot (long)', async t => {
 	const design = lan({
 		switches: {sw: {}, sw2: {}},
 		cables: {
@@ -44,21 +44,22 @@ test('a slow boot makes only the lost node’s guests late, and is named in the 
 			'isl1..2': {ends: ['sw', 'sw2'], lag: 'isl'},
 		},
 		stack: {...STACK, ceph: {over: 'eth0', monitors: ['n1..3'], osds: {'n1..3': 2}}},
-		services: {'vm1..6': {server: 'n1..3', storage: 'ceph', highlyAvailable: true}},
-		times: {guestBoot: '3min'},
+		services: {'vm1..12': {server: 'n1..3', storage: 'ceph', highlyAvailable: true}},
+		traffic: {migration: {workers: 1}},
+		times: {guestStart: '3min', guestBoot: '1min'},
 	});
 	const {result} = await proveWithoutAdvice(design);
 	t.like(
 		result.users.outages.find(({failures}) => failures.includes('server:n1')),
-		{guests: 2},
+		{guests: 4},
 	);
 	t.regex(
 		shortTable(result).lines.find(hasNode)?.cells.at(-1) ?? '',
-		/^2 restart [^;]*\(too slow\); others pause/,
+		/^4 restart [^;]*\(too slow\); others pause/,
 	);
 	const remedy = check(design).result.findings.find(({cause}) => cause === 'slow')?.remedy ?? '';
-	tells(t, remedy, ['boot faster (now 3 min)', 'service-away']);
-	t.notRegex(remedy, /LACP/);
+	tells(t, remedy, ['more starts at a time', 'service-away']);
+	t.notRegex(remedy, /LACP|boot faster/);
 });
 
 test('a replica that HA may pass over is not denied', t => {

@@ -250,7 +250,9 @@ function slowAdvice(facts: FailureFacts): string {
 	const {network, rows, part} = facts;
 	const movesMs = maxOf(network.workload.services.map(({users}) => users?.addressMovesMs ?? 0));
 	const restarts = rows.some(row => countGuestsWith(row, 'restarted') > 0);
-	const bootMs = restarts ? timeMs(network, 'guest-boot') : 0;
+	// The purpose's limit ends when the guest is started, so only the owner's counts its boot.
+	const hasOwnLimit = network.requirements.survival.ownBackWithinMs !== undefined;
+	const bootMs = restarts && hasOwnLimit ? timeMs(network, 'guest-boot') : 0;
 	const isAddressSlow = movesMs > (bootMs > 0 ? FAILOVER_IP_MOVES_MS : 0);
 	if (isRented(network) && isAddressSlow && hasPublicSubnets(network)) {
 		return `${PUBLIC_SUBNET}, so that no address has to be moved after a restart.`;
