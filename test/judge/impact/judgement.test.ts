@@ -47,8 +47,9 @@ test('pairs are named as beyond the requirements, until two failures have to be 
 		exploration.beyond.find(({id}) => id === pair),
 		{status: 'violated', demand: 'restart'},
 	);
-	// Storage shares corosync's link, which is to decide. No pair makes the design not ready.
-	t.is(explorationExit(exploration), 3);
+	// No pair makes the design not ready. Without a run, its verdict stays open.
+	t.is(exploration.verdict, 'inconclusive');
+	t.is(explorationExit(exploration), 2);
 	const result = withoutAdvice(`${text}requirements: {lines: ['failures-survived: count >= 2']}\n`);
 	t.is(result.verdict, 'not-ready');
 	t.true(result.consequences.some(({id}) => id === pair));
