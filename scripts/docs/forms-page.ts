@@ -1,6 +1,6 @@
 /** Every form of the first screen with an example, and every word that a form can take. */
-import * as VALUES from '../../src/report/failures/form-values.ts';
-import {FORMS} from '../../src/report/failures/forms.ts';
+import * as VALUES from '../../src/outcome/words/form-values.ts';
+import {FORMS} from '../../src/outcome/words/forms.ts';
 
 const idle = {lowMs: 0.4, highMs: 0.4, basis: 'estimated'} as const;
 const figures = {idle, slower: {lowMs: 0.9, highMs: 5.5, basis: 'estimated'}} as const;

@@ -1,4 +1,4 @@
-/** Why a subject is disrupted, as data. `report/failures/cause-text.ts` is the only place that puts it into English. */
+/** Why a subject is disrupted, as data. `words/cause-text.ts` is the only place that puts it into English. */
 import type {DeviceId} from '../core/ids.ts';
 import type {UnreachedReason} from '../model/network/queries/users.ts';
 import type {PlacementRefusal} from '../model/workload/placement.types.ts';

@@ -5,7 +5,8 @@ import type {Borders, ValueRange} from './borders.types.ts';
 import {facts} from './document/blocks.ts';
 import {blockLines} from './document/terminal.ts';
 import {blocksText, dimmed, hanging, screenOf, type ScreenOptions} from './screen/lines.ts';
-import {EVIDENCE_TAGS, titleWithSettings} from './words.ts';
+import {titleWithSettings} from './words.ts';
+import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
 
 const EFFECTS_SHOWN = 4;
 

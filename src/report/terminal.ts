@@ -7,7 +7,7 @@ import {capital} from '../core/text.ts';
 import {foundNoFlaw, listOpenFindings} from '../judge/scoring/findings/read.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {testOutcomeOf} from '../judge/scoring/tests/outcome.ts';
-import {EVIDENCE_TAGS, shownScore, VERDICT_TONES} from './words.ts';
+import {shownScore, VERDICT_TONES} from './words.ts';
 import {pipelineOf} from '../judge/scoring/pipeline.ts';
 import {baselineHeadline, regressionBlocks} from './screen/baseline.ts';
 import {detailBlocks, verdictScopeLines} from './screen/details.ts';
@@ -37,6 +37,7 @@ import {namedLines} from './screen/named.ts';
 import {explainScoreCap} from './summary/score-cap.ts';
 import {undecidedBlocks} from './summary/undecided.ts';
 import {blockLines} from './document/terminal.ts';
+import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
 
 export type TerminalOptions = {
 	/** Columns of the terminal. */

@@ -12,8 +12,8 @@ import {longestPassingMs} from '../outcome/rows.ts';
 import {isNoticed, keepWorst, worstFirst, isSplitBrain} from '../outcome/severity.ts';
 import {facts, table} from './document/blocks.ts';
 import {blockLines} from './document/terminal.ts';
-import {describeDisruption} from './failures/disruption.ts';
-import {FORMS} from './failures/forms.ts';
+import {describeDisruption} from '../outcome/words/disruption.ts';
+import {FORMS} from '../outcome/words/forms.ts';
 import {blocksText, dimmed, hanging, screenOf, type ScreenOptions} from './screen/lines.ts';
 import {
 	type Asked,
@@ -22,9 +22,10 @@ import {
 	momentsText,
 	rangeOf,
 	type WhatIfRuns,
-} from './what-if/asked.ts';
-import {listLines} from './what-if/table.ts';
-import {EVIDENCE_TAGS, titleWithSettings} from './words.ts';
+} from '../outcome/words/table/asked.ts';
+import {listLines} from '../outcome/words/table/lines.ts';
+import {titleWithSettings} from './words.ts';
+import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
 
 export function whatIfText(
 	network: Network,

@@ -130,12 +130,6 @@ function valueText(value: CheckResult['values'][string]): string {
 	return value === null ? 'none' : String(value);
 }
 
-export const EVIDENCE_TAGS: Readonly<Record<Evidence, string>> = {
-	measured: 'in the lab',
-	simulated: 'simulated',
-	static: 'forecast',
-};
-
 /** A tick means survived or met, and nothing else. */
 export const TONE_MARKS = {
 	pass: '✓',

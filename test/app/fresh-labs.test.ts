@@ -3,7 +3,7 @@ import test from 'ava';
 import {runInLabs} from '../../src/app/prove/labs.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import {runTimeline} from '../../src/engines/interface/timeline.ts';
-import {describeRunStory} from '../../src/report/failures/story.ts';
+import {describeRunStory} from '../../src/outcome/words/story.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';

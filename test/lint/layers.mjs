@@ -13,7 +13,7 @@ const PARTS = {
 	core: ['files'],
 	model: ['overlays', 'design', 'network', 'edit', 'cluster', 'workload', 'draft'],
 	engines: ['interface', 'simulator', 'docker', 'faults', 'readings', 'scenario', 'logs'],
-	report: ['failures'],
+	outcome: ['words'],
 	judge: [
 		'expectations',
 		'impact',
@@ -62,34 +62,33 @@ const MAY_IMPORT = {
 	scenario: 'overlays network cluster workload interface readings faults',
 
 	outcome: 'overlays design network cluster workload interface readings',
-	failures: 'network cluster workload interface readings outcome',
+	words: 'network cluster workload interface readings outcome',
 
 	expectations: 'network cluster workload interface readings outcome',
-	impact: 'overlays design network cluster workload interface readings outcome failures',
-	checks:
-		'overlays network cluster workload interface readings outcome failures expectations impact',
-	assumptions: 'network cluster workload outcome failures impact checks',
+	impact: 'overlays design network cluster workload interface readings outcome words',
+	checks: 'overlays network cluster workload interface readings outcome words expectations impact',
+	assumptions: 'network cluster workload outcome words impact checks',
 	scoring:
-		'design network workload interface readings outcome failures expectations impact checks assumptions',
-	compare: 'network workload interface readings outcome failures impact checks scoring',
+		'design network workload interface readings outcome words expectations impact checks assumptions',
+	compare: 'network workload interface readings outcome words impact checks scoring',
 	explore:
-		'files network cluster workload interface simulator readings scenario outcome failures impact checks scoring compare',
-	advice: 'overlays design network edit workload outcome failures impact checks scoring',
+		'files network cluster workload interface simulator readings scenario outcome words impact checks scoring compare',
+	advice: 'overlays design network edit workload outcome words impact checks scoring',
 
 	pings: 'design network',
 	import: 'overlays design network edit workload draft pings',
 	collect: 'design network import',
-	procedures: 'network workload readings outcome failures impact',
-	export: 'overlays design network workload readings outcome failures impact procedures',
+	procedures: 'network workload readings outcome words impact',
+	export: 'overlays design network workload readings outcome words impact procedures',
 	audit: 'overlays design network workload draft import',
 	acceptance: 'network workload draft checks report pings import collect procedures export audit',
-	plan: 'design network edit cluster workload draft interface simulator readings faults scenario outcome failures impact scoring report import procedures',
+	plan: 'design network edit cluster workload draft interface simulator readings faults scenario outcome words impact scoring report import procedures',
 	explain: 'network cluster interface simulator scenario readings faults logs',
 
 	stored: 'design network interface readings scenario outcome expectations checks scoring',
 
 	report:
-		'design network workload interface readings outcome failures impact checks scoring compare explore explain',
+		'design network workload interface readings outcome words impact checks scoring compare explore explain',
 	app: BELOW_APP.join(' '),
 	studio: [...BELOW_APP, 'app'].join(' '),
 	cli: [...BELOW_APP, 'app', 'studio'].join(' '),

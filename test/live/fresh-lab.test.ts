@@ -4,7 +4,7 @@ import {runInLabs} from '../../src/app/prove/labs.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import {followBeliefs, isClusterHealthy} from '../../src/engines/interface/beliefs.ts';
 import {aroundPhase} from '../../src/engines/interface/timeline.ts';
-import {describeRunStory} from '../../src/report/failures/story.ts';
+import {describeRunStory} from '../../src/outcome/words/story.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {findShippedScenario} from '../../src/engines/scenario/suite.ts';

@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {advise, check} from '../../src/app/index.ts';
 import {init} from '../../src/app/init/init.ts';
-import {interruptionText} from '../../src/report/failures/interruption.ts';
+import {interruptionText} from '../../src/outcome/words/interruption.ts';
 import {gistOf, listOpenFindings} from '../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {sheetBlocks} from '../../src/report/sheet/sheet.ts';
@@ -13,7 +13,7 @@ import {shownSteps} from '../../src/report/summary/steps.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import type {Row} from '../../src/outcome/row.schema.ts';
 import type {Interruption} from '../../src/outcome/fates.ts';
-import {findOthersPause} from '../../src/report/failures/short-cells.ts';
+import {findOthersPause} from '../../src/outcome/words/short-cells.ts';
 
 const cephDesign = (purpose: string): string => `schemaVersion: 1
 name: office

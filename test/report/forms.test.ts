@@ -1,7 +1,7 @@
 /** The forms are few, so that a person can read them all. `reports/forms.txt` has them, and test/docs/generated.test.ts holds that file fresh. */
 import test from 'ava';
 import {formsPage} from '../../scripts/docs/forms-page.ts';
-import {FORMS} from '../../src/report/failures/forms.ts';
+import {FORMS} from '../../src/outcome/words/forms.ts';
 
 const FORMS_MAX = 50;
 

@@ -3,8 +3,8 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import type {Disruption} from '../../src/outcome/outcome.types.ts';
-import {describeOtherHarm} from '../../src/report/failures/harm.ts';
-import {workloadCell} from '../../src/report/failures/short-cells.ts';
+import {describeOtherHarm} from '../../src/outcome/words/harm.ts';
+import {workloadCell} from '../../src/outcome/words/short-cells.ts';
 import {networkOf} from '../_support/networks.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
 

@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {advise, check, prove, report} from '../../src/app/index.ts';
-import {listLargeOutages} from '../../src/report/failures/large-outages.ts';
+import {listLargeOutages} from '../../src/report/summary/large-outages.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {describeLimits} from '../../src/report/summary/limits.ts';

@@ -3,7 +3,7 @@ import {chaos, chaosTest} from '../_support/chaos.ts';
 import {draw} from '../_support/drawn-network.ts';
 import {ran} from '../_support/history.ts';
 import {smallCluster} from '../_support/small-clusters.ts';
-import {describeRunStory} from '../../src/report/failures/story.ts';
+import {describeRunStory} from '../../src/outcome/words/story.ts';
 
 const network = draw({
 	servers: ['a', 'b', 'c'],

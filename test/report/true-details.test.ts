@@ -7,7 +7,7 @@ import {whyUnreached} from '../../src/model/network/queries/users.ts';
 import {NOTHING_REMOVED} from '../../src/model/network/queries/removal.ts';
 import {viewOf} from '../../src/model/network/queries/view.ts';
 import {replicationJob} from '../../src/model/workload/traffic/jobs.ts';
-import {failuresText, withoutRepeatedKind} from '../../src/report/failures/failure-names.ts';
+import {failuresText, withoutRepeatedKind} from '../../src/outcome/words/failure-names.ts';
 import {describeNeverJudged} from '../../src/report/summary/limits.ts';
 import {networkOf} from '../_support/networks.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';

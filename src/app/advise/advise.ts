@@ -24,7 +24,7 @@ import {capScore} from '../../judge/scoring/score.ts';
 import {describeScope} from '../../judge/scoring/scope.ts';
 import {describeLimits, describeOutagesLeft} from '../../report/summary/limits.ts';
 import {leadingAnswersOf} from '../../report/summary/answers.ts';
-import {listLargeOutages} from '../../report/failures/large-outages.ts';
+import {listLargeOutages} from '../../report/summary/large-outages.ts';
 
 export type AdviseOptions = WorkOptions & {
 	readonly seed?: number;

@@ -6,7 +6,7 @@ import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {findLostFailover} from './lost-failover.ts';
 import {describeHigherCost} from '../../report/comparison/higher-cost.ts';
-import {partsText} from '../../report/failures/failure-names.ts';
+import {partsText} from '../../outcome/words/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {severityOf} from '../../outcome/severity.ts';
 import {type DesignChange, listChanges, listWorseChanges} from '../../judge/compare/changes.ts';

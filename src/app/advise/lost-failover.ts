@@ -3,7 +3,7 @@ import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {severityIn} from '../../outcome/rows.ts';
 import {CONSEQUENCES} from '../../outcome/states.ts';
-import {partsText} from '../../report/failures/failure-names.ts';
+import {partsText} from '../../outcome/words/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {listWorseChanges} from '../../judge/compare/changes.ts';
 

@@ -46,7 +46,7 @@ import {describeRepairDrawback, withStepsDrawback} from './drawbacks.ts';
 import {trySilentRemedy, wantsSilentRemedy} from './silent-remedy.ts';
 import {isOfOnlySite} from './still-lost.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
-import {remedyText} from '../../report/failures/remedies.ts';
+import {remedyText} from '../../outcome/words/remedies.ts';
 import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';

@@ -15,7 +15,7 @@ import {countGuestsLost, countGuestsStopped} from './lost-guests.ts';
 import type {Variant} from './search.ts';
 import {isOnlySite} from '../../judge/impact/risk-state.ts';
 import {failuresOf} from '../../outcome/catalogue/failures.ts';
-import {partsText} from '../../report/failures/failure-names.ts';
+import {partsText} from '../../outcome/words/failure-names.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 

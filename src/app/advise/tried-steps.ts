@@ -26,7 +26,7 @@ import {
 import {describeStepDrawbacks} from './drawbacks.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {describeReason} from './step-reason.ts';
-import {listLargeOutages} from '../../report/failures/large-outages.ts';
+import {listLargeOutages} from '../../report/summary/large-outages.ts';
 import type {Variant} from './search.ts';
 import {isSameJson} from '../../core/merge-patch.ts';
 import {findById, hasId, toIds} from '../../core/named-items.ts';

@@ -27,7 +27,7 @@ import {
 } from '../../outcome/severity.ts';
 import {isPauseUnknown, toInterruption} from '../../outcome/fates.ts';
 import type {Row} from '../../outcome/row.schema.ts';
-import {statedMs} from '../../report/failures/interruption.ts';
+import {statedMs} from '../../outcome/words/interruption.ts';
 import {describeCosts} from '../../report/comparison/change-text.ts';
 import {findWorseFindings, isOnlyHere} from '../../judge/compare/findings.ts';
 import {findCostlierFailures} from '../../judge/compare/failures.ts';

@@ -1,7 +1,7 @@
 /** Says what an edit has made better, for the reviewer of a pull request. A gain decides nothing. */
 import {listed} from '../../core/text.ts';
 import {describeMerit} from '../../report/comparison/change-text.ts';
-import {withoutRepeatedKind} from '../../report/failures/failure-names.ts';
+import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import {type JudgedDesign, listChanges} from '../../judge/compare/changes.ts';
 import {toIds, withStatus} from '../../core/named-items.ts';
 

@@ -8,7 +8,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {REQUIREMENTS_KEY} from '../../judge/scoring/tests/schema.ts';
 import type {EarlierDesign} from './by-seeds.ts';
 import {listNewlyUnansweredTests} from './newly-unanswered.ts';
-import {withoutRepeatedKind} from '../../report/failures/failure-names.ts';
+import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import {pairTables, wasStoredWithout} from '../../judge/compare/pairing.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {listFigures} from '../../judge/compare/checks.ts';

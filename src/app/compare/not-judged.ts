@@ -19,7 +19,7 @@ import {
 } from '../../model/design/differences.ts';
 import {designSchema} from '../../model/design/schema/design.ts';
 import {declaredAt} from '../../model/design/schema/key-effects.ts';
-import {withoutRepeatedKind} from '../../report/failures/failure-names.ts';
+import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import type {Regression} from './regressions.ts';
 import {isSameJson} from '../../core/merge-patch.ts';
 import {findById, toIds, toTexts} from '../../core/named-items.ts';

@@ -8,8 +8,8 @@ import type {Proof} from '../prove/prove.ts';
 import {aimAtSameCut, holdAsLong} from './same-fault.ts';
 import {type RunFailure, plannedId, type Samplers, seedOfRun, tryInBoth} from './seed-trials.ts';
 import {observationsOf} from '../../outcome/history/single-fault.ts';
-import {describeDisruption} from '../../report/failures/disruption.ts';
-import {describeHarm} from '../../report/failures/harm.ts';
+import {describeDisruption} from '../../outcome/words/disruption.ts';
+import {describeHarm} from '../../outcome/words/harm.ts';
 import {readOutcome} from '../../outcome/history/read.ts';
 import {
 	type WorseHarm,

@@ -21,17 +21,17 @@ import type {Disruption, Outcome} from '../../outcome/outcome.types.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {freezesCluster, severityOf} from '../../outcome/severity.ts';
-import {explainCause} from '../../report/failures/cause-text.ts';
-import {describeHappening, nameSubjects} from '../../report/failures/disruption.ts';
-import {describeCondition} from '../../report/failures/findings.ts';
+import {explainCause} from '../../outcome/words/cause-text.ts';
+import {describeHappening, nameSubjects} from '../../outcome/words/disruption.ts';
+import {describeCondition} from '../../outcome/words/findings.ts';
 import {
 	kindName,
 	partName,
 	VAGUE_KINDS,
 	withoutRedundantDaemons,
-} from '../../report/failures/failure-names.ts';
-import {CAUSES} from '../../report/failures/form-values.ts';
-import {STATE_WORDS} from '../../report/failures/state-words.ts';
+} from '../../outcome/words/failure-names.ts';
+import {CAUSES} from '../../outcome/words/form-values.ts';
+import {STATE_WORDS} from '../../outcome/words/state-words.ts';
 import {VERDICT_WORDS} from '../../report/words.ts';
 import type {RankedEffect, Reading} from './find.types.ts';
 

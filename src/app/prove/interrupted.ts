@@ -2,7 +2,7 @@
 import {counted} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Broken, PlannedWork} from './run-planned.ts';
-import {describeRunStory} from '../../report/failures/story.ts';
+import {describeRunStory} from '../../outcome/words/story.ts';
 
 /** Calls `run`. On an abort, `onInterrupted` gets the finished scenarios, if there are any, at once and while the labs are still being removed. */
 export async function keepingFinished<Ran>(

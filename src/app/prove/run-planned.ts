@@ -8,7 +8,7 @@ import {plannedExpectationsOf, runScenarios} from '../../engines/scenario/runner
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import type {OnProgress} from '../progress.types.ts';
 import {followRecords} from './lab-files.ts';
-import {describeRunStory} from '../../report/failures/story.ts';
+import {describeRunStory} from '../../outcome/words/story.ts';
 
 export type PlannedWork = {
 	readonly plans: readonly PlannedRun[];

@@ -17,7 +17,7 @@ import {identityOf} from '../design/identity.ts';
 import {judgeAskedFaults, type Runs} from './asked-row.ts';
 import {findLimits} from './limits.ts';
 import type {WhatIf} from './what-if.types.ts';
-import {keyEvents} from '../../report/failures/key-events.ts';
+import {keyEvents} from '../../outcome/words/key-events.ts';
 import {listGuestStays, listStoppedOnPurpose} from '../../outcome/history/places.ts';
 
 export function answerOf(design: Design, runs: Runs) {

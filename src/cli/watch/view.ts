@@ -5,12 +5,12 @@ import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {visibleText} from '../../report/markup.ts';
 import {type Moment, type NodeView, viewWords} from '../../report/replay.ts';
-import {EVIDENCE_TAGS} from '../../report/words.ts';
 import {partitionLetter} from '../../report/drawing/replay.ts';
 import {clockText, happeningWords} from './words.ts';
 import type {WatchedPart} from './watched-parts.ts';
 import type {Scene} from '../../studio/play/scene.ts';
 import {hasState} from '../../outcome/disruptions.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 export type Watched = {
 	readonly network: Network;

@@ -5,7 +5,7 @@ import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import type {Caveat} from './check.types.ts';
 import type {StoragePause} from '../../model/workload/storage-pauses.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
-import {FORMS} from '../../report/failures/forms.ts';
+import {FORMS} from '../../outcome/words/forms.ts';
 import {hasId} from '../../core/named-items.ts';
 
 const RESET = FORMS.cellWarning('reset');

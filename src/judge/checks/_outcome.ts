@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckInput, CheckOutcome} from './check.types.ts';
 import {withFlags} from './_flags.ts';
-import {remedyText} from '../../report/failures/remedies.ts';
+import {remedyText} from '../../outcome/words/remedies.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 
 type Values = CheckOutcome['values'];

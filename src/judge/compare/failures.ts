@@ -5,7 +5,7 @@ import {NO_OUTCOME} from '../../outcome/disruptions.ts';
 import {forecastTable} from '../../outcome/forecast/forecast.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
-import {partName} from '../../report/failures/failure-names.ts';
+import {partName} from '../../outcome/words/failure-names.ts';
 import {STATUS_RANKS, statusCost} from '../checks/_costs.ts';
 import type {Cost} from '../checks/check.types.ts';
 import {forecastSilentOutcomes} from '../impact/silent/outcomes.ts';

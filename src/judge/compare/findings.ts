@@ -14,7 +14,7 @@ import {
 } from '../scoring/findings/read.ts';
 import type {Compared} from '../scoring/judge.ts';
 import {blockerIdOf} from '../scoring/pipeline.ts';
-import {partName} from '../../report/failures/failure-names.ts';
+import {partName} from '../../outcome/words/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import type {IdentifiedChange} from './change.types.ts';
 import {toIds, withStatus} from '../../core/named-items.ts';

@@ -6,7 +6,7 @@ import {nameInId} from '../../model/network/failure-ids.ts';
 import {dataLostMsOf, NO_OUTCOME} from '../../outcome/disruptions.ts';
 import type {Row, Subjects} from '../../outcome/row.schema.ts';
 import {severityOf} from '../../outcome/severity.ts';
-import {partName} from '../../report/failures/failure-names.ts';
+import {partName} from '../../outcome/words/failure-names.ts';
 import type {Result} from '../scoring/result.types.ts';
 import {findWorst, listHits} from './outcomes.ts';
 import {findById} from '../../core/named-items.ts';

@@ -7,7 +7,7 @@ import type {Disruption} from '../../outcome/outcome.types.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isForbidden} from '../../outcome/rows.ts';
 import {isNoticed, recoversByItself, severityOf, staysDown} from '../../outcome/severity.ts';
-import {partName} from '../../report/failures/failure-names.ts';
+import {partName} from '../../outcome/words/failure-names.ts';
 import {STATUS_RANKS} from '../checks/_costs.ts';
 import {
 	compareHit,

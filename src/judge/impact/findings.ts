@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {coveringFailureId, isOfKind} from '../../model/network/failure-ids.ts';
 import type {RootCause} from '../../outcome/causes.ts';
-import {describeFailures} from '../../report/failures/findings.ts';
+import {describeFailures} from '../../outcome/words/findings.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {countMostHit} from '../../outcome/rows.ts';
 import {severityOf} from '../../outcome/severity.ts';

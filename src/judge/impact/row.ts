@@ -12,11 +12,7 @@ import {mergeOutcomes} from '../../outcome/merge.ts';
 import type {Disruption, Outcome} from '../../outcome/outcome.types.ts';
 import {isForbidden} from '../../outcome/rows.ts';
 import {summarise} from '../../outcome/summary.ts';
-import {
-	describeContradiction,
-	describeStatus,
-	type MissedLimit,
-} from '../../report/failures/harm.ts';
+import {describeContradiction, describeStatus, type MissedLimit} from '../../outcome/words/harm.ts';
 import {
 	allowedInterruptionMs,
 	allowsManualTakeover,

@@ -2,7 +2,7 @@
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
-import {explainFaultOrigin} from '../../report/failures/fault-origin.ts';
+import {explainFaultOrigin} from '../../outcome/words/fault-origin.ts';
 import {markDisruptions} from './demands.ts';
 import {type ObservedFault, observationsOf} from '../../outcome/history/single-fault.ts';
 import {statesUsers} from '../../model/network/queries/users.ts';
@@ -11,7 +11,7 @@ import {about, durationMs, onlyFor, idsOf} from '../../outcome/disruptions.ts';
 import {readOutcome} from '../../outcome/history/read.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {longestPassingMs} from '../../outcome/rows.ts';
-import {describeOtherHarm} from '../../report/failures/harm.ts';
+import {describeOtherHarm} from '../../outcome/words/harm.ts';
 import {summariseRunOutcome} from './row.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {recoversByItself, severityOf, worstConsequence} from '../../outcome/severity.ts';

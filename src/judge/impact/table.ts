@@ -15,7 +15,7 @@ import {type ObservedFault, observationsOf} from '../../outcome/history/single-f
 import {memoize, memoizeByList} from '../../core/memoize.ts';
 import {outcomeByAnalogy} from '../../outcome/analogy.ts';
 import {about} from '../../outcome/disruptions.ts';
-import {describeColdStart, describeContradiction} from '../../report/failures/harm.ts';
+import {describeColdStart, describeContradiction} from '../../outcome/words/harm.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 
 /**

@@ -7,7 +7,7 @@ import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, gatewayName, statesUsers} from '../../model/network/queries/users.ts';
 import {formatNameList} from '../../engines/readings/words.ts';
-import {failuresText, withoutRedundantDaemons} from '../../report/failures/failure-names.ts';
+import {failuresText, withoutRedundantDaemons} from '../../outcome/words/failure-names.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import {lacksGuestNetwork} from '../../outcome/blind-spots.ts';
 import {countLostGuests, usersOutageOf, takesGuests} from '../../outcome/rows.ts';

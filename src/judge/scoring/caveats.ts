@@ -22,7 +22,7 @@ import {timingOutFailures} from './findings/of-disk-timeout.ts';
 import {LINK_GAP} from './findings/of-gaps.ts';
 import {FINDING_STATES} from './findings/schema.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
-import {FORMS} from '../../report/failures/forms.ts';
+import {FORMS} from '../../outcome/words/forms.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';

@@ -9,7 +9,7 @@ import {assessRun} from './tests/assess-run.ts';
 import {explainDistrust} from './trust.ts';
 import {rampText} from './ramp-text.ts';
 import {hasSettledAfterFaults} from '../../outcome/history/cluster.ts';
-import {describeRunStory} from '../../report/failures/story.ts';
+import {describeRunStory} from '../../outcome/words/story.ts';
 import {toTitles} from '../../core/named-items.ts';
 
 export function summariseRun(network: Network, run: ScenarioRun): ScenarioResult {

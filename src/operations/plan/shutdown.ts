@@ -48,7 +48,7 @@ import {assessStop} from './stop/assess.ts';
 import {lostSection, type StopAnswer, verdictOn} from './stop/plan-stop.ts';
 import {listStopAssumptions} from './stop/words.ts';
 import {lockAmong} from './stop/objections.ts';
-import {describeHarm} from '../../report/failures/harm.ts';
+import {describeHarm} from '../../outcome/words/harm.ts';
 import {rootOf} from '../../outcome/causes.ts';
 import {devicesOfEnds} from '../../model/workload/storage/kind.ts';
 import {formatNameRanges} from '../procedures/blocks.ts';

@@ -21,7 +21,7 @@ import {
 import {failureKindsOf} from './failure-kinds.ts';
 import {describeMilder, isClearlyLess} from './milder-failure.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
-import {partName} from '../failures/failure-names.ts';
+import {partName} from '../../outcome/words/failure-names.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {needsRepair, staysDown} from '../../outcome/severity.ts';

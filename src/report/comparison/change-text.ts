@@ -2,14 +2,14 @@
 import {capital, listed} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
-import {withoutRepeatedKind} from '../failures/failure-names.ts';
+import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import type {CostlierFailure} from '../../judge/compare/failures.ts';
 import type {Difference} from '../../judge/compare/outcomes.ts';
 import type {Pairing} from '../../judge/compare/pairing.ts';
 import {guestOf, isNewGuest} from '../../judge/compare/subjects.ts';
 import {consequenceOf} from '../../outcome/severity.ts';
 import {CONSEQUENCES} from '../../outcome/states.ts';
-import {dataLostText} from '../failures/amounts.ts';
+import {dataLostText} from '../../outcome/words/amounts.ts';
 import type {SeedTally} from '../../judge/compare/by-chance.ts';
 import type {DesignChange} from '../../judge/compare/changes.ts';
 import type {WorseHarm} from '../../judge/compare/other-harm.ts';

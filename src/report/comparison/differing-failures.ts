@@ -7,7 +7,7 @@ import type {ListItem} from '../document/document.types.ts';
 import {shortTone} from '../summary/findings.ts';
 import type {ComparedPair, Side} from './comparison.types.ts';
 import {describeMissingLine, type Outcome, outcomeOf, outsideKindsOf} from './failure-kinds.ts';
-import {failuresText} from '../failures/failure-names.ts';
+import {failuresText} from '../../outcome/words/failure-names.ts';
 
 export function listDifferingFailures(
 	{comparison, changes, pair}: ComparedPair,

@@ -9,7 +9,7 @@ import {
 	rowsOfFinding,
 } from '../../judge/scoring/findings/read.ts';
 import type {ComparedPair, Comparison} from './comparison.types.ts';
-import {partName} from '../failures/failure-names.ts';
+import {partName} from '../../outcome/words/failure-names.ts';
 import {countGuestsWith} from '../../outcome/fates.ts';
 import type {DesignChange} from '../../judge/compare/changes.ts';
 import {isOnlyHere} from '../../judge/compare/findings.ts';

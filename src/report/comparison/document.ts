@@ -14,7 +14,7 @@ import {verdictFactsOf} from '../summary/findings.ts';
 import type {HardwareItem} from '../summary/hardware.ts';
 import {namesText} from '../summary/order.ts';
 import type {TradeOff} from '../summary/trade-off.ts';
-import {EVIDENCE_TAGS, scoreText, describeVerdict, CHECK_STATUS_WORDS} from '../words.ts';
+import {scoreText, describeVerdict, CHECK_STATUS_WORDS} from '../words.ts';
 import {describeMerit} from './change-text.ts';
 import type {CheckComparison, Comparison, FigureComparison, Side} from './comparison.types.ts';
 import {
@@ -28,6 +28,7 @@ import {haveOneLimit, findExclusiveFindings, isAccepted} from './differing-findi
 import {listDifferingFailures} from './differing-failures.ts';
 import {describeDecidingGuesses, describeGaps} from './caveats.ts';
 import {hasPrices, totalCell} from './price.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 type Options = {
 	/** Whether to include what is equal in both designs, and what does not apply to one of them. */

@@ -12,8 +12,8 @@ import {isHardware} from '../summary/line-names.ts';
 import {type ShortLine, shortTable} from '../summary/short-table.ts';
 import {BUYER_STATUS_WORDS} from '../words.ts';
 import type {Side} from './comparison.types.ts';
-import {FORMS} from '../failures/forms.ts';
-import {chooseEffectColumn, quorumCell, workloadCell} from '../failures/short-cells.ts';
+import {FORMS} from '../../outcome/words/forms.ts';
+import {chooseEffectColumn, quorumCell, workloadCell} from '../../outcome/words/short-cells.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 

@@ -12,7 +12,7 @@ import type {Row} from '../../outcome/row.schema.ts';
 import {severityIn} from '../../outcome/rows.ts';
 import {severityOf} from '../../outcome/severity.ts';
 import {TOPICS} from '../../outcome/states.ts';
-import {dataLostText} from '../failures/amounts.ts';
+import {dataLostText} from '../../outcome/words/amounts.ts';
 
 /** Names what has become more severe, or else what takes longer. Guests are named if another suffered as much already, which a row's reason would hide. */
 export function describeHigherCost(old: Row, row: Row): string {

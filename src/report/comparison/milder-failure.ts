@@ -9,7 +9,7 @@ import {
 	type GuestFate,
 	isLowerBound,
 } from '../../outcome/fates.ts';
-import {findOthersPause} from '../failures/short-cells.ts';
+import {findOthersPause} from '../../outcome/words/short-cells.ts';
 
 type Measure = readonly [merit: string, read: (rows: readonly Row[]) => number];
 

@@ -13,7 +13,7 @@ import {coversMoment, disruptionsOf} from '../../outcome/disruptions.ts';
 import {readOutcome} from '../../outcome/history/read.ts';
 import type {Disruption, Topic} from '../../outcome/outcome.types.ts';
 import {GUEST_STATES, type GuestState, worstGuestState} from './guest-states.ts';
-import {STATE_WORDS} from '../failures/state-words.ts';
+import {STATE_WORDS} from '../../outcome/words/state-words.ts';
 import {beliefWords} from '../replay.ts';
 import {type GuestStay, listGuestStays} from '../../outcome/history/places.ts';
 

@@ -7,7 +7,7 @@ import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import type {Verdict} from '../../judge/scoring/result.types.ts';
 import {blockerIdOf} from '../../judge/scoring/pipeline.ts';
 import {offerToAccept} from '../summary/undecided.ts';
-import {EVIDENCE_TAGS, describeVerdict, VERDICT_TONES} from '../words.ts';
+import {describeVerdict, VERDICT_TONES} from '../words.ts';
 import {aside, commands, facts, list, section, text} from '../document/blocks.ts';
 import type {
 	Block,
@@ -33,6 +33,7 @@ import {matrixSection} from './matrix.ts';
 import {failoverSection, overruledSection, twiceSection} from './simulated.ts';
 import {samplingText, talliesOf} from './words.ts';
 import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 /** How much a document shows. What blocks or puts data at risk is always shown, and `exploration.json` has everything. */
 type Extent = {

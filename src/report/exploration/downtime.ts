@@ -5,10 +5,10 @@ import {nameRanges} from '../../core/name-ranges.ts';
 import {formatNameList} from '../../engines/readings/words.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
-import {EVIDENCE_TAGS} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Blocks, ListItem} from '../document/document.types.ts';
 import {EVENT_WORDS, percentAvailable, titlesIn, yearlyRange, yearlyText} from './words.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 type GuestDowntime = NonNullable<Exploration['guestDowntime']>;
 

@@ -6,7 +6,6 @@ import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
 import {formatNameList} from '../../engines/readings/words.ts';
 import {idsCombinedIn} from '../../model/network/failure-ids.ts';
 import {type Exploration, isSplitEvent} from '../../judge/scoring/exploration.schema.ts';
-import {EVIDENCE_TAGS} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks, ListItem} from '../document/document.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
@@ -18,6 +17,7 @@ import {foldRows} from '../../judge/impact/fold.ts';
 import {MINUTES_A_YEAR} from '../../judge/impact/yearly-downtime.ts';
 import {comparedCost} from '../../outcome/rows.ts';
 import {damagesData} from '../../outcome/severity.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 type WeakPoint = Exploration['weakPoints'][number];
 type Cut = Exploration['cutSets'][number];

@@ -7,7 +7,7 @@ import {maxOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {MINUTES_A_YEAR} from '../../judge/impact/yearly-downtime.ts';
-import {withoutRepeatedKind} from '../failures/failure-names.ts';
+import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 
 type ExplorationEvent = Exploration['cutSets'][number]['event'];
 

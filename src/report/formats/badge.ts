@@ -3,10 +3,11 @@ import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result, Verdict} from '../../judge/scoring/result.types.ts';
 import {markup} from '../markup.ts';
 import {pipelineWords} from '../pipeline-words.ts';
-import {EVIDENCE_TAGS, shownScore, VERDICT_WORDS} from '../words.ts';
+import {shownScore, VERDICT_WORDS} from '../words.ts';
 import type {ReportFormat} from '../report.types.ts';
 import {summariseTests} from '../test/words.ts';
 import {verdictWords} from '../summary/findings.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 export const badge: ReportFormat = {
 	id: 'badge',

@@ -5,21 +5,21 @@
  *   server:pve1,node pve1,survived,holds,vm1,restarted,190,false,,,simulated
  */
 import type {ReportFormat} from '../report.types.ts';
-import {EVIDENCE_TAGS} from '../words.ts';
 import {csvText, type CsvValue} from './_csv.ts';
 import {
 	chooseEffectColumn,
 	quorumCell,
 	type ShortCell,
 	workloadCell,
-} from '../failures/short-cells.ts';
-import {nameSilentGroup, silentQuorumCell} from '../failures/silent.ts';
+} from '../../outcome/words/short-cells.ts';
+import {nameSilentGroup, silentQuorumCell} from '../summary/silent.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {fateOf, isLowerBound, listFates, toInterruption} from '../../outcome/fates.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {recoversByItself} from '../../outcome/severity.ts';
-import {listNames} from '../failures/guest-names.ts';
-import {describeCause} from '../failures/shown-causes.ts';
+import {listNames} from '../../outcome/words/guest-names.ts';
+import {describeCause} from '../../outcome/words/shown-causes.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 const COLUMNS = [
 	'failure',

@@ -21,7 +21,7 @@ import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {type Markup, markup} from '../markup.ts';
 import {describeTolerated, describeHowToAccept, listRemarks} from '../pipeline-words.ts';
-import {categoryTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
+import {categoryTitle, valueEntries} from '../words.ts';
 import type {JunitCase, Suite} from './junit.types.ts';
 import type {ReportFormat} from '../report.types.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
@@ -31,6 +31,7 @@ import {stateWords} from '../summary/findings.ts';
 import {describeHowToAcceptFinding} from '../summary/undecided.ts';
 import {listCauses} from '../summary/causes.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 export const junit: ReportFormat = {
 	id: 'junit',

@@ -7,9 +7,9 @@ import {type Markup, markup} from '../markup.ts';
 import {replayData} from '../replay-data.ts';
 import {aside, drawing, section} from '../document/blocks.ts';
 import type {SectionBlock} from '../document/document.types.ts';
-import {EVIDENCE_TAGS} from '../words.ts';
 import {anchor} from './parts.ts';
 import {type Replay, buildReplay} from '../replay-moments.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 /** The replays' share of the page's size limit. Scenarios that do not fit still have their timeline bands. */
 const REPLAY_CHARACTERS_MAX = 350_000;

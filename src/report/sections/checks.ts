@@ -1,12 +1,13 @@
 /** Every check that applies, with its figures and its source, and what was required. */
 import {groupBy} from '../../core/group-by.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import {categoryTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
+import {categoryTitle, valueEntries} from '../words.ts';
 import {aside, counter, facts, list, section, table} from '../document/blocks.ts';
 import type {ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {checkTone} from '../summary/findings.ts';
 import {isReported, remedyBlock} from './findings.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 type Place = 'listed' | 'reported' | 'passed';
 

@@ -19,11 +19,11 @@ import {runOfFailures} from '../summary/scenarios.ts';
 import {type ShortLine, shortTable} from '../summary/short-table.ts';
 import {silentRemedyText} from '../summary/steps.ts';
 import {describeScoreCost, findingDetails, fixBlock, withPoints} from './findings.ts';
-import {listNames, nameGuests} from '../failures/guest-names.ts';
-import {listLostGuests} from '../failures/short-cells.ts';
+import {listNames, nameGuests} from '../../outcome/words/guest-names.ts';
+import {listLostGuests} from '../../outcome/words/short-cells.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isSinglePoint} from '../../outcome/rows.ts';
-import {costText, describeCondition} from '../failures/findings.ts';
+import {costText, describeCondition} from '../../outcome/words/findings.ts';
 
 const FLOODED = 'A loop floods the network before anything fails, so no failure is listed.';
 

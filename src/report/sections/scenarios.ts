@@ -1,10 +1,11 @@
 /** What was done to the network and what came of it. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {EVIDENCE_TAGS, quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
+import {quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
 import {counter, list, section} from '../document/blocks.ts';
 import type {ListItem, SectionBlock} from '../document/document.types.ts';
 import {type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 /** Makes the items of one list. Those of the HTML report open to their timelines. */
 export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly ListItem[];

@@ -4,7 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {arraysOf} from '../../model/network/queries/arrays.ts';
 import {chassisOf} from '../picture/storage.ts';
 import type {ReportInput} from '../report.types.ts';
-import {inSentence, partName, withoutRepeatedKind} from '../failures/failure-names.ts';
+import {inSentence, partName, withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 
 type Design = Pick<ReportInput, 'result' | 'network'>;

@@ -6,7 +6,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {listLostDataGuesses} from '../../model/workload/traffic/replica-age.ts';
 import type {ReportInput} from '../report.types.ts';
-import {failuresText, partName} from '../failures/failure-names.ts';
+import {failuresText, partName} from '../../outcome/words/failure-names.ts';
 import {describeNeverJudged} from './limits.ts';
 
 /** Open questions of an import first, since they can turn the verdict. */

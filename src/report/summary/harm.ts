@@ -3,9 +3,10 @@ import {uniq} from 'es-toolkit/array';
 import {capital} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
-import {EVIDENCE_TAGS, scenarioTitle} from '../words.ts';
+import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 import {damagesData} from '../../outcome/severity.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 export type ListedHarm = {
 	readonly kind: 'blocking' | 'timing' | 'beyond';

@@ -3,7 +3,6 @@ import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
-import {EVIDENCE_TAGS} from '../words.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {evidenceOn} from '../../outcome/blind-spots.ts';
 import {about} from '../../outcome/disruptions.ts';
@@ -11,6 +10,7 @@ import {isPauseUnknown} from '../../outcome/fates.ts';
 import type {Topic} from '../../outcome/outcome.types.ts';
 import {isNoticed} from '../../outcome/severity.ts';
 import {TOPICS} from '../../outcome/states.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
 const BEST_FIRST = ['measured', 'simulated', 'static'] as const satisfies readonly Evidence[];
 

@@ -10,9 +10,9 @@ import {
 	type Phrase,
 	plainPhrase,
 	VAGUE_KINDS,
-} from '../failures/failure-names.ts';
-import {rolePhrase} from '../failures/role-names.ts';
-import {listStoppedWork} from '../failures/short-cells.ts';
+} from '../../outcome/words/failure-names.ts';
+import {rolePhrase} from '../../outcome/words/role-names.ts';
+import {listStoppedWork} from '../../outcome/words/short-cells.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 

@@ -14,8 +14,8 @@ import {listCardLines} from './card-lines.ts';
 import {findingsByRow, toneOf, toneRank} from './row-marks.ts';
 import {describeEvidence} from './line-evidence.ts';
 import {isHardware, nameLine} from './line-names.ts';
-import {partName, withoutRedundantDaemons} from '../failures/failure-names.ts';
-import {FORMS} from '../failures/forms.ts';
+import {partName, withoutRedundantDaemons} from '../../outcome/words/failure-names.ts';
+import {FORMS} from '../../outcome/words/forms.ts';
 import {
 	chooseEffectColumn,
 	type EffectColumn,
@@ -25,15 +25,15 @@ import {
 	quorumCell,
 	type ShortCell,
 	workloadCell,
-} from '../failures/short-cells.ts';
-import {listRootCauses} from '../failures/shown-causes.ts';
+} from '../../outcome/words/short-cells.ts';
+import {listRootCauses} from '../../outcome/words/shown-causes.ts';
 import {
 	groupSilentRows,
 	nameSilentGroup,
 	type SilentGroup,
 	silentQuorumCell,
 	silentWorkloadCell,
-} from '../failures/silent.ts';
+} from './silent.ts';
 import {losesQuorum, quorumStateOf, resetsNodes} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {

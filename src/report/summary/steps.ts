@@ -21,7 +21,7 @@ import {countedRisks, isReportedAbove, listUnreportedRisks, riskText} from './ri
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import {hasUnknownAnswer} from '../../judge/scoring/answers/state-and-mark.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
-import {partsText} from '../failures/failure-names.ts';
+import {partsText} from '../../outcome/words/failure-names.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isSilentOutage} from '../../outcome/weights.ts';

@@ -14,8 +14,8 @@ import {
 	groupAlike,
 	isRestarted,
 	nameSubjects,
-} from '../../report/failures/disruption.ts';
-import {describeEnd} from '../../report/failures/state-words.ts';
+} from '../../outcome/words/disruption.ts';
+import {describeEnd} from '../../outcome/words/state-words.ts';
 import {NO_QUORUM, spanText} from './words.ts';
 
 /** Describes disruptions of guests, stores and addresses, and a split brain. Nodes and quorum have sentences of their own. */

@@ -5,7 +5,7 @@ import {CEPH_DESIGN, stallsMs} from '../../_support/ceph-stalls.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 import {consequenceIn, worstIn} from '../../_support/topics.ts';
-import {describeDisruption} from '../../../src/report/failures/disruption.ts';
+import {describeDisruption} from '../../../src/outcome/words/disruption.ts';
 
 const TEXT = readFileSync(CEPH_DESIGN, 'utf8');
 

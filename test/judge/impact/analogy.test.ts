@@ -1,7 +1,7 @@
 /** Of interchangeable nodes only one is broken in a run, and the others take their result from it. */
 import test from 'ava';
 import {init} from '../../../src/app/init/init.ts';
-import {workloadCell} from '../../../src/report/failures/short-cells.ts';
+import {workloadCell} from '../../../src/outcome/words/short-cells.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 import {countIn} from '../../_support/topics.ts';
 

@@ -3,7 +3,7 @@ import test from 'ava';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {init} from '../../../src/app/index.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {explainFaultOrigin} from '../../../src/report/failures/fault-origin.ts';
+import {explainFaultOrigin} from '../../../src/outcome/words/fault-origin.ts';
 
 function originOfCut(text: string, mode = 'silent'): string {
 	const {network} = openDesign(text);

@@ -6,7 +6,7 @@ import {companyDesign} from '../../_support/company-design.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 import {worstIn} from '../../_support/topics.ts';
 import {networkOf} from '../../_support/networks.ts';
-import {describeHarm} from '../../../src/report/failures/harm.ts';
+import {describeHarm} from '../../../src/outcome/words/harm.ts';
 
 const guestTexts = (design: string, {consequences}: Result): readonly string[] =>
 	consequences

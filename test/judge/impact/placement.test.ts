@@ -13,7 +13,7 @@ import {tells} from '../../_support/tells.ts';
 import {servicesText} from '../../engines/simulator/_support/services.ts';
 import {worstIn} from '../../_support/topics.ts';
 import {consequenceOf} from '../../../src/outcome/severity.ts';
-import {describeDisruption} from '../../../src/report/failures/disruption.ts';
+import {describeDisruption} from '../../../src/outcome/words/disruption.ts';
 
 const MINUTE = 60_000;
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import {nameSilentGroup} from '../../../src/report/failures/silent.ts';
+import {nameSilentGroup} from '../../../src/report/summary/silent.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {HARM_MS} from '../../../src/engines/readings/thresholds.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';

@@ -2,12 +2,12 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import fc from 'fast-check';
-import {workloadCell} from '../../../src/report/failures/short-cells.ts';
+import {workloadCell} from '../../../src/outcome/words/short-cells.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 import type {Row} from '../../../src/outcome/row.schema.ts';
 import {UNTIL_REPAIR} from '../../../src/outcome/disruptions.ts';
 import type {Disruption} from '../../../src/outcome/outcome.types.ts';
-import {describeDisruption} from '../../../src/report/failures/disruption.ts';
+import {describeDisruption} from '../../../src/outcome/words/disruption.ts';
 
 /** Each group has a size that no other has, and that is no sum of others or a duration. */
 const SIZES = {twice: 11, stopped: 13, unreachable: 17, restarted: 19, paused: 23};

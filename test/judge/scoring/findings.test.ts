@@ -8,7 +8,7 @@ import {findingsByFailure, listOpenFindings} from '../../../src/judge/scoring/fi
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
-import {interruptionText, roughTime} from '../../../src/report/failures/interruption.ts';
+import {interruptionText, roughTime} from '../../../src/outcome/words/interruption.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {ownCopyOf} from '../../_support/own-scenarios.ts';

@@ -7,8 +7,8 @@ import {networkOf} from '../../_support/networks.ts';
 import {leasesDesign, shareDesign, workloadDesign} from '../../_support/workload-designs.ts';
 import {summariseRunOutcome} from '../../../src/judge/impact/row.ts';
 import {damagesData} from '../../../src/outcome/severity.ts';
-import {describeRunOutages} from '../../../src/report/failures/story-outages.ts';
-import {describeRunStory} from '../../../src/report/failures/story.ts';
+import {describeRunOutages} from '../../../src/outcome/words/story-outages.ts';
+import {describeRunStory} from '../../../src/outcome/words/story.ts';
 import {readSplitBrains} from '../../../src/outcome/history/lasting-harm.ts';
 
 const ADDRESS = workloadDesign({

@@ -1,7 +1,7 @@
 /** Holds what the formats say of a failure against its stored record, which is grouped here without the product's own reader. */
 import {report} from '../../../src/app/index.ts';
 import {bug} from '../../../src/core/errors.ts';
-import {CAUSES} from '../../../src/report/failures/form-values.ts';
+import {CAUSES} from '../../../src/outcome/words/form-values.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {guestNamed} from '../../../src/model/network/queries/moved-guests.ts';
 import type {ReportInput} from '../../../src/report/report.types.ts';

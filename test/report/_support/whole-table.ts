@@ -3,7 +3,7 @@ import {type Finding, rowsOfFinding} from '../../../src/judge/scoring/findings/r
 import {isOfKind} from '../../../src/model/network/failure-ids.ts';
 import {isInTable} from '../../../src/report/summary/risks.ts';
 import {type ShortLine, shortTable} from '../../../src/report/summary/short-table.ts';
-import {costText} from '../../../src/report/failures/findings.ts';
+import {costText} from '../../../src/outcome/words/findings.ts';
 
 /** The lines of the whole table of failures, without those of parts that fail with their links up. */
 export function listWholeTable(result: Result): readonly ShortLine[] {

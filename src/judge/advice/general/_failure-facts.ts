@@ -7,7 +7,7 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import {findCausedLosses, listLostDevices} from '../_caused-losses.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {partsText} from '../../../report/failures/failure-names.ts';
+import {partsText} from '../../../outcome/words/failure-names.ts';
 import type {RootCause} from '../../../outcome/causes.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 

@@ -13,7 +13,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, counted, joined} from '../../../core/text.ts';
 import {unstableMembership} from '../_symptoms.ts';
 import {failsFor} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {

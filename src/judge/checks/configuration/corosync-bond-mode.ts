@@ -9,7 +9,7 @@ import {cableFailuresAt} from '../_caveats.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {isOutageOrReset} from '../_symptoms.ts';
 import {failsFor} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {bondsUnder, endsOfLinks} from '../_network.ts';
 import {toNames} from '../../../core/named-items.ts';
 

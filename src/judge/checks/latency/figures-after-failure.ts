@@ -24,7 +24,7 @@ import {
 } from './_round-trips.ts';
 import {allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown} from '../_premises.ts';
 import {costOf, about} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
 
 const TEXT = {

@@ -26,7 +26,7 @@ import {
 } from './_loaded.ts';
 import {allNodesMeet, distancesAreKnown, linkIsFast} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {toIds} from '../../../core/named-items.ts';
 
 export const ringUnderLoad: Check = {

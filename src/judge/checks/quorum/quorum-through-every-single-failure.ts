@@ -4,7 +4,7 @@ import {CANNOT_START, failed, forCluster, passed, withOutcomeTitle} from '../_ou
 import {requirementsFor} from '../_requirements.ts';
 import {describeRowEvidence} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
-import {withoutRepeatedKind} from '../../../report/failures/failure-names.ts';
+import {withoutRepeatedKind} from '../../../outcome/words/failure-names.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {losesQuorum} from '../../../outcome/quorum.ts';
 import {isCombination} from '../../../outcome/rows.ts';

@@ -18,7 +18,7 @@ import {tunnelsOfLinks} from '../_reach-causes.ts';
 import type {FailoverMechanism} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers} from './_uncovered.ts';
 import {costOf} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {usesMulticast} from '../_network.ts';
 
 type Gap = {

@@ -11,7 +11,7 @@ import type {Check} from '../check.types.ts';
 import {silencingFailures} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {costOf} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {

@@ -3,7 +3,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {coldStartOutcome, coldStarts} from '../../../outcome/forecast/cold-start.ts';
-import {describeQuorumLoss} from '../../../report/failures/harm.ts';
+import {describeQuorumLoss} from '../../../outcome/words/harm.ts';
 
 const TEXT = {
 	stuck: (missing: string | null, why: string) =>

@@ -22,7 +22,7 @@ import {
 import {pausingFailures} from '../_caveats.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {timeOfCluster} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {findUsedLeases} from '../_network.ts';
 
 const TEXT = {

@@ -8,7 +8,7 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {listGapCosts, gapCaveat, tunnelGaps} from './_gaps.ts';
 import {figures} from '../_figures.ts';
 import {slowFailover} from '../_symptoms.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {reformMsOf, recoveryMsOf} from '../../../engines/readings/recovery.ts';
 
 const recoveryText = (ms: number): string =>

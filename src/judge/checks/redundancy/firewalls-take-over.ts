@@ -8,7 +8,7 @@ import {cableFailuresAt} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
-import {FORMS} from '../../../report/failures/forms.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
 import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {

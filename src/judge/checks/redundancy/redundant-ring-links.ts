@@ -16,7 +16,7 @@ import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
-import {inSentence, withoutRepeatedKind} from '../../../report/failures/failure-names.ts';
+import {inSentence, withoutRepeatedKind} from '../../../outcome/words/failure-names.ts';
 import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {

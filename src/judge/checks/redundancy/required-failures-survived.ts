@@ -4,7 +4,7 @@ import {CANNOT_START, failed, passed, unknown, withOutcomeTitle} from '../_outco
 import {causesValue, describeRowFindings} from '../_row-findings.ts';
 import {describeRowEvidence, RUN_AGAIN} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
-import {describeHowToAccept} from '../../../report/failures/remedies.ts';
+import {describeHowToAccept} from '../../../outcome/words/remedies.ts';
 import {groupRowsIntoFindings} from '../../impact/findings.ts';
 import {hasNothingToJudge} from '../../impact/nothing-to-judge.ts';
 import {buildImpactTable} from '../../impact/table.ts';

@@ -1,7 +1,7 @@
 /** The rows of the impact table in which shared storage stops. */
 import type {CheckInput} from '../check.types.ts';
 import {joined, folded} from '../../../core/text.ts';
-import {withoutRepeatedKind} from '../../../report/failures/failure-names.ts';
+import {withoutRepeatedKind} from '../../../outcome/words/failure-names.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {stopsService} from '../../../outcome/rows.ts';

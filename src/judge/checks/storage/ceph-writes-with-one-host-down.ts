@@ -3,7 +3,7 @@ import {copyLayout, findCopyShortage} from '../../../model/network/queries/ceph-
 import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
-import {describeDisruption} from '../../../report/failures/disruption.ts';
+import {describeDisruption} from '../../../outcome/words/disruption.ts';
 import {findStoreLoss} from '../_store-loss.ts';
 import {NO_SPREAD_CEPH} from '../_nothing-to-check.ts';
 

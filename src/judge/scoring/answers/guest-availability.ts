@@ -16,7 +16,7 @@ import {
 	qualifyYes,
 } from './state-and-mark.ts';
 import {isAccessUnchecked} from './unchecked-access.ts';
-import {withoutRedundantDaemons} from '../../../report/failures/failure-names.ts';
+import {withoutRedundantDaemons} from '../../../outcome/words/failure-names.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {countLostGuests, isWithoutHa, takesGuests} from '../../../outcome/rows.ts';
 import {countSilentlyLostGuests} from '../../../outcome/weights.ts';

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
 import {rangeFields} from '../latency.schema.ts';
-import {type Traffic, TRAFFIC} from '../../../report/failures/form-values.ts';
+import {type Traffic, TRAFFIC} from '../../../outcome/words/form-values.ts';
 
 /** The states of an answer, the best first. */
 const ANSWER_STATES = ['yes', 'partly', 'unknown', 'no'] as const;

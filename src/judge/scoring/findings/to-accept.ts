@@ -7,7 +7,7 @@ import type {Result} from '../result.types.ts';
 import {entryOfCheck, isAcceptableCheck} from './accepted-checks.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
-import {acceptableIds} from '../../../report/failures/remedies.ts';
+import {acceptableIds} from '../../../outcome/words/remedies.ts';
 import {findById} from '../../../core/named-items.ts';
 
 type Judged = Pick<Result, 'checks' | 'consequences' | 'latency'>;

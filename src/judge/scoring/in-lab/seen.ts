@@ -15,7 +15,7 @@ import {idlePairs} from '../../checks/latency/_latency.ts';
 import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {cutCablesOf} from './runs.ts';
 import type {LabRow} from './schema.ts';
-import {describeRunOutages} from '../../../report/failures/story-outages.ts';
+import {describeRunOutages} from '../../../outcome/words/story-outages.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {about, disruptionsOf, idsOf, isLasting} from '../../../outcome/disruptions.ts';
 import {faultsSpanOf, readOutcome} from '../../../outcome/history/read.ts';

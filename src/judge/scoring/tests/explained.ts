@@ -28,8 +28,8 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {AssessedRun} from './assess-run.ts';
 import {REQUIREMENTS_KEY, type TestResult, SPLIT_BRAIN_KEY} from './schema.ts';
 import {HARM_KEY} from './run-rows.ts';
-import {type KeyEvent, keyEvents} from '../../../report/failures/key-events.ts';
-import {explainSymptom} from '../../../report/failures/test-cause.ts';
+import {type KeyEvent, keyEvents} from '../../../outcome/words/key-events.ts';
+import {explainSymptom} from '../../../outcome/words/test-cause.ts';
 import {
 	configTroubles,
 	troubleWords,

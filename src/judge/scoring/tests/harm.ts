@@ -32,7 +32,7 @@ import {
 	describeEnding,
 	describeOutages,
 	forLength,
-} from '../../../report/failures/test-harm.ts';
+} from '../../../outcome/words/test-harm.ts';
 import {difference, isSubset} from 'es-toolkit/array';
 import {expectsAbsence, limitsData, subjectOf} from '../../../engines/readings/claims.ts';
 import {failForSplitBrains} from '../../expectations/split-brain-answer.ts';

@@ -18,7 +18,7 @@ import {overallOutcome, worstOutcome, WORST_FIRST} from './outcome.ts';
 import {STORAGE_SETTINGS_KEY} from './premises.ts';
 import {type ClaimResult, type TestResult, SPLIT_BRAIN_KEY} from './schema.ts';
 import {worseHarmFirst, worstHarm} from './worst-harm.ts';
-import {describeRunStory} from '../../../report/failures/story.ts';
+import {describeRunStory} from '../../../outcome/words/story.ts';
 import {writtenId} from './two-engines.ts';
 import {toTexts} from '../../../core/named-items.ts';
 

@@ -10,7 +10,7 @@ import {forecastAll} from '../state/start.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {tableFailuresOf} from '../../../outcome/catalogue/failures.ts';
-import {failuresText} from '../../../report/failures/failure-names.ts';
+import {failuresText} from '../../../outcome/words/failure-names.ts';
 import {withGuests} from '../evacuation.ts';
 import {quorateNodes} from '../surviving.ts';
 

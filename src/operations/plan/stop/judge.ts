@@ -16,7 +16,7 @@ import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {migrationPairs} from '../../../model/workload/traffic/networks.ts';
 import {findRootCause} from '../../../outcome/root-causes.ts';
-import {describeHarm} from '../../../report/failures/harm.ts';
+import {describeHarm} from '../../../outcome/words/harm.ts';
 import {idsOf} from '../../../outcome/disruptions.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isHarm, isQuorumLoss, isQuorumOrStorageLoss, isStorageLoss} from './losses.ts';

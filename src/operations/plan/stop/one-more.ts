@@ -7,10 +7,10 @@ import {forecastAll, underHa} from '../state/start.ts';
 import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {type StopAssessment, needsDisarming} from './assess.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
-import {failuresText} from '../../../report/failures/failure-names.ts';
+import {failuresText} from '../../../outcome/words/failure-names.ts';
 import {findRootCause, listAdded} from '../../../outcome/root-causes.ts';
 import {damagesData, severityOf, stopsMoreThanGuests} from '../../../outcome/severity.ts';
-import {describeHarm} from '../../../report/failures/harm.ts';
+import {describeHarm} from '../../../outcome/words/harm.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 
 /** One more failure, and the losses that it adds to those of the stop. */

@@ -22,7 +22,7 @@ import {unreadThatMatters} from './unread.ts';
 import {listStopAssumptions, costLines, keptText, lostLines, restartedGuestsOf} from './words.ts';
 import {usersBasisOf} from '../../../judge/impact/users-summary.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
-import {describeHarm} from '../../../report/failures/harm.ts';
+import {describeHarm} from '../../../outcome/words/harm.ts';
 import {isHarm, isQuorumOrStorageLoss} from './losses.ts';
 import {guestsOf} from '../../procedures/servers.ts';
 import {planSection, slugOf, forecastOnly} from '../draft.ts';

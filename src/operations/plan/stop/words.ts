@@ -21,7 +21,7 @@ import {copyableGuests} from './by-hand.ts';
 import {migrationDelay} from './migration-load.ts';
 import type {Consequence, Disruption} from '../../../outcome/outcome.types.ts';
 import {worstConsequence} from '../../../outcome/severity.ts';
-import {describeHarm} from '../../../report/failures/harm.ts';
+import {describeHarm} from '../../../outcome/words/harm.ts';
 import {onlyFor} from '../../../outcome/disruptions.ts';
 import {listAdded} from '../../../outcome/root-causes.ts';
 import {isQuorumOrStorageLoss} from './losses.ts';

@@ -3,7 +3,7 @@ import {shortNames} from '../../../report/picture/names.ts';
 import {GUEST_HEIGHT, GUESTS_TOP} from '../../play/layout.ts';
 import type {SceneGuest} from '../../play/scene.ts';
 import {GUEST_STATES, type GuestState} from '../../../report/drawing/guest-states.ts';
-import {STATE_WORDS} from '../../../report/failures/state-words.ts';
+import {STATE_WORDS} from '../../../outcome/words/state-words.ts';
 import {guests, type DrawnDesign} from '../store.ts';
 
 const MARGIN = 10;

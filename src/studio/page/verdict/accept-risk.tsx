@@ -8,7 +8,7 @@ import {edit} from '../work/editing.ts';
 import {keep, recall} from '../work/saved.ts';
 import type {Finding} from '../../../judge/scoring/findings/read.ts';
 import {coveringFailureId} from '../../../model/network/failure-ids.ts';
-import {acceptableIds} from '../../../report/failures/remedies.ts';
+import {acceptableIds} from '../../../outcome/words/remedies.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {Button} from '../button.tsx';
 

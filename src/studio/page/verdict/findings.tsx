@@ -3,7 +3,7 @@ import {useState} from 'preact/hooks';
 import {type Finding, formatRemedyWithDrawback} from '../../../judge/scoring/findings/read.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
-import {EVIDENCE_TAGS, TONE_MARKS} from '../../../report/words.ts';
+import {TONE_MARKS} from '../../../report/words.ts';
 import {PastePing} from '../dialogs/paste-ping.tsx';
 import {CheckField, setTo} from '../properties/fields.tsx';
 import {Html, Paragraph, Prose} from '../prose.tsx';
@@ -14,6 +14,7 @@ import {AdvisedRepairs, formatToBuy} from './advised.tsx';
 import {assessment, proved} from './judging.ts';
 import {Matrix} from './matrix.tsx';
 import {Button} from '../button.tsx';
+import {EVIDENCE_TAGS} from '../../../outcome/words/evidence.ts';
 
 /** Shows the slowest path beneath the answer on latency, with a button to replace its figures with a real ping. */
 function SlowestPath({drawing}: {readonly drawing: string}) {

@@ -6,7 +6,7 @@ import type {CheckResult} from '../../result.types.ts';
 import type {AnswerInput} from '../answers.types.ts';
 import {findUnreachedCheck} from '../guest-availability.ts';
 import type {Statement} from './statement.ts';
-import {FORMS} from '../../../../report/failures/forms.ts';
+import {FORMS} from '../../../../outcome/words/forms.ts';
 
 type Broken = Required<Pick<Statement, 'isBroken' | 'remarks'>> & Pick<Statement, 'finding'>;
 

@@ -15,9 +15,9 @@ import {
 	VAGUE_KINDS,
 	withoutRedundantDaemons,
 	withoutRepeatedKind,
-} from '../../../../report/failures/failure-names.ts';
-import {type Culprit, FORMS} from '../../../../report/failures/forms.ts';
-import {rolePhrase} from '../../../../report/failures/role-names.ts';
+} from '../../../../outcome/words/failure-names.ts';
+import {type Culprit, FORMS} from '../../../../outcome/words/forms.ts';
+import {rolePhrase} from '../../../../outcome/words/role-names.ts';
 import {losesQuorum} from '../../../../outcome/quorum.ts';
 import type {Row} from '../../../../outcome/row.schema.ts';
 import {isOfKind} from '../../../../model/network/failure-ids.ts';

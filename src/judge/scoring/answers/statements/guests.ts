@@ -10,10 +10,10 @@ import {isOpenForAnswers, keepWorstRows} from '../state-and-mark.ts';
 import {findTolerance, listRowsWithMark, nameCulprit, withSurvivedFirst} from './culprit.ts';
 import {explainUnknown, quoteFlaw} from './reasons.ts';
 import {listBehind, type Mark, markOf, type StatementOn} from './statement.ts';
-import {partName, withoutRedundantDaemons} from '../../../../report/failures/failure-names.ts';
-import {FORMS, type FormText} from '../../../../report/failures/forms.ts';
-import {listLostGuests} from '../../../../report/failures/short-cells.ts';
-import {listRootCauses} from '../../../../report/failures/shown-causes.ts';
+import {partName, withoutRedundantDaemons} from '../../../../outcome/words/failure-names.ts';
+import {FORMS, type FormText} from '../../../../outcome/words/forms.ts';
+import {listLostGuests} from '../../../../outcome/words/short-cells.ts';
+import {listRootCauses} from '../../../../outcome/words/shown-causes.ts';
 import type {Row} from '../../../../outcome/row.schema.ts';
 import {
 	countLostGuests,

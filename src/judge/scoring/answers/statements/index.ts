@@ -8,7 +8,7 @@ import {stateLatency, stateStorageLatency} from './latency.ts';
 import {stateQuorum} from './quorum.ts';
 import {stateSplitBrain} from './split-brain.ts';
 import {type Statement, type StatementOn, toSentence} from './statement.ts';
-import {FORMS} from '../../../../report/failures/forms.ts';
+import {FORMS} from '../../../../outcome/words/forms.ts';
 
 /** Lists the statements in the order of their questions: latency, quorum, split brain and guests. */
 export function listStatements(

@@ -13,7 +13,7 @@ import {type LatencySubject, strictest} from '../latency.ts';
 import type {LatencyAnswer, Range} from '../schema.ts';
 import {CLOSE_SHARE, findLeadingLoad, listSlowerFigures} from './slower-figures.ts';
 import {listBehind} from './statement.ts';
-import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {type Basis, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
 import {toTexts, toTitles} from '../../../../core/named-items.ts';
 

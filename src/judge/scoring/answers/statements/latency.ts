@@ -19,8 +19,8 @@ import {
 } from './slower-figures.ts';
 import {type StatementOn} from './statement.ts';
 import {findDecidingTraffic, quoteFlaw, readFlagsOf} from './reasons.ts';
-import type {Reason} from '../../../../report/failures/form-values.ts';
-import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import type {Reason} from '../../../../outcome/words/form-values.ts';
+import {type Basis, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
 import {toTexts} from '../../../../core/named-items.ts';
 

@@ -5,8 +5,8 @@ import {isGap, LINK_GAP} from '../../findings/of-gaps.ts';
 import {doubtTitle, type Finding, isOfCheck, titleAsClause, UNTESTED} from '../../findings/read.ts';
 import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
 import type {Statement} from './statement.ts';
-import type {Traffic} from '../../../../report/failures/form-values.ts';
-import {FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import type {Traffic} from '../../../../outcome/words/form-values.ts';
+import {FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {findById} from '../../../../core/named-items.ts';
 
 type Latency = UnwordedAnswers['latency'];

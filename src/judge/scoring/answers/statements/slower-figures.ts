@@ -3,7 +3,7 @@ import {mayMissTarget, TARGET_RTT_MS} from '../../../../model/network/two-ms.ts'
 import {highEndMs} from '../../../checks/latency/_ranges.ts';
 import type {Unworded} from '../answers.types.ts';
 import type {DecidingLoad, LatencyAnswer, Range} from '../schema.ts';
-import {type Basis, FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {type Basis, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
 
 type Answer = Unworded<LatencyAnswer> & {readonly idle: Range};

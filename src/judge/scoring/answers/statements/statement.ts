@@ -1,8 +1,8 @@
 /** What an answer says: a mark, a word from a closed list, and a cause in one of the forms. */
 import {type Finding, type WithFindings} from '../../findings/read.ts';
 import type {StoredAnswer} from '../schema.ts';
-import {ANSWER_WORDS} from '../../../../report/failures/form-values.ts';
-import {FORMS, type FormText} from '../../../../report/failures/forms.ts';
+import {ANSWER_WORDS} from '../../../../outcome/words/form-values.ts';
+import {FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {joinSentences} from '../../../checks/_sentences.ts';
 import {findById} from '../../../../core/named-items.ts';
 

@@ -1,12 +1,12 @@
 /** What a what-if has found with all its seeds, and the words for what varies between them. */
 import {uniq} from 'es-toolkit/array';
-import type {briefFaultsOf} from '../../engines/readings/faults/fault-lines.ts';
-import {maxOf, minOf} from '../../core/lists.ts';
-import type {Evidence} from '../../engines/interface/engine.types.ts';
-import {testTimeText} from '../../engines/readings/faults/fault-words.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import type {Disruption, Outcome, Topic, WithOutcome} from '../../outcome/outcome.types.ts';
-import type {Row} from '../../outcome/row.schema.ts';
+import type {briefFaultsOf} from '../../../engines/readings/faults/fault-lines.ts';
+import {maxOf, minOf} from '../../../core/lists.ts';
+import type {Evidence} from '../../../engines/interface/engine.types.ts';
+import {testTimeText} from '../../../engines/readings/faults/fault-words.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {Disruption, Outcome, Topic, WithOutcome} from '../../outcome.types.ts';
+import type {Row} from '../../row.schema.ts';
 
 /** What some faults did. Every time counts from the first of them. */
 export type WhatIfRuns = WithOutcome & {

@@ -9,9 +9,9 @@ import {
 	partInId,
 	coveringFailureId,
 } from '../../model/network/failure-ids.ts';
-import {severityIn} from '../../outcome/rows.ts';
-import {TOPICS} from '../../outcome/states.ts';
-import type {Row} from '../../outcome/row.schema.ts';
+import {severityIn} from '../rows.ts';
+import {TOPICS} from '../states.ts';
+import type {Row} from '../row.schema.ts';
 
 type Named = Pick<Row, 'id' | 'title' | 'part'>;
 

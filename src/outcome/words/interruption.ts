@@ -2,7 +2,7 @@
 import {oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {LOCK_LIFETIME_MS, HA_ROUND_MS, SLOWEST_FAILOVER_MS} from '../../model/cluster/ha/times.ts';
-import {type Interruption, isLowerBound} from '../../outcome/fates.ts';
+import {type Interruption, isLowerBound} from '../fates.ts';
 
 /** Each entry is a time and the step to which times up to it are rounded. Longer times are rounded to five minutes. */
 const STEPS_MS = [

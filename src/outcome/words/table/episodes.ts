@@ -1,11 +1,11 @@
 /** Chooses what a what-if tells of each subject in one run. */
 import type {Asked} from './asked.ts';
-import {groupBy} from '../../core/group-by.ts';
-import {minOf} from '../../core/lists.ts';
-import {coversMoment, dataLostOf, isLasting} from '../../outcome/disruptions.ts';
-import type {Disruption, Outcome} from '../../outcome/outcome.types.ts';
-import {isNoticed} from '../../outcome/severity.ts';
-import {isRestarted} from '../failures/disruption.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {minOf} from '../../../core/lists.ts';
+import {coversMoment, dataLostOf, isLasting} from '../../disruptions.ts';
+import type {Disruption, Outcome} from '../../outcome.types.ts';
+import {isNoticed} from '../../severity.ts';
+import {isRestarted} from '../disruption.ts';
 
 /** What happened to one subject in one run. Only episodes with one `key` can be the same in two runs. */
 export type Episode = {

@@ -9,8 +9,8 @@ import {
 	withoutRedundantDaemons,
 	withoutRepeatedKind,
 } from './failure-names.ts';
-import type {Row} from '../../outcome/row.schema.ts';
-import {comparedCost} from '../../outcome/rows.ts';
+import type {Row} from '../row.schema.ts';
+import {comparedCost} from '../rows.ts';
 
 type Rows = readonly [Row, ...Row[]];
 

@@ -5,12 +5,12 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lastsTo, lengthOf} from '../../engines/interface/spans.ts';
 import {assumedWords, whoseUsers, someUsers} from '../../engines/readings/reach.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Disruption} from '../../outcome/outcome.types.ts';
+import type {Disruption} from '../outcome.types.ts';
 import {describeState, nameSubjects} from './disruption.ts';
 import {STATE_WORDS} from './state-words.ts';
 import {lengthText} from '../../engines/readings/words.ts';
-import {actedSpanOf} from '../../outcome/history/downtimes.ts';
-import {idsOf, isLasting} from '../../outcome/disruptions.ts';
+import {actedSpanOf} from '../history/downtimes.ts';
+import {idsOf, isLasting} from '../disruptions.ts';
 
 export const forLength = (spans: readonly Span[]): string =>
 	`for ${lengthText(spans.map(span => ({longestMs: lengthOf(span)})))}`;

@@ -3,8 +3,8 @@ import {uniq} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {coveringFailureId, listAcceptableFailureIds} from '../../model/network/failure-ids.ts';
-import type {Row} from '../../outcome/row.schema.ts';
-import {damagesData} from '../../outcome/severity.ts';
+import type {Row} from '../row.schema.ts';
+import {damagesData} from '../severity.ts';
 
 export type Remedy = {
 	/** Sentences, the most urgent first. */

@@ -28,15 +28,11 @@ import {
 	isLasting,
 	inState,
 	spanOf,
-} from '../../outcome/disruptions.ts';
-import {readOutcome} from '../../outcome/history/read.ts';
-import type {Disruption} from '../../outcome/outcome.types.ts';
+} from '../disruptions.ts';
+import {readOutcome} from '../history/read.ts';
+import type {Disruption} from '../outcome.types.ts';
 import {describeTwoQuorums, describeDivergence} from '../../engines/readings/split-words.ts';
-import {
-	listDivergedStores,
-	readResets,
-	readSplitBrains,
-} from '../../outcome/history/lasting-harm.ts';
+import {listDivergedStores, readResets, readSplitBrains} from '../history/lasting-harm.ts';
 
 /** Returns `null` if the run never reached its steps. */
 export function describeRunStory(network: Network, run: ScenarioRun): string | null {

@@ -1,9 +1,9 @@
 /** The causes that a cell shows. They are those of the outcome, unless another column or the guests' state says them. */
 import {uniq} from 'es-toolkit/array';
 import {CAUSES, type ShownCause} from './form-values.ts';
-import type {Disruption, WithOutcome} from '../../outcome/outcome.types.ts';
-import {type BriefCause, briefCauseOf} from '../../outcome/root-causes.ts';
-import type {Row} from '../../outcome/row.schema.ts';
+import type {Disruption, WithOutcome} from '../outcome.types.ts';
+import {type BriefCause, briefCauseOf} from '../root-causes.ts';
+import type {Row} from '../row.schema.ts';
 
 const isShownCause = (cause: string | undefined): cause is ShownCause =>
 	cause !== undefined && cause in CAUSES;

@@ -22,7 +22,7 @@ import {
 } from './form-values.ts';
 import {type Count, describeDataLost, describeGuests, nameGuests} from './guest-names.ts';
 import {describePause, interruptionText, interruptionTime, roughTime} from './interruption.ts';
-import type {Interruption} from '../../outcome/fates.ts';
+import type {Interruption} from '../fates.ts';
 
 /** A text that a form has written. Joining it with another gives a plain string, which no answer or cell takes. */
 export type FormText = string & {readonly isFormText: true};

@@ -3,7 +3,7 @@ import {uniq} from 'es-toolkit/array';
 import {asName, joined} from '../../core/text.ts';
 import {failureKind, partInId} from '../../model/network/failure-ids.ts';
 import {type Phrase, plainPhrase} from './failure-names.ts';
-import type {Row} from '../../outcome/row.schema.ts';
+import type {Row} from '../row.schema.ts';
 
 /** More nodes than this are counted. */
 const NODES_MAX = 3;

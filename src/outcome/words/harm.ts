@@ -8,29 +8,22 @@ import {guestsText, resetText} from '../../engines/readings/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
-import {rootOf} from '../../outcome/causes.ts';
-import {
-	about,
-	coversMoment,
-	idsOf,
-	isLasting,
-	NO_OUTCOME,
-	onlyFor,
-} from '../../outcome/disruptions.ts';
-import {listFates} from '../../outcome/fates.ts';
-import type {Disruption, Outcome, WithOutcome} from '../../outcome/outcome.types.ts';
-import {groupDeciding} from '../../outcome/root-causes.ts';
-import {isForbidden} from '../../outcome/rows.ts';
+import {rootOf} from '../causes.ts';
+import {about, coversMoment, idsOf, isLasting, NO_OUTCOME, onlyFor} from '../disruptions.ts';
+import {listFates} from '../fates.ts';
+import type {Disruption, Outcome, WithOutcome} from '../outcome.types.ts';
+import {groupDeciding} from '../root-causes.ts';
+import {isForbidden} from '../rows.ts';
 import {
 	freezesCluster,
 	keepWorst,
 	needsRepair,
 	stopsMoreThanGuests,
 	worstFirst,
-} from '../../outcome/severity.ts';
-import {summarise} from '../../outcome/summary.ts';
+} from '../severity.ts';
+import {summarise} from '../summary.ts';
 import {describeDisruption, describeGroup, describeState, groupAlike} from './disruption.ts';
-import type {Row} from '../../outcome/row.schema.ts';
+import type {Row} from '../row.schema.ts';
 
 /** Kinds of harm beyond these get no clause. The guests that they take for good are counted. */
 const CLAUSES_MAX = 2;

@@ -5,8 +5,8 @@ import {nameRanges, naturalOrder} from '../../core/name-ranges.ts';
 import {joined, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {dataLostText} from './amounts.ts';
-import type {DataLost, Disruption} from '../../outcome/outcome.types.ts';
-import {dataLostOf} from '../../outcome/disruptions.ts';
+import type {DataLost, Disruption} from '../outcome.types.ts';
+import {dataLostOf} from '../disruptions.ts';
 
 type Member = Pick<Disruption, 'ids'> & DataLost;
 

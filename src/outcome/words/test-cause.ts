@@ -5,10 +5,10 @@ import {type Symptom, explainByEvents, explainByFence} from '../../engines/readi
 import {firstStepMs} from '../../engines/readings/faults/fault-words.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
 import {minOf} from '../../core/lists.ts';
-import {readOutcome, readDisruptions} from '../../outcome/history/read.ts';
-import {failureOfFaults} from '../../outcome/catalogue/of-faults.ts';
-import {forecastFailures} from '../../outcome/forecast/forecast.ts';
-import {mergeOutcomes} from '../../outcome/merge.ts';
+import {readOutcome, readDisruptions} from '../history/read.ts';
+import {failureOfFaults} from '../catalogue/of-faults.ts';
+import {forecastFailures} from '../forecast/forecast.ts';
+import {mergeOutcomes} from '../merge.ts';
 import {
 	NO_OUTCOME,
 	coversMoment,
@@ -19,10 +19,10 @@ import {
 	topicOf,
 	disruptionsOf,
 	spanOf,
-} from '../../outcome/disruptions.ts';
-import type {Disruption, Topic} from '../../outcome/outcome.types.ts';
-import {worstFirst, needsRepair} from '../../outcome/severity.ts';
-import {isLeftWithNode} from '../../outcome/causes.ts';
+} from '../disruptions.ts';
+import type {Disruption, Topic} from '../outcome.types.ts';
+import {worstFirst, needsRepair} from '../severity.ts';
+import {isLeftWithNode} from '../causes.ts';
 import {describeDisruption} from './disruption.ts';
 import {guestsText, nodesText} from '../../engines/readings/words.ts';
 import {oneOrMany} from '../../core/text.ts';
@@ -31,7 +31,7 @@ import {resetterOf, restartedGuests} from '../../model/network/queries/moved-gue
 import {difference} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import {explainCause} from './cause-text.ts';
-import {readUnusable} from '../../outcome/history/unusable.ts';
+import {readUnusable} from '../history/unusable.ts';
 
 /** The part of an outcome that shows each kind of symptom. */
 const TOPICS: Readonly<Record<NonNullable<Symptom['about']>, Topic>> = {

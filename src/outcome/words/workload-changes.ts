@@ -7,11 +7,11 @@ import {formatNameList} from '../../engines/readings/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {describeState, nameSubjects} from './disruption.ts';
 import {describeEnd} from './state-words.ts';
-import {inState, bootMsOf, disruptionsOf, onlyFor, spanOf} from '../../outcome/disruptions.ts';
-import type {Disruption} from '../../outcome/outcome.types.ts';
-import {actedSpanOf, listDowntimes} from '../../outcome/history/downtimes.ts';
+import {inState, bootMsOf, disruptionsOf, onlyFor, spanOf} from '../disruptions.ts';
+import type {Disruption} from '../outcome.types.ts';
+import {actedSpanOf, listDowntimes} from '../history/downtimes.ts';
 import {overlapsSpan} from '../../engines/interface/spans.ts';
-import {readDisruptions} from '../../outcome/history/read.ts';
+import {readDisruptions} from '../history/read.ts';
 
 export function workloadChanges(
 	network: Network,

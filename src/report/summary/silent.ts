@@ -1,10 +1,10 @@
 /** Groups the cables and switches that cost more if they fail with their links up, and chooses the forms for their lines. */
 import {groupBy} from '../../core/group-by.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
-import {failuresPhrase, kindName, partName} from './failure-names.ts';
-import {FORMS, type FormText} from './forms.ts';
-import {rolePhrase} from './role-names.ts';
-import {type EffectColumn, type ShortCell, workloadCell} from './short-cells.ts';
+import {failuresPhrase, kindName, partName} from '../../outcome/words/failure-names.ts';
+import {FORMS, type FormText} from '../../outcome/words/forms.ts';
+import {rolePhrase} from '../../outcome/words/role-names.ts';
+import {type EffectColumn, type ShortCell, workloadCell} from '../../outcome/words/short-cells.ts';
 import type {Row, SilentRow} from '../../outcome/row.schema.ts';
 import {countNodesOut, heaviestFirst, quorumHarmOf, weigh} from '../../outcome/weights.ts';
 

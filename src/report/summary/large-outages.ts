@@ -1,7 +1,7 @@
 /** Names the failures that take more than half of the guests from their users, whether they are allowed or outside the verdict. */
 import {failureKind} from '../../model/network/failure-ids.ts';
-import {partsText, withoutRedundantDaemons} from './failure-names.ts';
-import {CAUSES} from './form-values.ts';
+import {partsText, withoutRedundantDaemons} from '../../outcome/words/failure-names.ts';
+import {CAUSES} from '../../outcome/words/form-values.ts';
 import {groupSilentRows, nameSilentGroup} from './silent.ts';
 import type {Row, SilentRow} from '../../outcome/row.schema.ts';
 import {countLostGuests, isOnlyOfOwnUsers} from '../../outcome/rows.ts';

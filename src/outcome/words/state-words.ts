@@ -1,5 +1,5 @@
 /** The one word for each state of a disruption. It can follow “is” or “was”, or stand alone in a picture or a timeline. */
-import type {Disruption} from '../../outcome/outcome.types.ts';
+import type {Disruption} from '../outcome.types.ts';
 
 export const STATE_WORDS: Readonly<Record<Disruption['state'], string>> = {
 	off: 'off',

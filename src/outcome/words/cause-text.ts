@@ -12,10 +12,10 @@ import type {PlacementRefusal} from '../../model/workload/placement.types.ts';
 import {explainRefusal} from '../../model/workload/refusal-text.ts';
 import type {Shortage} from '../../model/workload/storage/kind.ts';
 import {storeText} from '../../model/workload/store-text.ts';
-import type {Cause, CutOffVoters} from '../../outcome/cause.types.ts';
-import {rootOf} from '../../outcome/causes.ts';
-import {durationMs, isLasting, NO_OUTCOME} from '../../outcome/disruptions.ts';
-import type {Disruption} from '../../outcome/outcome.types.ts';
+import type {Cause, CutOffVoters} from '../cause.types.ts';
+import {rootOf} from '../causes.ts';
+import {durationMs, isLasting, NO_OUTCOME} from '../disruptions.ts';
+import type {Disruption} from '../outcome.types.ts';
 import {describeCause} from './shown-causes.ts';
 
 type Scope = {readonly network: Network; readonly entry: Disruption; readonly isBrief: boolean};

@@ -2,23 +2,18 @@
 import {uniq} from 'es-toolkit/array';
 import {type Asked, inSome, isHidden, momentsText, rangeOf} from './asked.ts';
 import {type Episode, matchEpisodes} from './episodes.ts';
-import {groupBy} from '../../core/group-by.ts';
-import {maxOf} from '../../core/lists.ts';
-import {nameRanges, naturalOrder} from '../../core/name-ranges.ts';
-import {joined, oneOrMany} from '../../core/text.ts';
-import {testTimeText} from '../../engines/readings/faults/fault-words.ts';
-import {rootOf} from '../../outcome/causes.ts';
-import {disruptionsOf, isRestart, topicOf} from '../../outcome/disruptions.ts';
-import {isPauseUnknown} from '../../outcome/fates.ts';
-import type {Disruption, Subject} from '../../outcome/outcome.types.ts';
-import {
-	describeDetails,
-	describeHappening,
-	isRestarted,
-	nameSubjects,
-} from '../failures/disruption.ts';
-import {EVIDENCE_TAGS} from '../words.ts';
-import {isOnStore} from '../../model/network/queries/moved-guests.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {nameRanges, naturalOrder} from '../../../core/name-ranges.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
+import {testTimeText} from '../../../engines/readings/faults/fault-words.ts';
+import {rootOf} from '../../causes.ts';
+import {disruptionsOf, isRestart, topicOf} from '../../disruptions.ts';
+import {isPauseUnknown} from '../../fates.ts';
+import type {Disruption, Subject} from '../../outcome.types.ts';
+import {describeDetails, describeHappening, isRestarted, nameSubjects} from '../disruption.ts';
+import {isOnStore} from '../../../model/network/queries/moved-guests.ts';
+import {EVIDENCE_TAGS} from '../evidence.ts';
 
 /** A line of the table for one subject. Subjects with the same words share it. */
 type Line = {

@@ -8,8 +8,8 @@ import type {Count} from './guest-names.ts';
 import {describePause} from './interruption.ts';
 import {keepShownCauses, listRootCauses} from './shown-causes.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
-import {evidenceOn} from '../../outcome/blind-spots.ts';
-import {about, idsOf, topicOf} from '../../outcome/disruptions.ts';
+import {evidenceOn} from '../blind-spots.ts';
+import {about, idsOf, topicOf} from '../disruptions.ts';
 import {
 	countGuestsWith,
 	fateOf,
@@ -21,13 +21,13 @@ import {
 	isPauseUnknown,
 	listFates,
 	toInterruption,
-} from '../../outcome/fates.ts';
-import type {Disruption, Topic} from '../../outcome/outcome.types.ts';
-import {losesQuorum, quorumStateOf, resetsNodes} from '../../outcome/quorum.ts';
-import {briefCauseOf} from '../../outcome/root-causes.ts';
-import {longestPassingMs, stopsService, takesGuests} from '../../outcome/rows.ts';
-import type {Row, Subjects} from '../../outcome/row.schema.ts';
-import {damagesData, isNoticed, severityOf} from '../../outcome/severity.ts';
+} from '../fates.ts';
+import type {Disruption, Topic} from '../outcome.types.ts';
+import {losesQuorum, quorumStateOf, resetsNodes} from '../quorum.ts';
+import {briefCauseOf} from '../root-causes.ts';
+import {longestPassingMs, stopsService, takesGuests} from '../rows.ts';
+import type {Row, Subjects} from '../row.schema.ts';
+import {damagesData, isNoticed, severityOf} from '../severity.ts';
 
 /** A cell lists its statements in order of harm. */
 export type ShortCell = readonly FormText[];

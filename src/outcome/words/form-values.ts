@@ -1,5 +1,5 @@
 /** The closed lists of words that the forms of the first screen take. A new case adds a value here, and never a clause to a form. */
-import type {BriefCause} from '../../outcome/root-causes.ts';
+import type {BriefCause} from '../root-causes.ts';
 
 /** Each question's words, with the opening of the sentence that stands for the word where there are no columns. */
 export const ANSWER_WORDS = {
