@@ -7,25 +7,40 @@ import {testTimeText} from '../engines/readings/faults/fault-words.ts';
 import {HARM_MS} from '../engines/readings/thresholds.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {about, isLasting} from '../outcome/disruptions.ts';
-import type {Disruption} from '../outcome/outcome.types.ts';
+import type {Disruption, WithOutcome} from '../outcome/outcome.types.ts';
 import {longestPassingMs} from '../outcome/rows.ts';
 import {isNoticed, keepWorst, worstFirst, isSplitBrain} from '../outcome/severity.ts';
 import {facts, table} from './document/blocks.ts';
 import {blockLines} from './document/terminal.ts';
-import {describeDisruption} from '../outcome/words/disruption.ts';
+import {describeDisruption, type Group} from '../outcome/words/disruption.ts';
 import {FORMS} from '../outcome/words/forms.ts';
 import {blocksText, dimmed, hanging, screenOf, type ScreenOptions} from './screen/lines.ts';
-import {
-	type Asked,
-	inSome,
-	isHidden,
-	momentsText,
-	rangeOf,
-	type WhatIfRuns,
-} from '../outcome/words/table/asked.ts';
-import {listLines} from '../outcome/words/table/lines.ts';
+import {type Asked, inSome, isHidden, momentsText, rangeOf} from '../outcome/words/table/asked.ts';
+import {listLines, TABLE_COLUMNS} from '../outcome/words/table/lines.ts';
 import {titleWithSettings} from './words.ts';
 import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
+import type {Evidence} from '../engines/interface/engine.types.ts';
+import type {Row} from '../outcome/row.schema.ts';
+import type {Whereabouts} from '../outcome/history/whereabouts.ts';
+import {briefFaultsOf} from '../engines/readings/faults/fault-lines.ts';
+import {rootOf} from '../outcome/causes.ts';
+
+/** What some faults did. Every time counts from the first of them. */
+export type WhatIfRuns = WithOutcome &
+	Whereabouts & {
+		readonly design: {readonly title: string; readonly settings?: readonly string[] | undefined};
+		readonly evidence: Evidence;
+		/** `text` says what each fault hit, and for how long unless it stays. `headline` and `notes` are its short form. */
+		readonly faults: ReturnType<typeof briefFaultsOf>;
+		/** The same faults with other timing. */
+		readonly otherSeeds: readonly (WithOutcome & {readonly seed: number})[];
+		/** Whether Ceph was still restoring the copies that its writes wait for when the run ended. */
+		readonly isRebuilding: boolean;
+		/** What stops although the nodes run on, by the forecast. */
+		readonly stops: NonNullable<Row['stops']>;
+		/** What the engine cannot see of these faults, and other reasons for doubt. */
+		readonly limits: readonly string[];
+	};
 
 export function whatIfText(
 	network: Network,
@@ -35,7 +50,11 @@ export function whatIfText(
 	const screen = screenOf(options);
 	const {design, evidence, faults, otherSeeds, stops, limits} = answer;
 	const outcomes = [answer, ...otherSeeds].map(({outcome}) => outcome);
-	const asked = {...answer, network, verbose, outcomes};
+	const describeLasting = (entries: Group): string =>
+		answer.isRebuilding && entries.every(({cause}) => rootOf(cause) === 'copies')
+			? 'Ceph has rebuilt its copies'
+			: 'somebody acts';
+	const asked = {...answer, network, verbose, outcomes, describeLasting};
 	const seeds = outcomes.length > 1 ? ` with ${outcomes.length} seeds` : '';
 	const isSeveral = faults.length > 1;
 	const also = stops.map(({what, isPartly}) => FORMS.effect(isPartly ? `some-${what}` : what));
@@ -50,7 +69,10 @@ export function whatIfText(
 			{label: 'Split brain', text: describeSplitBrain(asked)},
 			{label: 'Also', text: also.join('; ')},
 		]),
-		table(['What', 'Happens', 'From', 'Until'], listLines(asked)),
+		table(
+			TABLE_COLUMNS,
+			listLines(asked).map(({cells}) => cells),
+		),
 	];
 	return blocksText([
 		[

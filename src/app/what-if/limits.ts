@@ -25,7 +25,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {about, idsOf} from '../../outcome/disruptions.ts';
 import type {BlindSpot, Outcome} from '../../outcome/outcome.types.ts';
 import {TOPICS} from '../../outcome/states.ts';
-import type {judgeAskedFaults, Runs} from './asked-row.ts';
+import type {judgeAskedFaults} from './asked-row.ts';
 import {awaitsCopies} from './rebuild.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import type {DeviceId} from '../../core/ids.ts';
@@ -35,6 +35,7 @@ import type {Guest} from '../../model/network/workload.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {nodeIds} from '../../outcome/forecast/guests.ts';
 import {listGuestStays} from '../../outcome/history/places.ts';
+import type {Runs} from '../../outcome/history/asked.ts';
 
 export function findLimits(
 	network: Network,

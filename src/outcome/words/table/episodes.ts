@@ -1,4 +1,4 @@
-/** Chooses what a what-if tells of each subject in one run. */
+/** Chooses what the table tells of each subject in one run. */
 import type {Asked} from './asked.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {minOf} from '../../../core/lists.ts';

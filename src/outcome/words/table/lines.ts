@@ -1,4 +1,4 @@
-/** The table of a what-if: what happens to each node, store, address and guest, from when and until when. */
+/** The table of a what-if or a test: what happens to each node, store, address and guest, from when and until when. */
 import {uniq} from 'es-toolkit/array';
 import {type Asked, inSome, isHidden, momentsText, rangeOf} from './asked.ts';
 import {type Episode, matchEpisodes} from './episodes.ts';
@@ -7,11 +7,16 @@ import {maxOf} from '../../../core/lists.ts';
 import {nameRanges, naturalOrder} from '../../../core/name-ranges.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {testTimeText} from '../../../engines/readings/faults/fault-words.ts';
-import {rootOf} from '../../causes.ts';
-import {disruptionsOf, isRestart, topicOf} from '../../disruptions.ts';
+import {disruptionsOf, isRestart, topicOf, isLasting} from '../../disruptions.ts';
 import {isPauseUnknown} from '../../fates.ts';
 import type {Disruption, Subject} from '../../outcome.types.ts';
-import {describeDetails, describeHappening, isRestarted, nameSubjects} from '../disruption.ts';
+import {
+	describeDetails,
+	describeHappening,
+	isRestarted,
+	nameSubjects,
+	type Group,
+} from '../disruption.ts';
 import {isOnStore} from '../../../model/network/queries/moved-guests.ts';
 import {EVIDENCE_TAGS} from '../evidence.ts';
 
@@ -34,7 +39,17 @@ const ORDER: readonly Subject[] = ['node', 'store', 'address', 'guest'];
 /** Guests that go to more nodes than this share a line, unless every name is asked for. */
 const HOSTS_MAX = 4;
 
-export function listLines(asked: Asked): readonly (readonly string[])[] {
+export const TABLE_COLUMNS = ['What', 'Happens', 'From', 'Until'];
+
+export type TableLine = {
+	readonly cells: readonly [what: string, happens: string, from: string, until: string];
+	/** All the names, if the first cell has only some. */
+	readonly names?: string;
+	/** What it tells, each with one subject. */
+	readonly entries: readonly Disruption[];
+};
+
+export function listLines(asked: Asked): readonly TableLine[] {
 	const disrupted = [
 		...asked.devices.map(entry => toDeviceLine(entry, asked)),
 		...matchEpisodes(asked).map(episodes => toLine(episodes, asked)),
@@ -56,14 +71,13 @@ export function listLines(asked: Asked): readonly (readonly string[])[] {
 		const hosts = uniq(alike.flatMap(line => line.hosts)).toSorted(naturalOrder);
 		const where =
 			hosts.length > HOSTS_MAX && isFolded ? `${hosts.length} nodes` : joined(hosts, 'or');
-		const times = alike.flatMap(line => line.times);
-		return [
-			listSubjects(subject, ids, asked),
-			oneOrMany(ids, ...verbs) + (where && ` on ${where}`) + rest,
-			...(times.length === 0
-				? ['', '']
-				: [momentsText(times.map(({fromMs}) => fromMs)), describeEnd(times, isLowerBound, asked)]),
-		];
+		const entries = alike.flatMap(({id, times}) => times.map(entry => ({...entry, ids: [id]})));
+		const [first, ...others] = entries;
+		const {what, ...names} = listSubjects(subject, ids, asked);
+		const happens = oneOrMany(ids, ...verbs) + (where && ` on ${where}`) + rest;
+		const from = first === undefined ? '' : momentsText(entries.map(({fromMs}) => fromMs));
+		const until = first === undefined ? '' : describeEnd([first, ...others], isLowerBound, asked);
+		return {cells: [what, happens, from, until], ...names, entries};
 	});
 }
 
@@ -71,22 +85,28 @@ const startOf = ({times}: Line): number => times[0]?.fromMs ?? 0;
 
 const NAMES_MAX = 8;
 
-function listSubjects(subject: Subject, ids: readonly string[], {network, verbose}: Asked): string {
+function listSubjects(
+	subject: Subject,
+	ids: readonly string[],
+	{network, verbose}: Asked,
+): {readonly what: string; readonly names?: string} {
 	if (subject === 'store' || subject === 'address' || verbose) {
 		const name = (id: string) => nameSubjects(network, subject, [id]).replace(/^the /, '');
-		return ids.toSorted(naturalOrder).map(name).join(', ');
+		return {what: ids.toSorted(naturalOrder).map(name).join(', ')};
 	}
 	const ranges = nameRanges(ids);
 	return ranges.length > NAMES_MAX
-		? `${ranges.slice(0, NAMES_MAX / 2).join(', ')}, … (${ids.length} in all: --verbose)`
-		: ranges.join(', ');
+		? {
+				what: `${ranges.slice(0, NAMES_MAX / 2).join(', ')}, … (${ids.length} in all: --verbose)`,
+				names: ranges.join(', '),
+			}
+		: {what: ranges.join(', ')};
 }
 
-function describeEnd(times: readonly Disruption[], isLowerBound: boolean, asked: Asked): string {
+function describeEnd(times: Group, isLowerBound: boolean, asked: Asked): string {
 	const ends = times.flatMap(({toMs}) => toMs ?? []);
 	if (ends.length === 0) {
-		const awaitsCopies = times.every(({cause}) => rootOf(cause) === 'copies');
-		return asked.isRebuilding && awaitsCopies ? 'Ceph has rebuilt its copies' : 'somebody acts';
+		return asked.describeLasting(times);
 	}
 	const latestMs = maxOf(times.map(({atMostMs = 0}) => atMostMs));
 	const range = momentsText(ends);
@@ -96,10 +116,13 @@ function describeEnd(times: readonly Disruption[], isLowerBound: boolean, asked:
 	return latestMs >= maxOf(ends) + 1000 ? `${range}, at most ${testTimeText(latestMs)}` : range;
 }
 
-const verbsOf = (entry: Disruption, {network}: Asked): Line['verbs'] => [
-	describeHappening(network, entry, 1),
-	describeHappening(network, entry, 2),
-];
+function verbsOf(entry: Disruption, {network, isCutShort}: Asked): Line['verbs'] {
+	// What had no time to end is not said to stay.
+	const {restartsOn: _, ...unfinished} = entry;
+	const told =
+		isCutShort === true && isLasting(entry) ? {...unfinished, toMs: entry.fromMs} : entry;
+	return [describeHappening(network, told, 1), describeHappening(network, told, 2)];
+}
 
 function toDeviceLine(entry: Disruption, asked: Asked): Line {
 	const [id = ''] = entry.ids;
