@@ -31,13 +31,14 @@ import {dependenceText} from './summary/assumed.ts';
 import {verdictText} from './summary/findings.ts';
 import {pingRequest} from './summary/pings.ts';
 import {purposeText, readyForText, triedText} from './summary/verdict-scope.ts';
-import {testBlocks, testHeadline, testOverview, testScreen} from './test/terminal.ts';
+import {testBlocks, testOverview, testScreen} from './test/terminal.ts';
 import {inLabLines} from './in-lab.ts';
 import {namedLines} from './screen/named.ts';
 import {explainScoreCap} from './summary/score-cap.ts';
 import {undecidedBlocks} from './summary/undecided.ts';
 import {blockLines} from './document/terminal.ts';
 import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
+import {ONLY_A_TEST} from './test/words.ts';
 
 export type TerminalOptions = {
 	/** Columns of the terminal. */
@@ -99,16 +100,14 @@ function afterComparison(result: Result, options: TerminalOptions): string {
 function resultScreen(result: Result, options: TerminalOptions): string {
 	const {reportPath, verbose = false} = options;
 	const screen = screenOf(options);
-	const compose = (blocks: readonly Lines[]): string =>
+	const compose = (blocks: readonly Lines[], scope: Lines = []): string =>
 		blocksText([
 			...blocks,
 			result.engine.notes.flatMap(note => hanging('Note: ', note, screen)),
-			repeatLines(result, reportPath, screen),
+			[...scope, ...repeatLines(result, reportPath, screen)],
 		]);
 	if (testOutcomeOf(result) !== null) {
-		const blocks = testScreen(result, screen, verbose);
-		const text = compose(blocks);
-		return scrolls(text) ? compose([...blocks, testHeadline(result, screen)]) : text;
+		return compose(testScreen(result, screen, verbose), dimmed(ONLY_A_TEST, screen));
 	}
 	const tests = testBlocks(result, screen, verbose);
 	const namedScenarios =

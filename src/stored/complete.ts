@@ -28,17 +28,19 @@ import {addAnswerTexts} from '../judge/scoring/answers/statements/index.ts';
 import {losesQuorum} from '../outcome/quorum.ts';
 import {isSinglePoint} from '../outcome/rows.ts';
 import {type PartialResult, partialResultSchema} from './fields.ts';
-import {rebuildTests, withCauses} from './tests.ts';
+import {rebuildTests, withCauses, migrateTest} from './tests.ts';
 
 /** @throws ZodError if it is not even a part of a result */
 export function completeResult(value: unknown): Result {
-	const {pipeline, ...stored} = partialResultSchema.parse(value);
-	const {tests, engine, answers, users} = stored;
+	const {pipeline, tests, ...stored} = partialResultSchema.parse(value);
+	const {engine, answers, users} = stored;
 	const notes = tests?.flatMap(({versionNote}) => versionNote || []) ?? [];
 	const found = {
 		...stored,
 		engine: {...engine, notes: uniq([...engine.notes, ...notes])},
-		...(tests ? {tests: tests.map(({versionNote: _, ...test}) => test)} : rebuildTests(stored)),
+		...(tests
+			? {tests: tests.map(({versionNote: _, ...test}) => migrateTest(test))}
+			: rebuildTests(stored)),
 		findings: stored.findings ?? rebuiltFindings(stored),
 		users: users ?? {
 			basis: 'unknown',
@@ -82,7 +84,7 @@ const OLDER_RUN_MARK = 'ringproof prove';
 const awaitedRun = ({remedy}: CheckResult): boolean => remedy?.includes(OLDER_RUN_MARK) === true;
 
 /** Rebuilds the findings of a result that was saved without them. Each of its reasons, which come from checks or missed expectations, becomes a finding. */
-function rebuiltFindings(result: Omit<PartialResult, 'pipeline'>): readonly Finding[] {
+function rebuiltFindings(result: Omit<PartialResult, 'pipeline' | 'tests'>): readonly Finding[] {
 	const {reasons, checks, verdict} = result;
 	const isForecast = checks.every(({evidence}) => evidence === 'static');
 	const findings = uniq(reasons).flatMap((text, index): Finding | readonly Finding[] => {

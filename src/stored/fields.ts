@@ -55,8 +55,13 @@ const otherHarmSchema = shape.otherHarm.element
 	.extend({helps: note})
 	.transform(({helps, ...harm}) => (helps ? {...harm, how: sentences(harm.how, helps)} : harm));
 
+export const versionFiveTestSchema = testFields.tests
+	.unwrap()
+	.element.omit({targets: true, disruptions: true})
+	.extend({inLab: z.array(z.string()).optional()});
+
 /** `versionNote` says why later rules of time may not confirm a pass. */
-const testSchema = testFields.tests.unwrap().element.extend({versionNote: note});
+const testSchema = versionFiveTestSchema.extend({versionNote: note});
 
 const acceptedSchema = pipelineSchema.shape.accepted
 	.unwrap()

@@ -5,6 +5,7 @@
  *   2 → 3   each scenario says whether its figures are to be trusted; version 2 only said so where a check was unknown
  *   3 → 4   each scenario says what happened, what it expects and what it stands for; there is a table of failures
  *   4 → 5   a row has an outcome in place of cells, and what releases had added to version 4 one by one is always there
+ *   5 → 6   a test has a line for each target, and a table
  */
 import * as z from 'zod';
 import {joined} from '../core/text.ts';
@@ -15,6 +16,7 @@ import {completeResult} from './complete.ts';
 import {countSubjects, describeLostUsers, migrateRow, migrateSilentCost, quorumOf} from './rows.ts';
 import {RESULT_SCHEMA_VERSION, resultSchema} from '../judge/scoring/result.schema.ts';
 import {isMapping} from '../core/ranges.ts';
+import {fromVersionFive} from './version-five.ts';
 
 type Document = Readonly<Record<string, unknown>>;
 /** Gives a result of versions 1 to 3 the fields of version 4. */
@@ -67,7 +69,7 @@ function withOutcomes({consequences: rows, cards, ...old}: VersionFour): Documen
 	const lostUsers = describeLostUsers(rows);
 	return {
 		...old,
-		schemaVersion: 5,
+		schemaVersion: RESULT_SCHEMA_VERSION,
 		// A release that read version 1 wrote it again without requirements.
 		requirements: old['requirements'] ?? withPurpose(old),
 		scenarios: old.scenarios.map(({happened, ...run}) => ({
@@ -113,6 +115,9 @@ function describeLacks(from: number, old: VersionFour) {
 /** @throws ZodError if it is no result of a known version */
 export function migrateResult(value: unknown): Result {
 	const from = versionOf(value);
+	if (from === 5) {
+		return fromVersionFive(value);
+	}
 	if (![1, 2, 3, 4].includes(from)) {
 		return resultSchema.parse(value);
 	}

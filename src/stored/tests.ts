@@ -11,7 +11,9 @@ import type {PartialResult} from './fields.ts';
 export function rebuildTests({
 	scenarios,
 }: Pick<Result, 'scenarios'>): Pick<Result, 'tests' | 'outcome'> {
-	const tests = scenarios.filter(({expectations}) => expectations.length > 0).map(toTest);
+	const tests = scenarios
+		.filter(({expectations}) => expectations.length > 0)
+		.map(run => migrateTest(toTest(run)));
 	const tried = scenarios.filter(({status}) => status !== 'not-applicable');
 	const areAllTests = tried.length > 0 && tried.every(({expectations}) => expectations.length > 0);
 	return {...(tests.length > 0 && {tests}), ...(areAllTests && {outcome: overallOutcome(tests)})};
@@ -19,7 +21,7 @@ export function rebuildTests({
 
 const OUTCOMES = {pass: 'passed', fail: 'failed', unknown: 'could-not-tell'} as const;
 
-function toTest({id, title, reason, happened, expectations}: ScenarioResult): TestResult {
+function toTest({id, title, reason, happened, expectations}: ScenarioResult): OlderTest {
 	return {
 		name: id,
 		title,
@@ -44,6 +46,24 @@ function toTest({id, title, reason, happened, expectations}: ScenarioResult): Te
 		cause: null,
 		timeline: [],
 		command: null,
+	};
+}
+
+type OlderTest = Omit<TestResult, 'targets' | 'disruptions'> & {
+	readonly inLab?: readonly string[] | undefined;
+};
+
+/** Up to version 5, a test had no table. It told its worst run in one line, and each run of a lab in another. */
+export function migrateTest({inLab = [], ...test}: OlderTest): TestResult {
+	const {worstRun, title, outcome, harm, happened} = test;
+	const line = {outcome, hasHarm: harm.length > 0, worst: null};
+	return {
+		...test,
+		targets: [
+			...(happened === null ? [] : [{...line, run: worstRun, title, cluster: happened}]),
+			...inLab.map(cluster => ({...line, run: '', title: 'In the lab', cluster})),
+		],
+		disruptions: [],
 	};
 }
 

@@ -16,11 +16,14 @@ test('`split-brain` gives each engine’s answer under its own name, and the lab
 		found?.claims[0]?.found ?? '',
 		/^in the lab, .* no split brain; in the simulator, no guest ran twice$/,
 	);
-	const {inLab = []} = found ?? {};
-	t.is(inLab.length, 2);
-	t.regex(String(inLab[0]), /^Partition between .* → n2 and n3 kept quorum/);
+	const lines = found?.targets.map(({title, cluster}) => `${title}: ${cluster}`) ?? [];
+	t.is(lines.length, 2);
+	t.true(lines.some(line => /^Partition around n1: n2 and n3 kept quorum/.test(line)));
+	t.true(
+		found?.disruptions.some(({what, happens}) => what === 'vm1' && happens.endsWith('(simulated)')),
+	);
 	t.regex(found?.command ?? '', /--engine docker/);
-	t.regex(await report(proof, 'markdown'), /In the lab.*n2 and n3 kept quorum/);
+	t.regex(await report(proof, 'markdown'), /n2 and n3 kept quorum/);
 });
 
 test('a guest that runs twice is the simulator’s finding, with its command', async t => {
@@ -34,6 +37,5 @@ test('a guest that runs twice is the simulator’s finding, with its command', a
 
 test('the simulator alone claims nothing for a lab', async t => {
 	const [found] = (await proveWithoutAdvice(withGuest, OPTIONS)).result.tests ?? [];
-	t.is(found?.inLab, undefined);
 	t.regex(found?.claims[0]?.found ?? '', /^there was no split brain/);
 });

@@ -16,7 +16,7 @@ import {rowSchema, subjectsSchema} from '../../outcome/row.schema.ts';
 import {evidenceSchema} from '../../outcome/outcome.schema.ts';
 import type {Requirement} from '../../model/network/network.types.ts';
 
-export const RESULT_SCHEMA_VERSION = 5;
+export const RESULT_SCHEMA_VERSION = 6;
 
 const statusSchema = z.enum(['pass', 'fail', 'unknown', 'not-applicable']);
 

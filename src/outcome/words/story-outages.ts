@@ -12,8 +12,8 @@ import type {Reading} from '../history/reading.ts';
 import type {Disruption} from '../outcome.types.ts';
 import {describeState, type Group, nameSubjects} from './disruption.ts';
 import {describePeak} from './harm.ts';
-import {endingWords} from './test-harm.ts';
 import {lengthText} from '../../engines/readings/words.ts';
+import {ENDING_WORDS, type Ending, endingOf} from './test-harm.ts';
 
 /** What is told of one subject. `longestMs` is the length in this run, without the slowest timing. */
 type OutagePhrase = {
@@ -78,7 +78,7 @@ function tell(reading: Reading, own: Group): OutagePhrase {
 	const [entry] = own;
 	const state = describeState(network, entry);
 	if (isLasting(entry)) {
-		return {entry, words: `${state} ${describeEnding(reading, entry)}`, longestMs: 0};
+		return {entry, words: `${state} ${ENDING_WORDS[findEnding(reading, entry)]}`, longestMs: 0};
 	}
 	// A guest on a node that is cut off runs on until the reset, so its users have waited since the fault.
 	const faultMs = runTimeline(network, run)
@@ -94,11 +94,11 @@ function tell(reading: Reading, own: Group): OutagePhrase {
 }
 
 /** Says whether the repair has ended what lasted to the end of the steps. The steps may have repaired everything themselves. */
-function describeEnding({network, run, within}: Reading, entry: Disruption): string {
+export function findEnding({network, run, within}: Reading, entry: Disruption): Ending {
 	const {faults, toMs} = runTimeline(network, run);
 	const isRepaired = faults.length > 0 && faults.every(fault => fault.toMs < within.toMs);
 	const whole = readOutcome(network, run, {fromMs: within.fromMs, toMs}).disruptions;
 	const own = disruptionsOf(whole, topicOf(entry), entry.ids[0] ?? '');
 	const isLeft = toMs > within.toMs ? own.some(isLasting) : isRepaired && run.endedEarly !== true;
-	return endingWords(run, isLeft);
+	return endingOf(run, isLeft);
 }

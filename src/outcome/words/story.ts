@@ -49,12 +49,8 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 	if (steps === null) {
 		return null;
 	}
-	// A watchdog that has given up fires even after the repair.
-	const resets = idsOf(readResets(network, run));
 	const parts = [
-		...splitWords(network, run),
-		...(timeline.nodes.length === 0 ? [] : describeQuorum(network, run, withLength(steps))),
-		...(resets.length === 0 ? [] : [resetText(network, resets)]),
+		...describeCluster(network, run, steps),
 		...describeRunOutages(network, run, steps),
 		...(isRecoveryCutShort(network, run)
 			? [`${endsBeforeBoot(run) ? 'the boot' : 'recovery of the tunnels'} not waited for`]
@@ -62,6 +58,31 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 		...(run.endedEarly === true ? ['the steps ended before the cluster had settled'] : []),
 	];
 	return parts.join('; ') || (hasContainers(run) ? null : 'no interruption');
+}
+
+/** The beginning of the story, without lengths of stalls: who kept quorum and who was reset. It is empty without a cluster. */
+export function describeClusterBriefly(network: Network, run: ScenarioRun): readonly string[] {
+	const {steps} = runTimeline(network, run);
+	return steps === null ? [] : describeCluster(network, run, steps, 1);
+}
+
+function describeCluster(
+	network: Network,
+	run: ScenarioRun,
+	steps: Span,
+	quorumPartsMax = Infinity,
+): readonly string[] {
+	// A watchdog that has given up fires even after the repair.
+	const resets = idsOf(readResets(network, run));
+	const quorum =
+		runTimeline(network, run).nodes.length === 0
+			? []
+			: describeQuorum(network, run, withLength(steps));
+	return [
+		...splitWords(network, run),
+		...quorum.slice(0, quorumPartsMax),
+		...(resets.length === 0 ? [] : [resetText(network, resets)]),
+	];
 }
 
 /** The steps of a cold start take no time if the nodes have settled already. Their quorum is then that of the moment before. */
@@ -105,7 +126,7 @@ function describeQuorum(network: Network, run: ScenarioRun, steps: Span): readon
 		return [KEPT_CHANGING, ...lost, ...stall];
 	}
 	return run.endedEarly === true && isUnnoticed(network, run, steps)
-		? [...lost, 'corosync had no time to notice the last fault', ...stall]
+		? [[...lost, 'corosync had no time to notice the last fault'].join('; '), ...stall]
 		: [describeQuorate({network, run, steps}, loss), ...stall];
 }
 

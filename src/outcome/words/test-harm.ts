@@ -15,10 +15,18 @@ import {idsOf, isLasting} from '../disruptions.ts';
 export const forLength = (spans: readonly Span[]): string =>
 	`for ${lengthText(spans.map(span => ({longestMs: lengthOf(span)})))}`;
 
-/** The words for what lasted to the end of a run's steps. */
-export function endingWords(run: ScenarioRun, outlastsRepair: boolean): string {
-	const ending = run.endedEarly === true ? 'when the steps ended' : 'until the repair';
-	return outlastsRepair ? 'even after the repair' : ending;
+/** Until when something lasted that had not ended with a run's steps. */
+export type Ending = 'steps-end' | 'repair' | 'beyond-repair';
+
+export const ENDING_WORDS: Readonly<Record<Ending, string>> = {
+	'steps-end': 'when the steps ended',
+	repair: 'until the repair',
+	'beyond-repair': 'even after the repair',
+};
+
+export function endingOf(run: ScenarioRun, outlastsRepair: boolean): Ending {
+	const ending = run.endedEarly === true ? 'steps-end' : 'repair';
+	return outlastsRepair ? 'beyond-repair' : ending;
 }
 
 /** Says what ended an outage, or returns `null` if it ended by itself. */
@@ -30,7 +38,7 @@ export function describeEnding(
 	const {repairMs, toMs} = runTimeline(network, run);
 	const outlastsRepair = isLasting(entry) && toMs > repairMs;
 	return outlastsRepair || lastsTo(actedSpanOf(network, entry), repairMs)
-		? endingWords(run, outlastsRepair)
+		? ENDING_WORDS[endingOf(run, outlastsRepair)]
 		: null;
 }
 

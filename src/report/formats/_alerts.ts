@@ -20,8 +20,9 @@ import type {TestResult} from '../../judge/scoring/tests/schema.ts';
 import {describeHowToAccept, describeHowToAcceptClaim, listRemarks} from '../pipeline-words.ts';
 import {placesIn} from '../places.ts';
 import type {ReportInput} from '../report.types.ts';
-import {describeTestHarm, failureText, nameClaim} from '../test/words.ts';
+import {nameClaim} from '../test/words.ts';
 import {type DesignCause, listCauses} from '../summary/causes.ts';
+import {harmLines, testText} from '../test/run-lines.ts';
 
 export type Alert = Pick<CheckResult, 'title' | 'reason' | 'remedy' | 'evidence'> & {
 	readonly id: string;
@@ -161,13 +162,13 @@ function testAlerts(result: Result, test: TestResult): readonly TestAlert[] {
 				remedy: describeHowToAcceptClaim(result, test, claim),
 				rule: 'expectation',
 				title: id,
-				reason: `Expected ${claim.claim}, but ${claim.found}.\n${failureText(test)}`.trim(),
+				reason: `Expected ${claim.claim}, but ${claim.found}.\n${testText(test)}`.trim(),
 				level: isBlocking(result, test, claim) ? 'error' : otherwise,
 				place: claim.place,
 			};
 		});
 	const id = `${test.name}: harm that no expectation mentions`;
-	const reason = `${describeTestHarm(test)}.`;
+	const reason = harmLines(test).join('\n');
 	const place = test.claims.at(-1)?.place ?? null;
 	return test.harm.length === 0 || unmet.length > 0
 		? unmet

@@ -44,7 +44,7 @@ export function testDocument(input: ReportInput, isPage: boolean): Document {
 			{kind: 'answer', tone, word, text: `${summary}.${baseline}`},
 			...(isPage ? remarkSections(result) : []),
 			aside(ONLY_A_TEST),
-			...tests.map(test => testSection(test, charts.get(test.worstRun))),
+			...tests.map(test => testSection(test, {chart: charts.get(test.worstRun)})),
 			section('Notes', ...engine.notes.map(aside)),
 			replaySection(network, replaysOf(network, ranked), ranked.length),
 			isPage ? logsSection(runs) : null,

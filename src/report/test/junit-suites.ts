@@ -6,16 +6,9 @@ import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {ClaimResult, TestResult} from '../../judge/scoring/tests/schema.ts';
 import type {JunitCase, Suite} from '../formats/junit.types.ts';
 import {describeHowToAcceptClaim, describeTolerated} from '../pipeline-words.ts';
-import {
-	closingFacts,
-	describeTestHarm,
-	failureText,
-	lastLinesText,
-	leadingFacts,
-	nameClaim,
-	OUTPUT_TITLE,
-	shortenedCommand,
-} from './words.ts';
+import {lastLinesText, nameClaim, OUTPUT_TITLE, shortenedCommand} from './words.ts';
+import {harmLines, testText} from './run-lines.ts';
+import {worstHarm} from '../../judge/scoring/tests/worst-harm.ts';
 
 export const JUNIT_OUTCOMES = {
 	pass: 'passed',
@@ -38,8 +31,8 @@ export function testSuites(result: Result): readonly Suite[] {
 		const cases = [
 			...test.claims.map(claim => claimCase(result, test, claim)),
 			harm.length > 0 && {
-				...skipped('harm that no expectation mentions', describeTestHarm(test)),
-				details: lastLinesText(test).join('\n'),
+				...skipped('harm that no expectation mentions', worstHarm(harm)?.text ?? ''),
+				details: [...harmLines(test), ...lastLinesText(test)].join('\n'),
 			},
 			unwatched !== null && skipped('harm that was not watched', unwatched),
 			why !== null && {...skipped(title, why), ...(blocker && {outcome: 'error' as const})},
@@ -68,15 +61,11 @@ function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitC
 	const {status, found, place} = claim;
 	const isUnmet = status === 'fail' || status === 'unknown';
 	const isKnown = isUnmet && !isBlocking(result, test, claim);
-	const facts = [
-		...(test.outcome === 'passed' ? leadingFacts(test) : []),
-		...closingFacts(test),
-	].map(fact => fact.join(': '));
 	const why = status === 'unknown' && test.reason !== null ? `. ${test.reason}` : '';
 	const details = [
 		...new Set(test.faults?.map(({text}) => `Fault: ${text}`)),
 		...commandLines(claim),
-		...(isUnmet ? [failureText(test)] : facts),
+		isUnmet || test.outcome === 'passed' ? testText(test) : '',
 		describeHowToAcceptClaim(result, test, claim) ?? '',
 		place === null ? '' : `${place.file}:${place.line}`,
 	];

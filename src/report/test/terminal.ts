@@ -6,17 +6,16 @@ import {list, section} from '../document/blocks.ts';
 import {blockLines} from '../document/terminal.ts';
 import {dimmed, hanging, type Lines, type Screen, tinted} from '../screen/lines.ts';
 import {testItem, testSections} from './sections.ts';
-import {extentText, summariseTests, ONLY_A_TEST, rankedTests} from './words.ts';
+import {extentText, summariseTests, rankedTests} from './words.ts';
 
 export function testScreen(result: Result, screen: Screen, verbose: boolean): readonly Lines[] {
 	return [
 		[...testHeadline(result, screen), ...extentLines(result, screen)],
 		...testBlocks(result, screen, verbose),
-		dimmed(ONLY_A_TEST, screen),
 	];
 }
 
-export function testHeadline(result: Result, screen: Screen): Lines {
+function testHeadline(result: Result, screen: Screen): Lines {
 	const {word, tone, summary} = summariseTests(result);
 	const [first = '', ...rest] = hanging(`${word}  `, summary, screen);
 	return [tinted(tone, screen).bold(word) + first.slice(word.length), ...rest];
@@ -26,10 +25,8 @@ function extentLines(result: Result, screen: Screen): Lines {
 	const {design, seed, durationMs} = result;
 	const lastSeed = Math.max(seed, ...testsOf(result).flatMap(test => test.seeds?.tried ?? []));
 	const seeds = lastSeed === seed ? `seed ${seed}` : `seeds ${seed} to ${lastSeed}`;
-	return dimmed(
-		`${design.title}: ${extentText(result)}, ${seeds}, ${formatDurationMs(durationMs)}`,
-		screen,
-	);
+	const took = result.engine.kind === 'simulator' ? '' : `, ${formatDurationMs(durationMs)}`;
+	return dimmed(`${design.title}: ${extentText(result)}, ${seeds}${took}`, screen);
 }
 
 /** One line for each test, below the comparison with a baseline. */

@@ -1,6 +1,6 @@
 /** What every format says of a run's tests, so that an outcome reads the same everywhere. */
 
-import {difference, uniq} from 'es-toolkit/array';
+import {uniq} from 'es-toolkit/array';
 import {counted, joined, oneOrMany} from '../../core/text.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import {testTimeText} from '../../engines/readings/faults/fault-words.ts';
@@ -8,13 +8,12 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {testOutcomeOf, overallOutcome, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {
 	type ClaimResult,
-	REQUIREMENTS_KEY,
 	type TestResult,
 	SPLIT_BRAIN_KEY,
 } from '../../judge/scoring/tests/schema.ts';
 import {worstHarm} from '../../judge/scoring/tests/worst-harm.ts';
 import {EVIDENCE_WORDS} from '../words.ts';
-import type {Tone} from '../summary/answer.types.ts';
+import type {Tone, Fact} from '../summary/answer.types.ts';
 
 /** `tone` is `null` for what was skipped. */
 export type TestMark = {readonly word: string; readonly tone: Tone | null};
@@ -26,11 +25,11 @@ const MARKS: Readonly<Record<TestResult['outcome'], TestMark>> = {
 	skipped: {word: 'Skipped', tone: null},
 };
 
-export function testMarkOf({outcome, harm}: Pick<TestResult, 'outcome' | 'harm'>): TestMark {
-	return outcome === 'passed' && harm.length > 0
-		? {word: 'Passed with harm', tone: 'risk'}
-		: MARKS[outcome];
-}
+export const markOf = (outcome: TestResult['outcome'], hasHarm: boolean): TestMark =>
+	outcome === 'passed' && hasHarm ? {word: 'Passed with harm', tone: 'risk'} : MARKS[outcome];
+
+export const testMarkOf = ({outcome, harm}: Pick<TestResult, 'outcome' | 'harm'>): TestMark =>
+	markOf(outcome, harm.length > 0);
 
 export type TestHeadline = {readonly word: string; readonly tone: Tone; readonly summary: string};
 
@@ -109,111 +108,14 @@ export const rankedTests = (result: Result): readonly TestResult[] =>
 		(a, b) => ORDER.indexOf(testMarkOf(a).tone) - ORDER.indexOf(testMarkOf(b).tone),
 	);
 
-export type TestFact = readonly [label: string, text: string];
-
-const FAULT_LINES_MAX = 6;
-
-/** What the faults of the worst run did, and those of other runs that hit nothing in use. */
-export function faultFacts({faults = [], worstRun}: TestResult): readonly TestFact[] {
-	const ofWorstRun = faults.filter(({run}) => run === worstRun);
-	const keyOf = ({title, touchedNothing}: (typeof faults)[number]) => `${touchedNothing} ${title}`;
-	const elsewhere = new Map(faults.map(fault => [keyOf(fault), fault]));
-	ofWorstRun.forEach(fault => elsewhere.delete(keyOf(fault)));
-	const further = [...ofWorstRun.slice(FAULT_LINES_MAX), ...elsewhere.values()];
-	const shown = [
-		...ofWorstRun.slice(0, FAULT_LINES_MAX),
-		...further.filter(fault => fault.touchedNothing),
-	];
-	const otherCount = further.filter(fault => !fault.touchedNothing).length;
-	return [
-		...shown.map(({text}) => ['Fault', text] as const),
-		...(otherCount === 0
-			? []
-			: [
-					[
-						'Also',
-						`${counted(otherCount, 'other fault')}, listed in junit.xml and result.json`,
-					] as const,
-				]),
-	];
-}
-
-/** What a reader needs before the expectations: why it was skipped or failed, and the harm that it did. */
-export function leadingFacts({
-	outcome,
-	reason,
-	cause,
-	claims,
-	harm,
-	seeds,
-	worstRun,
-	remedy,
-	disagreements = [],
-}: TestResult): readonly TestFact[] {
-	const texts = describeTestHarm({harm});
-	const lead = claims.some(({key}) => key === REQUIREMENTS_KEY)
-		? 'Within what the design allows,'
-		: 'No expectation mentions that';
-	const harms: readonly TestFact[] = texts === '' ? [] : [['Harm', `${lead} ${texts}.`]];
-	const causes: readonly TestFact[] = cause === null ? [] : [['Cause', cause]];
-	return [
-		...(reason === null ? [] : [[outcome === 'skipped' ? 'Skipped' : 'Not run', reason] as const]),
-		...(outcome === 'failed' ? [...causes, ...harms] : [...harms, ...causes]),
-		...(remedy === undefined ? [] : [['Remedy', remedy] as const]),
-		...disagreements.map(text => ['Engines', text] as const),
-		...(seeds === undefined
-			? []
-			: [['Seeds', seedsText(seeds) + (isFillIn({id: worstRun}) ? ' (simulated)' : '')] as const]),
-	];
-}
-
-/** The most seeds that are named among those that did not pass. */
-const SEEDS_NAMED_MAX = 8;
-
-function seedsText({tried, passed}: NonNullable<TestResult['seeds']>): string {
-	if (tried.length === 1) {
-		return `only seed ${tried.join('')} was tried; \`--seeds\` tries more`;
-	}
-	const others = difference(tried, passed);
-	const names = others.slice(0, SEEDS_NAMED_MAX).join(', ');
-	const more = others.length > SEEDS_NAMED_MAX ? ' and more' : '';
-	const not = others.length === 0 || passed.length === 0 ? '' : `; not with ${names}${more}`;
-	return `passed with ${passed.length} of ${tried.length} seeds${not}`;
-}
-
-/** Returns the facts that follow the expectations. For a failed test, the timeline says what happened. */
-export function closingFacts({
-	inLab = [],
-	happened,
-	claims,
-	timeline,
-	unwatched,
-	runs,
-	worstRun,
-}: TestResult): readonly TestFact[] {
-	const which = runs.length === 1 ? '' : ` (${worstRun})`;
-	const isReported =
-		timeline.length > 0 || claims.some(({found}) => found.startsWith(happened ?? ''));
-	return [
-		...inLab.map(text => ['In the lab', text] as const),
-		...(happened === null || isReported
-			? []
-			: [[isFillIn({id: worstRun}) ? 'Simulated' : 'Observed', happened + which] as const]),
-		...(unwatched === null ? [] : [['Not shown', unwatched] as const]),
-	];
-}
-
 /** A command that failed, if its claim shows only a part of it or of its output. */
 export const shortenedCommand = ({claim, found, command}: ClaimResult): ClaimResult['command'] =>
 	`${claim}${found}`.includes('…') ? command : undefined;
 
 export const OUTPUT_TITLE = 'Its output ends with';
 
-export const timelineTitle = ({runs, worstRun}: TestResult): string =>
-	runs.length === 1 ? 'Timeline' : `Timeline of ${worstRun}`;
-
-export const timelineRows = ({timeline}: TestResult): readonly TestFact[] =>
-	timeline.map(({atMs, text}) => [testTimeText(atMs), text]);
+export const timelineRows = ({timeline}: TestResult): readonly Fact[] =>
+	timeline.map(({atMs, text}) => ({label: testTimeText(atMs), text}));
 
 /** The command that repeats a test, or `null` if it passed or was skipped. */
 export function repeatCommandOf(test: TestResult): string | null {
@@ -229,19 +131,8 @@ export const lastLinesText = ({lastLines = []}: TestResult): readonly string[] =
 		...lines.map(line => `  ${line}`),
 	]);
 
-/** A failure for formats that have only plain text: the cause, the timeline, and how to see it again. */
-export function failureText(test: TestResult): string {
-	const replay = repeatCommandOf(test);
-	return [
-		...leadingFacts(test).map(([label, text]) => `${label}: ${text}`),
-		...timelineRows(test).map(row => row.join('  ')),
-		...lastLinesText(test),
-		...(replay === null ? [] : [`Replay: ${replay}`]),
-	].join('\n');
-}
-
 export const ONLY_A_TEST =
-	'This run tests only its scenarios. Run `prove` without `--scenario` to judge the design.';
+	'This judges only the scenarios. For the design, leave out `--scenario`.';
 
 /** A test without a title of its own has its name for one. */
 export const nameAndTitle = ({name, title}: Pick<TestResult, 'name' | 'title'>): string =>
@@ -249,6 +140,3 @@ export const nameAndTitle = ({name, title}: Pick<TestResult, 'name' | 'title'>):
 
 export const nameClaim = ({name}: TestResult, {moment, claim}: ClaimResult): string =>
 	`${name}, ${moment}: ${claim}`;
-
-export const describeTestHarm = ({harm}: Pick<TestResult, 'harm'>): string =>
-	harm.map(({text}) => text).join('; ');

@@ -5,9 +5,10 @@ import {openDesign} from '../../../src/app/design/design.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {testSuites} from '../../../src/report/test/junit-suites.ts';
-import {faultFacts, summariseTests} from '../../../src/report/test/words.ts';
+import {summariseTests} from '../../../src/report/test/words.ts';
 import {CEPH_CLUSTER, chaosTest, scenarioText} from '../../_support/chaos.ts';
 import {smallCluster, TWO_NODE, TWO_RACKS} from '../../_support/small-clusters.ts';
+import {describeFaults} from '../../../src/report/test/run-lines.ts';
 
 const THREE = smallCluster({nodes: 3});
 const KILL = {fault: 'node-kill', target: 'n1'};
@@ -110,12 +111,7 @@ test('each fault has its line, which says if it hit nothing in use', async t => 
 	);
 	t.regex(single.lines, /n1 was already down/);
 	t.regex(summariseTests(single.result).summary, /4 faults hit nothing in use/);
-	t.is(
-		faultFacts(single)
-			.map(([, text]) => text)
-			.join('\n'),
-		single.lines,
-	);
+	t.is(describeFaults(single).join('\n'), single.lines);
 	const [junit] = testSuites({...single.result, durationMs: 3000})[0]?.cases ?? [];
 	t.is(junit?.seconds, 3);
 	t.true(single.faults?.every(({text}) => junit?.details?.includes(text) === true));

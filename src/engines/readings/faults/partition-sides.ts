@@ -68,8 +68,10 @@ export function sideSentences(network: Network, effects: readonly Effect[]): rea
 	const storage = stores.length === 0 ? '' : `, used by the storage ${formatNameList(stores)}`;
 	return [
 		`Sides: ${shown}${between.length === 0 ? '' : `, and each still reaches ${formatNameList(between)}`}`,
-		ports.length === 0
-			? 'No network joins them'
-			: `Still connected: ${formatNameList(ports)}${storage} (\`networks: all\` parts every network)`,
+		...(ports.length === 0
+			? []
+			: [
+					`Still connected: ${formatNameList(ports)}${storage} (\`networks: all\` parts every network)`,
+				]),
 	];
 }

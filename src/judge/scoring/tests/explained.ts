@@ -1,4 +1,4 @@
-/** Why a test's run failed or did harm, and the timeline that led there. */
+/** Why a test's run failed, or a container in it did, and the timeline that led there. */
 import {groupBy} from '../../../core/group-by.ts';
 import {capital} from '../../../core/text.ts';
 import type {CommandClaim, Claim} from '../../../engines/interface/expectation.types.ts';
@@ -56,18 +56,16 @@ export function explainTestRun(network: Network, {run, rows, harm}: AssessedRun)
 		return UNEXPLAINED;
 	}
 	const trouble = findContainerTrouble(run, worstHarm.atMs);
-	const {cause: ofFaults, explained} = causeOf(network, run, worstHarm);
-	const cause =
-		trouble !== undefined && worstHarm.kind === 'containers'
-			? containerCause(network, run, trouble)
-			: failed
-				? ofFaults
-				: explained;
+	const isOfContainer = trouble !== undefined && worstHarm.kind === 'containers';
+	if (failed === undefined && !isOfContainer) {
+		return UNEXPLAINED;
+	}
 	const untilMs = trouble === undefined ? worstHarm.atMs : Infinity;
 	return {
-		cause,
-		timeline:
-			(failed ?? trouble) === undefined ? [] : timelineOf(network, run, {untilMs, failed: []}),
+		cause: isOfContainer
+			? containerCause(network, run, trouble)
+			: causeOf(network, run, worstHarm).cause,
+		timeline: timelineOf(network, run, {untilMs, failed: []}),
 	};
 }
 
@@ -88,7 +86,6 @@ type Failure = {
 	readonly untilMs: number;
 };
 
-/** `explained` is the cause only if it says more than what was broken. */
 function causeOf(network: Network, run: ScenarioRun, symptom: Symptom) {
 	const sentences = (parts: readonly (string | undefined)[]): string | null =>
 		parts
@@ -99,9 +96,10 @@ function causeOf(network: Network, run: ScenarioRun, symptom: Symptom) {
 		brokenAt(network, run, symptom.atMs),
 		...configTroubles(eventsBefore(run, symptom)).map(troubleWords),
 	];
-	const reason = explainSymptom(network, run, symptom);
-	const cause = sentences([...state, reason]);
-	return {cause, broken: sentences(state), explained: reason === undefined ? null : cause};
+	return {
+		cause: sentences([...state, explainSymptom(network, run, symptom)]),
+		broken: sentences(state),
+	};
 }
 
 const brokenAt = (network: Network, run: ScenarioRun, atMs: number): string =>

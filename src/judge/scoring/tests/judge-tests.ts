@@ -1,26 +1,28 @@
 /** Judges each scenario that is a test. Its runs for all targets and seeds become one result, in which every claim shows the run where it fared worst. */
-import {difference, maxBy, uniq} from 'es-toolkit/array';
+import {difference, maxBy, uniq, uniqBy} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
-import {capital, counted} from '../../../core/text.ts';
+import {capital} from '../../../core/text.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {ClaimRow} from '../../expectations/claim-rows.ts';
 import {faultLinesOf} from '../../../engines/readings/faults/fault-lines.ts';
-import {emulatesWatchdog} from '../../../engines/readings/left-out/gaps.ts';
 import {CHECKS} from '../../checks/index.ts';
 import {evaluateCheck} from '../evaluate-check.ts';
 import type {Result} from '../result.types.ts';
 import {type AssessedRun, assessRun, isTest} from './assess-run.ts';
 import {explainTestRun} from './explained.ts';
 import {withLabAnswer} from './of-lab.ts';
-import {overallOutcome, worstOutcome, WORST_FIRST} from './outcome.ts';
+import {overallOutcome, worstOutcome} from './outcome.ts';
 import {STORAGE_SETTINGS_KEY} from './premises.ts';
 import {type ClaimResult, type TestResult, SPLIT_BRAIN_KEY} from './schema.ts';
 import {worseHarmFirst, worstHarm} from './worst-harm.ts';
 import {describeRunStory} from '../../../outcome/words/story.ts';
 import {writtenId} from './two-engines.ts';
 import {toTexts} from '../../../core/named-items.ts';
+import {describeTargets} from './targets.ts';
+import {judgeRunOutcome, worstOf} from './run-ranking.ts';
+import {labelOf, labelled, markIfEmulated} from './run-names.ts';
 
 /** Returns nothing if no scenario was a test. There is no overall `outcome` if other scenarios ran as well, because the verdict then decides. */
 export function judgeTests(
@@ -41,30 +43,6 @@ export function judgeTests(
 }
 
 const RANKS = {fail: 3, unknown: 2, pass: 1, 'not-applicable': 0};
-
-export const outcomeOfRuns = (
-	network: Network,
-	runs: readonly ScenarioRun[],
-): TestResult['outcome'] => worstOutcome(runs.map(run => judgeRunOutcome(assessRun(network, run))));
-
-export const worstRun = (
-	network: Network,
-	[first, ...others]: readonly [ScenarioRun, ...ScenarioRun[]],
-): ScenarioRun =>
-	worstOf([assessRun(network, first), ...others.map(run => assessRun(network, run))]).run;
-
-function worstOf(all: readonly [AssessedRun, ...AssessedRun[]]): AssessedRun {
-	const harmIfPassed = (assessed: AssessedRun): AssessedRun['harm'] =>
-		judgeRunOutcome(assessed) === 'passed' ? assessed.harm : [];
-	const [worst = all[0]] = all.toSorted(
-		(a, b) =>
-			WORST_FIRST.indexOf(judgeRunOutcome(a)) - WORST_FIRST.indexOf(judgeRunOutcome(b)) ||
-			worseHarmFirst(worstHarm(harmIfPassed(a)), worstHarm(harmIfPassed(b))) ||
-			harmIfPassed(b).length - harmIfPassed(a).length ||
-			limitUsed(b) - limitUsed(a),
-	);
-	return worst;
-}
 
 function judgeTest(network: Network, all: readonly [AssessedRun, ...AssessedRun[]]): TestResult {
 	const worst = worstOf(all);
@@ -89,7 +67,8 @@ function judgeTest(network: Network, all: readonly [AssessedRun, ...AssessedRun[
 		...(disagreements.length > 0 && {disagreements}),
 		runs: all.map(assessed => assessed.run.id),
 		worstRun: run.id,
-		happened: happenedIn(network, run, faults),
+		...describeTargets(network, all, worst),
+		happened: describeRunStory(network, run),
 		...explainTestRun(network, worst),
 		...remedyOf(network, all),
 		...(run.logs?.lastLines && {lastLines: run.logs.lastLines}),
@@ -123,51 +102,6 @@ function disagreementsIn(run: ScenarioRun): readonly string[] {
 		? []
 		: [labelled(labelOf(run), [...disagreements, why].join(' '))];
 }
-
-/** Says in one line what happened. It counts the faults that hit nothing in use, so that they do not read like faults that were survived. */
-function happenedIn(
-	network: Network,
-	run: ScenarioRun,
-	faults: NonNullable<TestResult['faults']>,
-): string | null {
-	const story = describeRunStory(network, run);
-	const {length} = faults.filter(fault => fault.run === run.id && fault.touchedNothing);
-	return story === null || length === 0
-		? story
-		: `${story}; ${counted(length, 'fault')} hit nothing in use`;
-}
-
-/** Returns the share of a limit that was used by the claim that comes closest to its limit, or misses it by most. */
-function limitUsed({rows}: AssessedRun): number {
-	const shares = rows.map(({status, measured, limit}) =>
-		measured === null
-			? Number(status === 'fail') * Number.MAX_VALUE
-			: measured / Math.max(1, limit ?? Infinity),
-	);
-	return Math.max(0, ...shares);
-}
-
-/** A run whose claims are all about things that the design lacks has tested nothing. */
-function judgeRunOutcome({run, rows}: AssessedRun): TestResult['outcome'] {
-	const has = (wanted: ClaimRow['status']): boolean => rows.some(({status}) => status === wanted);
-	if (has('fail')) {
-		return 'failed';
-	}
-	if (has('unknown') || (run.status !== 'completed' && run.test?.isSkipped !== true)) {
-		return 'could-not-tell';
-	}
-	return has('pass') ? 'passed' : 'skipped';
-}
-
-/** Names a run: `node3`, `node3, seed 7`, or nothing if the scenario has one run. `turn` is the current target of a run that takes its targets in turn. */
-function labelOf({test, id, scenario}: ScenarioRun, turn: string | null = null): string {
-	const target = test === undefined ? id.slice(scenario.length + 1) : (test.target ?? turn ?? '');
-	const seed = test?.isRepeated === true ? `seed ${test.seed}` : '';
-	return [target, seed].filter(part => part !== '').join(', ');
-}
-
-const labelled = (label: string, text: string): string =>
-	label === '' ? text : `${label}: ${text}`;
 
 function reasonOf(all: readonly AssessedRun[]): string | null {
 	const unfinished = all.map(({run}) => run).filter(({reason}) => reason !== null);
@@ -212,10 +146,6 @@ function claimsOf(all: readonly AssessedRun[]): readonly ClaimResult[] {
 	});
 }
 
-/** A lab has no real watchdog of Proxmox VE, so whatever it says of a reset rests on an emulated one. */
-const markIfEmulated = (run: ScenarioRun, subject: string, text: string): string =>
-	subject === 'reset' && emulatesWatchdog(run) ? `${text} (emulated)` : text;
-
 type RowOfRun = {readonly row: ClaimRow; readonly run: ScenarioRun};
 
 /** If the lab has judged one part of a claim and the simulator the rest, returns the rows of one engine: the lab's only if they are worse. */
@@ -243,18 +173,13 @@ function listWorstHarms(all: readonly AssessedRun[]): TestResult['harm'] {
 	const worstFirst = found.toSorted((a, b) =>
 		worseHarmFirst(worstHarm(a.harms), worstHarm(b.harms)),
 	);
-	return [...groupBy(worstFirst, ({kind}) => kind)].flatMap(([kind, ofBothEngines]) => {
-		const [{run, harms}] = ofBothEngines;
-		const runs = ofBothEngines.filter(entry => isFillIn(entry.run) === isFillIn(run));
-		const count = all.filter(assessed => isFillIn(assessed.run) === isFillIn(run)).length;
-		const tally =
-			count === 1 ? '' : ` (${labelOf(run)}; such harm in ${runs.length} of ${count} runs)`;
-		return harms.map(({text, size}) => ({
+	return uniqBy(worstFirst, ({kind}) => kind).flatMap(({run, kind, harms}) =>
+		harms.map(({text, size}) => ({
 			kind,
-			text: markIfEmulated(run, kind, text) + tally,
+			text: markIfEmulated(run, kind, text),
 			...(size !== undefined && {size}),
-		}));
-	});
+		})),
+	);
 }
 
 function seedsOf(all: readonly AssessedRun[]): NonNullable<TestResult['seeds']> {

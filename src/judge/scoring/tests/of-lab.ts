@@ -5,7 +5,6 @@ import {reportedStores} from '../../../engines/readings/left-out/gaps.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {type TestResult, SPLIT_BRAIN_KEY} from './schema.ts';
-import {describeRunStory} from '../../../outcome/words/story.ts';
 import {readSplitBrains} from '../../../outcome/history/lasting-harm.ts';
 
 /** `runs` are those of the test, in both engines. */
@@ -30,10 +29,6 @@ export function withLabAnswer(
 				? {...claim, found: noSplitBrainText(network, inLab)}
 				: claim,
 		),
-		inLab: inLab.flatMap(run => {
-			const story = describeRunStory(network, run);
-			return story === null ? [] : `${run.title} → ${story}`;
-		}),
 		command: repeated?.test?.command ?? test.command,
 	};
 }

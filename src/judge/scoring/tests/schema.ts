@@ -67,18 +67,50 @@ const faultSchema = z.object({
 		.describe('It was injected, and hit only what was already down or what nothing uses.'),
 });
 
+const outcomeSchema = z.enum([...OUTCOMES, 'skipped']);
+
+const targetSchema = z.object({
+	run: z.string().describe('An id of `runs`.'),
+	title: z.string().describe('The faults that set it apart from the other targets.'),
+	outcome: outcomeSchema,
+	hasHarm: z.boolean(),
+	cluster: z
+		.string()
+		.describe(
+			'Who kept quorum, and who was reset. If a lab took part, it is what the real daemons did.',
+		),
+	worst: z
+		.string()
+		.nullable()
+		.describe('What its first unmet expectation found, or else its worst further harm.'),
+});
+
+const disruptionSchema = z.object({
+	what: z.string(),
+	names: z.string().optional().describe('All the names, if `what` has only some.'),
+	happens: z.string(),
+	from: z.string(),
+	until: z.string(),
+	isHarm: z.boolean().describe('No expectation mentions it.'),
+	isDetail: z
+		.boolean()
+		.describe('Other rows say something graver of its subjects, or nothing happens to them.'),
+});
+
 const testSchema = z.object({
 	name: z.string(),
 	title: z.string(),
-	outcome: z.enum([...OUTCOMES, 'skipped']),
+	outcome: outcomeSchema,
 	reason: z.string().nullable().describe('Why it, or one of its runs, did not run to its end.'),
 	faults: z.array(faultSchema).optional().describe('What each fault of each run did.'),
 	claims: z.array(claimSchema).describe('One for each expectation as it is written.'),
-	inLab: z
-		.array(z.string())
-		.optional()
+	targets: z
+		.array(targetSchema)
+		.describe('One for each target, with its worst seed. That of the worst run comes first.'),
+	disruptions: z
+		.array(disruptionSchema)
 		.describe(
-			'What the real daemons did in each run, if the simulator answers a part of the test.',
+			'The table of the worst run, as `what-if` prints it. Times count from the first step.',
 		),
 	harm: z.array(harmSchema).describe('What no expectation mentions, the most severe first.'),
 	unwatched: z.string().nullable().describe('Harm that this engine cannot show.'),
@@ -91,9 +123,11 @@ const testSchema = z.object({
 		.describe(
 			'Ids in `scenarios`: one for each target, and for each seed of `seeds` or `--seeds`.',
 		),
-	worstRun: z.string().describe('The run that `happened`, `cause` and `timeline` are about.'),
+	worstRun: z
+		.string()
+		.describe('The run that `disruptions`, `happened`, `cause` and `timeline` are about.'),
 	happened: z.string().nullable(),
-	cause: z.string().nullable().describe('Why it failed.'),
+	cause: z.string().nullable().describe('Why it failed, or why a container did.'),
 	remedy: z
 		.string()
 		.optional()

@@ -2,7 +2,6 @@
 import {uniq} from 'es-toolkit/array';
 import {type Asked, inSome, isHidden, momentsText, rangeOf} from './asked.ts';
 import {type Episode, matchEpisodes} from './episodes.ts';
-import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {nameRanges, naturalOrder} from '../../../core/name-ranges.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
@@ -19,6 +18,7 @@ import {
 } from '../disruption.ts';
 import {isOnStore} from '../../../model/network/queries/moved-guests.ts';
 import {EVIDENCE_TAGS} from '../evidence.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 
 /** A line of the table for one subject. Subjects with the same words share it. */
 type Line = {
@@ -56,16 +56,7 @@ export function listLines(asked: Asked): readonly TableLine[] {
 	].sort((a, b) => ORDER.indexOf(a.subject) - ORDER.indexOf(b.subject) || startOf(a) - startOf(b));
 	const lines = [...disrupted, ...listEnds(asked, disrupted)];
 	const isFolded = !asked.verbose && uniq(lines.flatMap(({hosts}) => hosts)).length > HOSTS_MAX;
-	// Times that differ by a few seconds make one range, and so do the ends of all restarts in a folded line.
-	const keyOf = ({subject, verbs, hosts, rest, isLowerBound, times: [first]}: Line): string =>
-		[
-			[subject, verbs, rest, isLowerBound],
-			[first?.fromMs, isFolded && hosts.length > 0 ? 0 : first?.toMs].map(ms =>
-				Math.round((ms ?? NaN) / 30_000),
-			),
-			isFolded ? hosts.length > 0 : hosts,
-		].join();
-	return [...groupBy(lines, keyOf).values()].map(alike => {
+	return groupLines(lines, isFolded).map(alike => {
 		const [{subject, verbs, rest, isLowerBound = false}] = alike;
 		const ids = uniq(alike.map(({id}) => id));
 		const hosts = uniq(alike.flatMap(line => line.hosts)).toSorted(naturalOrder);
@@ -79,6 +70,43 @@ export function listLines(asked: Asked): readonly TableLine[] {
 		const until = first === undefined ? '' : describeEnd([first, ...others], isLowerBound, asked);
 		return {cells: [what, happens, from, until], ...names, entries};
 	});
+}
+
+/** Times that differ by less than this make one range. */
+const RANGE_MS_MAX = 30_000;
+
+/** Groups the lines with the same words and nearly the same times. In a folded line, the ends of all restarts make one range. */
+function groupLines(
+	lines: readonly Line[],
+	isFolded: boolean,
+): readonly (readonly [Line, ...Line[]])[] {
+	const wordsOf = ({subject, verbs, hosts, rest, isLowerBound}: Line): string =>
+		[subject, verbs, rest, isLowerBound, isFolded ? hosts.length > 0 : hosts].join();
+	const isNear = (a: number | null | undefined, b: number | null | undefined): boolean =>
+		a === b || Math.abs((a ?? NaN) - (b ?? NaN)) < RANGE_MS_MAX;
+	const groups: [Line, ...Line[]][] = [];
+	const byWords = new Map<string, typeof groups>();
+	for (const line of lines) {
+		const [own] = line.times;
+		const alike = getOrCreate(byWords, wordsOf(line), () => []);
+		const group = alike.find(
+			([
+				{
+					times: [first],
+				},
+			]) =>
+				isNear(first?.fromMs, own?.fromMs) &&
+				((isFolded && line.hosts.length > 0) || isNear(first?.toMs, own?.toMs)),
+		);
+		if (group === undefined) {
+			const started: [Line, ...Line[]] = [line];
+			groups.push(started);
+			alike.push(started);
+		} else {
+			group.push(line);
+		}
+	}
+	return groups;
 }
 
 const startOf = ({times}: Line): number => times[0]?.fromMs ?? 0;
