@@ -1,4 +1,4 @@
-/** Three real ceph-mon: the leader cut off and back, and two sites that lose each other. */
+/** Three real ceph-mon: the leader cut off and back, two sites that lose each other, and a pool whose OSDs all lose power. */
 import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {cableId, deviceId} from '../../src/core/ids.ts';
@@ -6,6 +6,8 @@ import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {followWorkload} from '../../src/engines/interface/workload-state.ts';
+import {CEPH_POOL} from '../../src/model/network/queries/ceph-pool.ts';
+import {smallCluster} from '../_support/small-clusters.ts';
 import {cephDesign, stretchDesign} from '../_support/workload-designs.ts';
 
 /** Far beyond the 15 s that two leases and an election take. */
@@ -34,6 +36,30 @@ test.serial(
 		await engine.apply('parted', [{kind: 'part', servers: [deviceId('a'), deviceId('b')]}]);
 		// The election is by connectivity scores, so either site may win.
 		t.true(await says(engine, ['ac', '', 'ac'], ['', 'bc', 'bc']));
+	},
+);
+
+test.serial(
+	'the pool outlives a power cut of all hosts, as soon as enough of them are back',
+	async t => {
+		const ceph = '  ceph: {over: eth0, monitors: [n1..3], osds: {n1..3: 1}}\n';
+		await using engine = engineFor(smallCluster({nodes: 3, rest: ceph}));
+		const workload = followWorkload();
+		const writes = (node: string) => ({
+			title: `${node} writes`,
+			holds: (history: readonly HistoryEvent[]): boolean =>
+				workload.read(history).stores.get(CEPH_POOL)?.get(deviceId(node))?.state === 'available',
+		});
+		await engine.up();
+		t.is(await engine.waitFor(writes('n1'), WAIT_MS_MAX), 'met');
+		for (const node of ['n1', 'n2', 'n3']) {
+			await engine.apply(node, [{kind: 'device', device: deviceId(node), action: 'kill'}]);
+		}
+		await engine.heal('n1');
+		await engine.heal('n2');
+		t.is(await engine.waitFor(writes('n1'), 2 * WAIT_MS_MAX), 'met');
+		await engine.heal('n3');
+		t.is(await engine.waitFor(writes('n3'), WAIT_MS_MAX), 'met');
 	},
 );
 

@@ -2,7 +2,6 @@
 import {randomUUID} from 'node:crypto';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Effect} from '../../interface/effect.types.ts';
-import {findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
 import {CEPH_POOL, type CephPool, type PoolOsd} from '../../../model/network/queries/ceph-pool.ts';
 import {putFiles} from '../files.ts';
 import {canRun, labNodeOf, type Lab, type LabNode} from '../lab.ts';
@@ -10,6 +9,7 @@ import {execute, executeOrThrow} from '../processes/exec.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing, hasSocket} from '../processes/start-up.ts';
 import {CONF, placementGroups} from './ceph-conf.ts';
+import {followPoolData, type PoolData} from './ceph-data.ts';
 import {createObserver} from './observer.ts';
 import {recordStampedChange} from '../../interface/stamped-change.ts';
 import {observerProgram} from './observers.ts';
@@ -37,13 +37,13 @@ export async function startPool(lab: Lab, pool: CephPool, conf: string): Promise
 		administer(lab, first, ['osds', ...osds.map(({uuid}) => uuid)]),
 		...osds.map(osd => makeStore(labNodeOf(lab, osd.device), osd)),
 	]);
+	const data = followPoolData(lab, pool, (node, osdCount) => makePool(lab, node, osdCount));
 	// If the monitors have no quorum, that is a result of the test and not an error of the lab.
 	if (isRegistered) {
-		const data = {isLost: false};
 		await Promise.all(osds.map(osd => startOsd(lab, pool, {osd, data})));
-		await makePool(lab, pool, first);
+		await makePool(lab, first, osds.length);
 	}
-	await Promise.all(clients.map(node => startClient(lab, pool, node)));
+	await Promise.all(clients.map(node => startClient(lab, pool, {node, data})));
 }
 
 type Osd = PoolOsd & {readonly id: number; readonly uuid: string};
@@ -62,14 +62,10 @@ async function makeStore({container}: LabNode, osd: Osd): Promise<void> {
 	]);
 }
 
-/**
- * Starts an OSD, which comes back empty and recovers from the others. If all copies of an object were down at once,
- * the pool is created again, because real disks would have kept them.
- */
 async function startOsd(
 	lab: Lab,
 	pool: CephPool,
-	{osd, data}: {readonly osd: Osd; readonly data: {isLost: boolean}},
+	{osd, data}: {readonly osd: Osd; readonly data: PoolData},
 ): Promise<void> {
 	const node = labNodeOf(lab, osd.device);
 	const site =
@@ -90,19 +86,9 @@ async function startOsd(
 			],
 			onLine: () => undefined,
 			isOrdinary: true,
-			onEnd: () => {
-				const runs = (host: PoolOsd['device']): boolean =>
-					labNodeOf(lab, host).running.has('ceph-osd');
-				data.isLost ||= findCopyShortage({...pool.layout, minSize: 1}, runs) !== null;
-			},
+			onEnd: () => data.onOsdEnd(osd.device),
 		});
-		if (
-			data.isLost &&
-			pool.osds.every(({device}) => labNodeOf(lab, device).running.has('ceph-osd'))
-		) {
-			data.isLost = false;
-			makePool(lab, pool, node).catch(lab.journal.fail);
-		}
+		data.onOsdStart();
 	};
 	node.wanted.set('ceph-osd', start);
 	await start();
@@ -126,9 +112,8 @@ export async function changeNoout(
 	}
 }
 
-async function makePool(lab: Lab, {osds}: CephPool, node: LabNode): Promise<void> {
-	await administer(lab, node, ['pool', POOL, String(osds.length)]);
-}
+const makePool = (lab: Lab, node: LabNode, osdCount: number): Promise<boolean> =>
+	administer(lab, node, ['pool', POOL, String(osdCount)]);
 
 /** Runs an admin command and returns whether it succeeded. A failure is noted in the history. */
 async function administer(lab: Lab, node: LabNode, words: readonly string[]): Promise<boolean> {
@@ -150,7 +135,11 @@ async function administer(lab: Lab, node: LabNode, words: readonly string[]): Pr
 
 type Writes = {readonly blocked: boolean; readonly up: readonly number[]; readonly unixMs: number};
 
-async function startClient(lab: Lab, pool: CephPool, node: LabNode): Promise<void> {
+async function startClient(
+	lab: Lab,
+	pool: CephPool,
+	{node, data}: {readonly node: LabNode; readonly data: PoolData},
+): Promise<void> {
 	const {journal} = lab;
 	const event = {kind: 'storage', node: node.device.id, store: CEPH_POOL} as const;
 	const observer = createObserver(lab, node, {
@@ -161,6 +150,7 @@ async function startClient(lab: Lab, pool: CephPool, node: LabNode): Promise<voi
 			if (line.startsWith('{')) {
 				const {blocked, up, unixMs} = JSON.parse(line) as Writes;
 				const members = up.flatMap(id => pool.osds[id]?.device ?? []);
+				data.onWrites(members);
 				const state = blocked ? 'blocked' : 'available';
 				recordStampedChange(journal, {...event, state, members}, journal.atUnixMs(unixMs));
 			}
