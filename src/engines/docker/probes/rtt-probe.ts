@@ -61,7 +61,9 @@ export async function probeLabRtt(lab: Lab, asked: RttProbe): Promise<ProbeResul
 	// Slow motion would change what a ramp or another fault does to the cluster. Bulk traffic has its own scale.
 	const maySlowDown =
 		lab.active().length === 0 || (probe.isJudged === true && lab.traffic.connections.length === 0);
-	const slowed = maySlowDown ? await measureInSlowMotion(lab, pairs, probe) : null;
+	// Slow motion chooses its own intervals, by the pairs that it probes together.
+	const inSlowMotion = {...asked, count: probe.count};
+	const slowed = maySlowDown ? await measureInSlowMotion(lab, pairs, inSlowMotion) : null;
 	rememberOwnWork(lab, probe, slowed ?? []);
 	return {
 		kind: 'rtt',

@@ -6,7 +6,7 @@ import {type RealSpeed, withRealSpeed} from './real-speed-figures.ts';
 import {nearestRank, type PairRoundTrips, rttPair} from './round-trips.ts';
 
 export type SlowMotionRound = {
-	/** The round trips of each pair. The pairs have the same order in every round. */
+	/** The round trips of each pair. The pairs have the same order in every round, and one that it left out has sent nothing. */
 	readonly trips: readonly PairRoundTrips[];
 	/** The longest time for which the patch panel or a prober was late in this round. */
 	readonly lateUs: number;
@@ -34,9 +34,10 @@ export function separated({
 	factor,
 	tunnelMs,
 }: SlowMotionMeasurement): readonly RttPair[] {
-	const lateUs = minOf(rounds.map(round => round.lateUs));
 	return atRealSpeed.map((real, index) => {
-		const slowed = rounds.flatMap(({trips}) => trips[index] ?? []);
+		const own = rounds.filter(({trips}) => trips[index]?.sent !== 0);
+		const lateUs = minOf(own.map(round => round.lateUs));
+		const slowed = own.flatMap(({trips}) => trips[index] ?? []);
 		const pair = separatedPair(real.trips, slowed, {
 			factor,
 			lateUs,

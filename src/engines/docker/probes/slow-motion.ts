@@ -39,6 +39,7 @@ import {
 	separated,
 } from './slow-motion-figures.ts';
 import {slowMotionScale, tunnelMsUnder} from './slow-motion-scale.ts';
+import {countForAll, findSlowest, withFurtherRounds} from './slowest-pairs.ts';
 
 type Pairs = readonly (readonly [StackEnd, StackEnd])[];
 type RttProbe = Probe & {kind: 'rtt'};
@@ -83,7 +84,7 @@ export async function measureInSlowMotion(
 		return null;
 	}
 	const realSpeedOf = realSpeedReader(lab, answered);
-	const slowed = await atScale(lab, scale, () => measureRounds(lab, realSpeedOf([first]), probe));
+	const slowed = await atScale(lab, scale, () => measureSlowed(lab, realSpeedOf([first]), probe));
 	const realRounds = [first];
 	const figures = () => separated({...slowed, atRealSpeed: realSpeedOf(realRounds)});
 	let measured = figures();
@@ -160,13 +161,40 @@ async function atScale<Result>(
 	}
 }
 
-/** Measures the rounds in slow motion, and further ones while in doubt. It keeps those in which the lab was least late, whatever they measured. */
-async function measureRounds(
+/** Times all pairs, and then the slowest for the rest of the round trips. */
+async function measureSlowed(
 	lab: Lab,
 	atRealSpeed: readonly RealSpeed[],
 	probe: RttProbe,
 ): Promise<SlowMotionMeasurement> {
-	const pairs = atRealSpeed.map(({trips: {from, to}}) => [from, to] as const);
+	const intervalMs = intervalMsOf(lab, pairsOf(atRealSpeed), probe);
+	const count = countForAll({pairCount: atRealSpeed.length, count: probe.count, intervalMs});
+	// An expectation also counts the round trips that were lost, for which every pair needs them all.
+	if (count === probe.count || probe.isJudged === true) {
+		return measureRounds(lab, atRealSpeed, {...probe, extraMs: EXTRA_MS});
+	}
+	const extraMs = EXTRA_MS / 2;
+	const all = await measureRounds(lab, atRealSpeed, {...probe, count, extraMs});
+	const places = findSlowest(separated(all));
+	const slowest = places.flatMap(index => atRealSpeed[index] ?? []);
+	const further = await measureRounds(lab, slowest, {
+		...probe,
+		count: probe.count - count,
+		extraMs,
+	});
+	return withFurtherRounds(all, further, places);
+}
+
+const pairsOf = (atRealSpeed: readonly RealSpeed[]): Pairs =>
+	atRealSpeed.map(({trips: {from, to}}) => [from, to] as const);
+
+/** Measures the rounds in slow motion, and further ones while in doubt. It keeps those in which the lab was least late, whatever they measured. */
+async function measureRounds(
+	lab: Lab,
+	atRealSpeed: readonly RealSpeed[],
+	{extraMs, ...probe}: RttProbe & {readonly extraMs: number},
+): Promise<SlowMotionMeasurement> {
+	const pairs = pairsOf(atRealSpeed);
 	const wanted = Math.min(probe.count, Math.max(2, Math.ceil(probe.count / ROUND_COUNT_MAX)));
 	const rounds: SlowMotionRound[] = [];
 	for (let left = probe.count; left > 0;) {
@@ -179,7 +207,7 @@ async function measureRounds(
 		factor: lab.traffic.scale.slowdown,
 		tunnelMs: tunnelMsUnder(lab.network, lab.active()),
 	};
-	const untilMs = lab.journal.nowMs() + EXTRA_MS;
+	const untilMs = lab.journal.nowMs() + extraMs;
 	for (;;) {
 		const kept = {...measurement, rounds: calmest(rounds, wanted)};
 		// More slow motion cannot settle what real speed has added.
@@ -196,20 +224,20 @@ async function measureRounds(
 	}
 }
 
-/** Measures one round, with all pairs in parallel. */
-async function askRound(
-	lab: Lab,
-	pairs: Pairs,
-	{count, intervalMs}: RttProbe,
-): Promise<PacedRound> {
-	const betweenMs = Math.max(
+/** The time between two round trips of a pair while these pairs are probed together. */
+const intervalMsOf = ({network}: Lab, pairs: Pairs, {intervalMs}: RttProbe): number =>
+	Math.max(
 		roundTripIntervalMs(intervalMs, pairs.length),
-		pairs.length * openVswitchHops(lab.network, pairs) * OPEN_VSWITCH_GAP_MS,
+		pairs.length * openVswitchHops(network, pairs) * OPEN_VSWITCH_GAP_MS,
 	);
+
+/** Measures one round, with all pairs in parallel. */
+async function askRound(lab: Lab, pairs: Pairs, probe: RttProbe): Promise<PacedRound> {
+	const {count} = probe;
 	const ask = await prepareProberCommands(
 		placeIn(lab, 'prober'),
 		pairs,
-		byOne(pingWords(count, betweenMs)),
+		byOne(pingWords(count, intervalMsOf(lab, pairs, probe))),
 	);
 	const {result, lateUs} = await lab.lateness.latestDuring(() => ask(pairs.length));
 	const pace = hostPace(result, lateUs);
