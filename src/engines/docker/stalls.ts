@@ -69,10 +69,11 @@ export function watchStalls(
 	};
 }
 
-function idleClockMs(): number {
-	const {user, system} = process.cpuUsage();
-	return performance.now() - (user + system) / 1000;
-}
+/**
+ * The time that the event loop has spent waiting, which includes a late wake-up. Its own work does not count however long it takes: beside a
+ * lab that starts, that is many times its processor time, although nothing starves.
+ */
+const idleClockMs = (): number => performance.eventLoopUtilization().idle;
 
 /** Logs a stall for the test runner, which repeats a failed live test only if the host stalled during it. */
 export function logStall(text: string | null): void {

@@ -33,6 +33,13 @@ test('a stall counts for the next scenario too if it was recent, but one of the 
 	t.is(after(250), 0);
 });
 
+test('this process’s own work is no stall, even if it gets no processor for it', t => {
+	const stalls = watchStalls({state: () => IDLE_MACHINE});
+	stalls.stop();
+	Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600);
+	t.is(stalls.worst().stallMs, 0);
+});
+
 test('a stall of the Docker host counts although this process was punctual', t => {
 	t.is(watched(3_000_000).after(250), 3000);
 });
