@@ -59,12 +59,24 @@ export async function roomForLabs(
 	const {connectDocker, dockerInfo} = await import('../../engines/docker/client.ts');
 	const {imageTagFor} = await import('../../engines/docker/image.ts');
 	const {surveyMachine} = await import('../../engines/docker/survey.ts');
+	const {readHostLimits} = await import('../../engines/docker/host-limits.ts');
 	const client = connectDocker();
-	const {availableBytes} = await surveyMachine(client, await imageTagFor(client, network));
-	const host = {availableBytes, processors: (await dockerInfo(client)).NCPU};
+	const image = await imageTagFor(client, network);
+	const [survey, limits, {NCPU: cores}] = await Promise.all([
+		surveyMachine(client, image),
+		readHostLimits(client, image),
+		dockerInfo(client),
+	]);
+	const host = {
+		availableBytes: Math.min(survey.availableBytes, limits.availableBytes),
+		processors: Math.min(cores, limits.processors),
+	};
+	// The kernel tells the load of all cores, and any of it may count against the limit.
+	const measure = async (): Promise<number> =>
+		((await measureBusyRatio()) * cores) / host.processors;
 	return {
 		labs: Math.min(labsMax, labsFitting(network, host)),
-		hasRoom: watchRoom(busyRatioOf(network, host), measureBusyRatio),
+		hasRoom: watchRoom(busyRatioOf(network, host), measure),
 	};
 }
 
