@@ -1,6 +1,7 @@
 /** Live labs run side by side, longest run first, and round trips are timed alone. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import type {Progress} from '../../src/app/progress.types.ts';
 import {type LabsRequest, runInLabs} from '../../src/app/prove/labs.ts';
 import {estimateLive} from '../../src/app/prove/live-estimate.ts';
 import type {PlannedWork} from '../../src/app/prove/run-planned.ts';
@@ -75,6 +76,16 @@ test('each run is made once, in at most so many labs, and the runs keep the orde
 	);
 	t.is(mostLabs(begun), 3);
 	t.is(up.size, 0);
+});
+
+test('the starts of all labs are one step of the progress, and each run is one', async t => {
+	const ends: Progress[] = [];
+	const onProgress = (progress: Progress): void =>
+		void (progress.kind === 'end' && ends.push(progress));
+	const {begun, done} = inLabs({work: {...work, onProgress}});
+	await done;
+	t.true(new Set(begun.map(({lab}) => lab)).size > 1);
+	t.deepEqual([ends.filter(end => !('story' in end)).length, ends.length], [1, 1 + plans.length]);
 });
 
 test('only round trips are timed alone, at the end and in a fresh lab', async t => {

@@ -32,6 +32,7 @@ export function followLabs(
 	open: readonly PlannedRun[],
 ): LabBoard {
 	const rows = new Set<Row>();
+	let isAnyUp = false;
 	const report = (): void => {
 		const running = [...rows].map(({plan, waitingFor, dueMs}) => ({
 			title: plan?.title ?? 'lab',
@@ -49,18 +50,24 @@ export function followLabs(
 		rows.add(row);
 		return {
 			onProgress: progress => {
+				const isOfStart = !row.isUp && (progress.kind === 'begin' || progress.kind === 'end');
+				// Only the first start is a step of its own. The others show in their rows.
+				const isTold = !isOfStart || !isAnyUp;
 				if (progress.kind === 'begin') {
 					step = {title: progress.title, sinceMs: platformClock()};
 				} else if (progress.kind === 'waiting') {
 					row.waitingFor = progress.text;
 				} else if (progress.kind === 'end') {
-					// The steps of several labs overlap, so each is named again when it ends.
-					onProgress({kind: 'begin', title: step.title});
-					row.isUp = true;
+					[row.isUp, isAnyUp] = [true, true];
 					row.waitingFor = progress.story === undefined ? 'starting the cluster' : 'done';
 				}
-				const durationMs = platformClock() - step.sinceMs;
-				onProgress(progress.kind === 'end' ? {...progress, durationMs} : progress);
+				if (isTold && progress.kind === 'end') {
+					// The steps of several labs overlap, so each is named again when it ends.
+					onProgress({kind: 'begin', title: step.title});
+					onProgress({...progress, durationMs: platformClock() - step.sinceMs});
+				} else if (isTold) {
+					onProgress(progress);
+				}
 				report();
 			},
 			take: plan => {

@@ -10,6 +10,9 @@ type Show = (title: string, details: readonly string[], ratio: number | null) =>
 
 const COUNT_DOWN_MS = 1000;
 
+/** The time that a lab which still runs is taken to need at least. It is a guess. */
+const OVERDUE_MS = 10_000;
+
 /** A lab may wait for a minute without an event, so the times count down by themselves. */
 export function makeLabsReporter(show: Show): (labs: Labs) => void {
 	let timer: NodeJS.Timeout | undefined;
@@ -25,11 +28,15 @@ export function makeLabsReporter(show: Show): (labs: Labs) => void {
 			const title = [
 				counted(running.length, 'lab'),
 				...(openCount > 0 ? [`${counted(openCount, 'run')} waiting`] : []),
-				...(leftMs !== null && leftMs > sinceMs ? [`about ${left(leftMs)} left`] : []),
+				...(leftMs === null
+					? []
+					: [leftMs > sinceMs ? `about ${left(leftMs)} left` : 'taking longer than expected']),
 			];
 			if (leftMs !== null) {
-				// The bar never moves back, even if more time is needed.
-				ratio = Math.max(ratio ?? 0, Math.min(1, (earlierMs + sinceMs) / (earlierMs + leftMs + 1)));
+				// The bar never moves back, and only creeps on if more time is needed.
+				const passedMs = earlierMs + sinceMs;
+				const openMs = Math.max(leftMs - sinceMs, OVERDUE_MS);
+				ratio = Math.max(ratio ?? 0, passedMs / (passedMs + openMs));
 			}
 			show(
 				title.join(', '),

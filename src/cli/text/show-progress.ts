@@ -65,7 +65,11 @@ export function showProgress(
 	};
 }
 
-const ratioOf = ({ended, total, ownRatio}: Suite): number => ownRatio ?? Math.min(1, ended / total);
+/** The rest of the bar is for what follows the scenarios: second runs, judging and advice. So it is never full before the answer. */
+const SCENARIOS_SHARE = 0.95;
+
+const ratioOf = ({ended, total, ownRatio}: Suite): number =>
+	SCENARIOS_SHARE * (ownRatio ?? Math.min(1, ended / total));
 
 function outcomeOf(
 	{status, reason, story, durationMs}: Extract<Progress, {kind: 'end'}>,

@@ -25,7 +25,22 @@ test('a step leaves one line without a tick, and quiet progress none', t => {
 	t.deepEqual(quiet.written, {out: '', err: '', status: []});
 });
 
-test('a proof fills its bar and leaves no line, unless its scenarios are asked for', async t => {
+test('the bar is not full while a lab is overdue, or while its runs are evaluated', t => {
+	const {terminal, written} = memoryTerminal({interactive: true});
+	const tell = showProgress(createProgress(terminal, {quiet: false}));
+	tell({kind: 'plan', scenarios: 1});
+	tell({
+		kind: 'labs',
+		running: [{title: 'Cut', waitingFor: '', leftMs: 0}],
+		openCount: 0,
+		leftMs: 0,
+	});
+	t.regex(written.status.at(-1) ?? '', / \d\d? % +1 lab, taking longer than expected/);
+	tell({kind: 'labs', running: [], openCount: 0, leftMs: 0});
+	t.regex(written.status.at(-1) ?? '', / 95 % +evaluating/);
+});
+
+test('a proof’s scenarios nearly fill its bar and leave no line, unless its scenarios are asked for', async t => {
 	const [plain, verbose] = [memoryTerminal({interactive: true}), memoryTerminal()];
 	const tellers = [
 		showProgress(createProgress(plain.terminal, {quiet: false})),
@@ -38,7 +53,7 @@ test('a proof fills its bar and leaves no line, unless its scenarios are asked f
 	const percents = plain.written.status
 		.flatMap(text => /(\d+) % {2}/.exec(text)?.[1] ?? [])
 		.map(Number);
-	t.deepEqual([percents[0], percents.at(-1)], [0, 100]);
+	t.deepEqual([percents[0], percents.at(-1)], [0, 95]);
 	t.deepEqual(
 		percents,
 		percents.toSorted((a, b) => a - b),
@@ -61,7 +76,7 @@ test('a simulated proof and a live one in several labs fill one bar, forward onl
 	});
 	const percentOf = (status: string): number => Number(/(\d+) % {2}/.exec(status)?.[1] ?? NaN);
 	const percents = written.status.map(percentOf).filter(percent => !Number.isNaN(percent));
-	t.deepEqual([percents[0], percents.at(-1)], [0, 100]);
+	t.deepEqual([percents[0], percents.at(-1)], [0, 95]);
 	t.deepEqual(
 		percents,
 		percents.toSorted((a, b) => a - b),
