@@ -1,14 +1,17 @@
 /**
  * Estimates how long a live proof takes. A lab spends its time waiting for the daemons' timers, and the simulator has the
- * same timers. So the scenarios are rehearsed in the simulator, without the parts that no lab runs.
+ * same timers. So the scenarios are rehearsed in the simulator, without the parts that no lab runs. That also shows where a test can end.
  */
-import {partition} from 'es-toolkit/array';
+import {partition, takeWhile} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {ifRefused} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {labNetwork} from '../../engines/docker/lab-network.ts';
+import {expectedTimingMs} from '../../engines/docker/probes/slowest-pairs.ts';
 import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
+import {isFaultStart} from '../../engines/interface/events.ts';
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {aroundPhase} from '../../engines/interface/timeline.ts';
 import {runsAlone} from '../../engines/scenario/measuring.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
@@ -18,6 +21,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
+import {findRehearsedEnd} from './find-end.ts';
 
 /** The time that a lab needs on two cores besides the timers: to start containers and daemons, and to ask the nodes in each scenario. */
 const START_MS = {lab: 4000, device: 600, store: 15_000};
@@ -29,7 +33,7 @@ type ExpectedRun = {
 	readonly runMs: number;
 	/** Whether the next run needs a fresh lab. */
 	readonly spendsLab: boolean;
-};
+} & Pick<PlannedRun, 'rehearsedEnd'>;
 
 /** By the id of the plan. */
 export type ExpectedTimes = ReadonlyMap<string, ExpectedRun>;
@@ -78,33 +82,67 @@ export function timeLeftMs(expected: ExpectedTimes, {running, open, labs}: Remai
 
 async function rehearse({network, plans, seed}: Request): Promise<ExpectedTimes> {
 	const inLab = labNetwork(network);
-	const labStartMs =
-		START_MS.lab +
-		START_MS.device * network.devices.length +
-		START_MS.store * sharedStores(inLab).length;
 	const expected = new Map<string, ExpectedRun>();
 	for (const plan of plans.filter(({refusal}) => refusal === null)) {
-		const simulator = createSimulator({network: inLab, seed, onProgress: () => undefined});
-		const engine = posingAsLab(simulator, inLab);
-		await engine.up();
-		let spendsLab = false;
-		const onSpent = (): boolean => (spendsLab = true);
-		const [run] = await runScenarios([plan], {engine, network: inLab, onSpent});
-		if (run !== undefined && run.events.length > 0) {
-			const {before} = aroundPhase(run.events, 'faults');
-			const bringUpMs = (before.at(-1)?.atMs ?? 0) - (before[0]?.atMs ?? 0);
-			const runMs = run.durationMs - bringUpMs + SCENARIO_OVERHEAD_MS;
-			expected.set(plan.id, {startMs: labStartMs + bringUpMs, runMs, spendsLab});
+		const inFull = await rehearseRun(inLab, plan, seed);
+		const rehearsedEnd = inFull && findRehearsedEnd(inLab, plan, inFull.run);
+		const rehearsal = rehearsedEnd
+			? await rehearseRun(inLab, {...plan, rehearsedEnd}, seed)
+			: inFull;
+		if (rehearsal !== undefined) {
+			const {run, spendsLab} = rehearsal;
+			expected.set(plan.id, {...timesOf(inLab, run), spendsLab, rehearsedEnd});
 		}
 	}
 	return expected;
+}
+
+async function rehearseRun(network: Network, plan: PlannedRun, seed: number) {
+	const simulator = createSimulator({network, seed, onProgress: () => undefined});
+	const engine = posingAsLab(simulator, network);
+	await engine.up();
+	let spendsLab = false;
+	const onSpent = (): boolean => (spendsLab = true);
+	const [run] = await runScenarios([plan], {engine, network, onSpent});
+	return run === undefined || run.events.length === 0 ? undefined : {run, spendsLab};
+}
+
+function timesOf(network: Network, run: ScenarioRun): Pick<ExpectedRun, 'startMs' | 'runMs'> {
+	const labStartMs =
+		START_MS.lab +
+		START_MS.device * network.devices.length +
+		START_MS.store * sharedStores(network).length;
+	const {before} = aroundPhase(run.events, 'faults');
+	const bringUpMs = (before.at(-1)?.atMs ?? 0) - (before[0]?.atMs ?? 0);
+	return {
+		startMs: labStartMs + bringUpMs,
+		runMs: run.durationMs - bringUpMs - sparedTimingMs(run) + SCENARIO_OVERHEAD_MS,
+	};
+}
+
+/** The simulator times every pair in full. While no fault is active, the lab does that only for the slowest. */
+function sparedTimingMs({events}: ScenarioRun): number {
+	const idle = takeWhile(events, event => !isFaultStart(event));
+	return sum(
+		idle.map((event, index) => {
+			if (event.kind !== 'probe' || event.result.kind !== 'rtt') {
+				return 0;
+			}
+			const {pairs} = event.result;
+			const before = idle
+				.slice(0, index)
+				.findLast(({kind}) => kind === 'probe' || kind === 'phase');
+			const simulatedMs = event.atMs - (before?.atMs ?? event.atMs);
+			return Math.max(0, simulatedMs - expectedTimingMs(pairs.length, pairs[0]?.sent ?? 0));
+		}),
+	);
 }
 
 /**
  * The runner waits longer in simulated time, which costs nothing, so the simulator poses as a live lab. That has no HA manager of
  * Proxmox VE whose guests would be awaited, but it does reset nodes.
  */
-function posingAsLab(simulator: Simulator, network: Network): Engine {
+export function posingAsLab(simulator: Simulator, network: Network): Engine {
 	const beliefs = followBeliefs(memberIds(network));
 	const isResetComing = (): boolean =>
 		[...simulator.resetsDueMs().keys()].some(

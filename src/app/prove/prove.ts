@@ -260,12 +260,17 @@ async function measure(engine: Engine, all: PlannedWork, request: Request): Prom
 	const {seed, retryBusy, freshEngine, hasRoom, onEstimate, onInterrupted} = request;
 	// The packets of labs that ran side by side would not make one capture.
 	const labs = request.captures.length > 0 ? 1 : request.labs;
-	const expected = onEstimate || labs > 1 ? await estimateLive({...all, seed}) : null;
+	const isRehearsed = onEstimate !== undefined || labs > 1 || hasTests(request.scenarios);
+	const expected = isRehearsed ? await estimateLive({...all, seed}) : null;
+	const plans = all.plans.map(plan => ({
+		...plan,
+		rehearsedEnd: expected?.get(plan.id)?.rehearsedEnd,
+	}));
 	if (expected !== null) {
-		const open = all.plans.filter(({id}) => expected.has(id));
+		const open = plans.filter(({id}) => expected.has(id));
 		onEstimate?.(timeLeftMs(expected, {running: [], open, labs}));
 	}
-	return keepingFinished(all, onInterrupted, async work => {
+	return keepingFinished({...all, plans}, onInterrupted, async work => {
 		const first = await runInLabs(engine, {work, labs, freshEngine, hasRoom, expected});
 		// If the run that had the host to itself was not skewed, only the other labs can have skewed the rest.
 		const steady = first.runs.find(({tags}) => tags.includes('steady'));

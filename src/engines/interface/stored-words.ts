@@ -32,5 +32,8 @@ export const SPLIT_BRAIN_TEST = 'split-brain';
 /** The part of the id of that test's runs which cut a server off from its storage too. */
 export const STORAGE_APART = 'storage-apart';
 
+/** The topic of the note with which a lab leaves the rest of a fault's time to the simulator. */
+export const REHEARSED_END = 'rehearsed-end';
+
 /** The topic of the note with which a lab opens each run in which its watchdog resets nodes. */
 export const EMULATED_WATCHDOG = 'emulated-watchdog';

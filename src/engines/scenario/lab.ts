@@ -28,6 +28,7 @@ import {watchMeshes} from './mesh-rest.ts';
 import {type MigrationWaits, watchMigrations} from './migration-waits.ts';
 import type {Quietness} from './patience.ts';
 import {untilSettled, type QuietWait} from './quiet.ts';
+import {type RehearsalWatch, watchRehearsal} from './rehearsed-end.ts';
 import {watchBoots} from './timers/boots.ts';
 import {watchTimers} from './timers/index.ts';
 import {onNewEvents} from '../interface/events.ts';
@@ -46,6 +47,8 @@ export type ScenarioLab = Agenda & {
 	files: ClusterFiles | null;
 	/** Whether the cluster has settled only once the nodes that were reset have booted. */
 	awaitsResetNodes: boolean;
+	/** Lets the waits that follow end as soon as the run has gone as its rehearsal did. */
+	readonly expectEnd: RehearsalWatch['expect'];
 	/** Whether the cluster has repeatedly failed to form without any fault, so that no tunnel's timer is worth waiting for. */
 	neverForms: boolean;
 	/** When a vote was last seen to be missing, or 0. It is not set unless the run follows the votes for a deadline of `links`. */
@@ -106,8 +109,9 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const agenda = createAgenda(engine);
 	const watches = watchesOf(engine, agenda, network);
 	const timers = watchTimers(network, {movesGuests});
-	const timersEndMs = (): number =>
-		Math.max(timers(engine.history()), lab.awaitsResetNodes ? boots(engine.history()).dueMs : 0);
+	const rehearsal = watchRehearsal(engine, network);
+	const bootMs = (): number => (lab.awaitsResetNodes ? boots(engine.history()).dueMs : 0);
+	const timersEndMs = (): number => Math.max(timers(engine.history()), rehearsal.untilMs(bootMs()));
 	const isLooping = (): boolean =>
 		boots(engine.history()).dueMs > 0 && hasResetLoop(engine.history());
 	const migrations = watchMigrations(engine, agenda, workload);
@@ -120,6 +124,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		...agenda,
 		files: null,
 		awaitsResetNodes: true,
+		expectEnd: rehearsal.expect,
 		neverForms: false,
 		jobs: new Map(),
 		reached: new Map(),
@@ -152,8 +157,12 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 			}
 			return waited('every vote is counted', await untilEveryVoteCounts(lab, limitMs));
 		},
-		waitForQuiet: async (quietness, limitMs) =>
-			waited(WAITED.settled, await untilSettled(quiet, quietness, limitMs)),
+		waitForQuiet: async (quietness, limitMs) => {
+			const isLoopSeen = rehearsal.isLoopSeen();
+			const outcome = await untilSettled(quiet, quietness, isLoopSeen ? 0 : limitMs);
+			const isLeftOut = isLoopSeen || (outcome === 'met' && bootMs() > engine.nowMs());
+			return waited(WAITED.settled, isLeftOut ? rehearsal.leaveOut(outcome) : outcome);
+		},
 		outlastMigrations: migrations.outlast,
 		timersEndMs,
 		timersLeftMs: () => Math.max(0, timersEndMs() - engine.nowMs()),

@@ -35,10 +35,24 @@ export type PlannedRun = {
 	readonly healthTest?: TestRun;
 	/** Whether no simulated run will stand beside a live one, as it does for the default suite and for tests without services. */
 	readonly hasOneEngine?: boolean;
+	/** Set if a live lab need not wait until the cluster has settled under the last fault. */
+	readonly rehearsedEnd?: RehearsedEnd | undefined;
 	/** The reason why the scenario cannot run on this design, or `null` if it can. */
 	readonly refusal: string | null;
 	/** Whether it is refused although it applies to the design. A test is then not skipped, and has no answer. */
 	readonly applies?: boolean;
+};
+
+/** How far a test's rehearsal had come when nothing could change an expectation any more. */
+export type RehearsedEnd = {
+	/** The time from the last fault. */
+	readonly afterMs: number;
+	/** The state of the course from then on, or `null` if the cluster never settles. */
+	readonly state: string | null;
+	/** How many nodes had been reset. */
+	readonly resetCount: number;
+	/** All that went wrong under the faults. */
+	readonly troubles: readonly string[];
 };
 
 export type PlannedStep = {

@@ -35,6 +35,7 @@ import {voteObserver} from './measurements.ts';
 import {endedByMiss, faultsOfSteps, unlessFaultMissed, whyFaultWouldMiss} from './missed-faults.ts';
 import {type Patience, patienceFor} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
+import {lastWrittenStep} from './rehearsed-end.ts';
 import {leavesTraces} from './spent-lab.ts';
 import {warmUp} from './warm-up.ts';
 
@@ -200,6 +201,9 @@ async function perform(
 		endedEarly = await inPhase(lab, 'faults', async () => {
 			for (const step of plan.steps) {
 				await driver.take(step);
+				if (step === lastWrittenStep(plan)) {
+					lab.expectEnd(plan.rehearsedEnd);
+				}
 			}
 			const doneAtMs = await driver.finish();
 			const hasSettled = await driver.hasReacted();
@@ -215,6 +219,7 @@ async function perform(
 		});
 	} finally {
 		session.condition = 'unclear';
+		lab.expectEnd(undefined);
 		lab.observe(voteObserver(lab, []));
 		await inPhase(lab, 'heal', async () => {
 			// The repair does not bring back a node that was removed from the cluster.

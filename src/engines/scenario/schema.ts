@@ -42,10 +42,13 @@ const probeWords = {
 			'Which network it probes: all corosync links (`rings`), those in use (`active-rings`), one (`ring:0`), ' +
 				'or beneath the tunnels (`underlay`). Default: `rings`.',
 		),
-	count: wholeNumber('`rtt`: round trips for each pair. Default: 200.', {
-		min: 1,
-		max: SCENARIO_LIMITS.roundTrips,
-	}).prefault(200),
+	count: wholeNumber(
+		'`rtt`: round trips for each pair. Default: 200. In an idle live lab, only the four slowest pairs get more than that.',
+		{
+			min: 1,
+			max: SCENARIO_LIMITS.roundTrips,
+		},
+	).prefault(200),
 	interval: durationMsSchema(
 		'`rtt`: time between two round trips of a pair. Default: 5ms. Live at least 0.5ms for each peer.',
 	).prefault('5ms'),

@@ -4,14 +4,17 @@
  */
 import {uniq} from 'es-toolkit/array';
 import {memoize} from '../../../core/memoize.ts';
+import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {runsPacemaker} from '../../../model/network/queries/needed-daemons.ts';
 import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
 import {type GuestMachine, guestMachines} from '../../../model/workload/guest-machines.ts';
 import {effectiveDevice} from '../../interface/effective.ts';
+import {isFaultStart, notesOnTopic} from '../../interface/events.ts';
 import {recordsGuests} from '../../interface/guest-spans.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
+import {REHEARSED_END} from '../../interface/stored-words.ts';
 import {aroundPhase} from '../../interface/timeline.ts';
 import {holderKey} from '../../interface/workload-state.ts';
 import {situationAfter} from '../situation.ts';
@@ -36,7 +39,7 @@ export const findDepartures = (
 const cached = memoize((network: Network) =>
 	memoize((live: ScenarioRun) =>
 		memoize((simulated: ScenarioRun) =>
-			[ofResets, ofMachines, ofStores, ofHaGuests].flatMap(find =>
+			[ofResets, ofEarlyEnd, ofMachines, ofStores, ofHaGuests].flatMap(find =>
 				find({network, live, simulated}),
 			),
 		),
@@ -86,6 +89,16 @@ function numberedResets({events}: ScenarioRun) {
 		id: `${node} ${resets.filter(other => other.node === node && other.seq < seq).length}`,
 		marks: events.filter(event => event.kind === 'expectation' && event.seq < seq).length,
 	}));
+}
+
+/** A lab that has gone as its rehearsal did waits for no boot and no loop under the last fault. */
+function ofEarlyEnd({live, simulated}: Runs): readonly Departure[] {
+	const faultMs = simulated.events.findLast(isFaultStart)?.atMs ?? 0;
+	return notesOnTopic(live.events, REHEARSED_END).map(({values}) => {
+		const afterMs = Number(values['afterMs']);
+		const text = `the lab watched the last fault for only ${formatDurationMs(afterMs)}`;
+		return {text, touches: EVERYTHING, atMs: faultMs + afterMs};
+	});
 }
 
 /** In the lab, a server that is a guest follows its own host. It follows neither the HA manager nor the guest's disk. */
