@@ -76,6 +76,27 @@ test('a lab does not wait for a boot, and says so instead of blaming the cluster
 	});
 });
 
+test('a store whose nodes are still booting is not said to outlast the repair', async t => {
+	const guests =
+		'services:\n  vm1..3: {server: n1..3, network: eth0, highlyAvailable: true, storage: ceph}';
+	const {network, first} = await beforePartition(
+		stepsOf('switch-down', 'switch:lan', '80s'),
+		CEPH + guests,
+	);
+	// A real lab takes a moment to ask the nodes after the repair.
+	const {repairMs} = runTimeline(network, first);
+	const repair = first.events.findIndex(
+		event => event.kind === 'phase' && event.phase === 'settle',
+	);
+	const events = first.events.map((event, at) =>
+		at > repair ? {...event, atMs: repairMs + 300} : event,
+	);
+	const storyAs = (evidence: Engine['evidence']): string =>
+		describeRunStory(network, {...first, events, evidence}) ?? '';
+	t.regex(storyAs('measured'), /Ceph unusable until the repair.*the boot not waited for$/);
+	t.regex(storyAs('simulated'), /Ceph unusable even after the repair/);
+});
+
 for (const demand of ['recovery: full', 'expect: {splitBrain: none}']) {
 	test(`with \`${demand}\`, it waits until the node has rejoined`, async t => {
 		const {network, first} = await beforePartition(`${RESET}\n${demand}`, haGuest('n2'));

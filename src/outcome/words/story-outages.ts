@@ -100,5 +100,5 @@ export function findEnding({network, run, within}: Reading, entry: Disruption): 
 	const whole = readOutcome(network, run, {fromMs: within.fromMs, toMs}).disruptions;
 	const own = disruptionsOf(whole, topicOf(entry), entry.ids[0] ?? '');
 	const isLeft = toMs > within.toMs ? own.some(isLasting) : isRepaired && run.endedEarly !== true;
-	return endingOf(run, isLeft);
+	return endingOf(network, run, isLeft);
 }

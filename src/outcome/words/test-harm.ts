@@ -4,6 +4,7 @@ import {oneOrMany} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lastsTo, lengthOf} from '../../engines/interface/spans.ts';
 import {assumedWords, whoseUsers, someUsers} from '../../engines/readings/reach.ts';
+import {isRecoveryCutShort} from '../../engines/readings/recovery.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Disruption} from '../outcome.types.ts';
 import {describeState, nameSubjects} from './disruption.ts';
@@ -24,9 +25,10 @@ export const ENDING_WORDS: Readonly<Record<Ending, string>> = {
 	'beyond-repair': 'even after the repair',
 };
 
-export function endingOf(run: ScenarioRun, outlastsRepair: boolean): Ending {
+/** If the lab did not wait for the recovery, it has not shown that anything outlasts the repair. */
+export function endingOf(network: Network, run: ScenarioRun, outlastsRepair: boolean): Ending {
 	const ending = run.endedEarly === true ? 'steps-end' : 'repair';
-	return outlastsRepair ? 'beyond-repair' : ending;
+	return outlastsRepair && !isRecoveryCutShort(network, run) ? 'beyond-repair' : ending;
 }
 
 /** Says what ended an outage, or returns `null` if it ended by itself. */
@@ -38,7 +40,7 @@ export function describeEnding(
 	const {repairMs, toMs} = runTimeline(network, run);
 	const outlastsRepair = isLasting(entry) && toMs > repairMs;
 	return outlastsRepair || lastsTo(actedSpanOf(network, entry), repairMs)
-		? ENDING_WORDS[endingOf(run, outlastsRepair)]
+		? ENDING_WORDS[endingOf(network, run, outlastsRepair)]
 		: null;
 }
 
