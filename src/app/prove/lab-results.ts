@@ -1,4 +1,5 @@
 /** Sets the simulator's figures beside what the real corosync did in the default suite. */
+import {omit} from 'es-toolkit/object';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {CheckInput} from '../../judge/checks/check.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
@@ -22,7 +23,8 @@ export async function labResults(
 	}
 	const worst = findRunBehindWorstFinding(result, work.plans, {network, runs});
 	const inLab = pickLabRuns(network, runs, worst?.id);
-	const plans = work.plans.filter(({id}) => Object.values(inLab).some(run => run?.id === id));
+	const compared = Object.values(omit(inLab, ['loaded']));
+	const plans = work.plans.filter(({id}) => compared.some(run => run?.id === id));
 	// As named scenarios, they keep the seed of the lab.
 	const request = {seed: result.seed, scenarios: [], what: 'the same scenarios'};
 	const counterparts = await simulateAsOneStep(

@@ -5,7 +5,9 @@ import type {RttPair} from '../../../src/engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import {buildLabRows} from '../../../src/judge/scoring/in-lab/rows.ts';
 import {pickLabRuns} from '../../../src/judge/scoring/in-lab/runs.ts';
+import {judge} from '../../../src/judge/scoring/judge.ts';
 import {ran} from '../../_support/history.ts';
+import {ACTIVE_BACKUP_OFFICE} from '../../_support/office.ts';
 import {TWO_HALLS} from '../../_support/two-halls.ts';
 import {pacemakerText} from '../../engines/simulator/_support/pacemaker.ts';
 
@@ -58,6 +60,42 @@ test('round trips are below 2 ms by their upper bound, and not below by their lo
 		'Not below 2 ms',
 		'Unknown',
 	]);
+});
+
+test('where the answer on latency is open, the lab gives no verdict, and says what it added', t => {
+	const atLeast = {p50Ms: 1, p95Ms: 1, p99Ms: 1, maxMs: 1};
+	const slowMotion = {factor: 20, labMs: 0.3, tunnelMs: 0, atLeast};
+	const rowIn = (design: string, p99Ms: number) => {
+		const own = openDesign(design).network;
+		const run = ran('steady-state', ({at}) => at(0).rtt('e1', 'w1', {p99Ms, slowMotion}));
+		const {answers} = judge({network: own, runs: []});
+		return buildLabRows(own, pickLabRuns(own, [run]), {answers, simulated: []})[0];
+	};
+	const farApart = TWO_HALLS.replace('west: {}', 'west: {place: 120km}').replace(
+		', length: 500m',
+		'',
+	);
+	for (const p99Ms of [1.5, 2.5]) {
+		t.like(rowIn(farApart, p99Ms), {labMs: null, simulatedMs: null});
+		t.regex(rowIn(farApart, p99Ms)?.text ?? '', /^No verdict: .* added up to 0.3 ms/);
+	}
+	t.regex(rowIn(TWO_HALLS, 1.5)?.text ?? '', /^Below 2 ms/);
+});
+
+test('the round trip under load is shown with the buffer that it assumes', t => {
+	const shared = openDesign(ACTIVE_BACKUP_OFFICE.oneLink).network;
+	const runs = [
+		ran('steady-state', ({at}) => at(0).rtt('pve1', 'pve2', {})),
+		ran('under-load', ({at}) => {
+			at(0).fault('load', 'start', []);
+			at(1000).rtt('pve1', 'pve2', {p99Ms: 0.71});
+		}),
+	];
+	const [row] = buildLabRows(shared, pickLabRuns(shared, runs), {simulated: []});
+	t.regex(
+		row?.text ?? '',
+		/Under load, 99 % took at most 0.71 ms, assuming a buffer of \d+ \w+\.$/,
+	);
 });
 
 test('what the lab did not finish is not shown as a result', t => {

@@ -5,6 +5,7 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {roundedMs} from '../../checks/_words.ts';
 import type {Result} from '../result.types.ts';
+import {describeUnderLoad, describeWithoutVerdict} from './round-trips.ts';
 import type {LabRuns} from './runs.ts';
 import type {LabRow} from './schema.ts';
 import {millisecondsText, LAB_RUN_READERS, type LabObservation} from './seen.ts';
@@ -27,6 +28,12 @@ export function buildLabRows(
 		if (run?.status !== 'completed') {
 			return {id, text: notRunText(network, id, run), run: null, labMs: null, simulatedMs: null};
 		}
+		const unjudged = id === 'latency' && describeWithoutVerdict(network, run, context.answers);
+		const loaded = id === 'latency' && describeUnderLoad(network, inLab.loaded);
+		if (typeof unjudged === 'string') {
+			const text = [unjudged, loaded].filter(Boolean).join(' ');
+			return {id, text, run: run.id, labMs: null, simulatedMs: null};
+		}
 		const counterpart = context.simulated.find(
 			candidate => candidate.id === run.id && candidate.status === 'completed',
 		);
@@ -38,6 +45,7 @@ export function buildLabRows(
 		const sentences = [
 			`${seen.lead}: ${clauseOf(seen)}${modelled ? ` (simulator: ${describeSimulated(seen, modelled)})` : ''}.`,
 			id === 'latency' && seen.ms !== null && assumptionsText(seen, context),
+			loaded,
 			seen.caveat,
 			id === 'partition' && run === inLab.cut && 'This is the same run as the cut link.',
 			stallOf(network, run) !== null && 'The host stalled meanwhile.',

@@ -35,7 +35,7 @@ export function cutCablesOf(network: Network, run: ScenarioRun): readonly CableI
 const isFresh = ({events}: ScenarioRun): boolean =>
 	aroundPhase(events, 'faults').before.some(({kind}) => kind === 'membership');
 
-export type LabRuns = Readonly<Record<LabRow['id'], ScenarioRun | undefined>>;
+export type LabRuns = Readonly<Record<LabRow['id'] | 'loaded', ScenarioRun | undefined>>;
 
 /**
  * Of several cuts, one in a cluster that had settled is preferred, and then the one with the longest stall. If no cable was cut alone, a partition
@@ -59,6 +59,7 @@ export function pickLabRuns(
 		.sort((a, b) => Number(isFresh(a)) - Number(isFresh(b)) || stallMs(b) - stallMs(a));
 	return {
 		latency: named(SCENARIO_OF.latency)[0],
+		loaded: named('under-load')[0],
 		cut: cut ?? (partition && cutCablesOf(network, partition).length === 1 ? partition : undefined),
 		multicast: named(SCENARIO_OF.multicast)[0],
 		partition,
