@@ -1,12 +1,12 @@
 /**
  * The wall time of whole live proofs, this build beside an old one. It needs a quiet machine, and the node images of both builds.
  *
- *   npm run bench live                              the README's design, the company's, split-brain, and a test of each node
+ *   npm run bench live                              whole proofs, quick ones, split-brain, and a test of each node
  *   npm run bench live -- --only office,company     some of those
  *   npm run bench live -- topology/tap-overlay.yaml these designs
  *   npm run bench live -- --old none                or another revision, or the folder of a built checkout
  *
- * `limit` is what no schedule can beat: the runs that need the host to themselves, and the longest other one. One lab's start comes on top.
+ * `limit` is what no schedule can beat: one lab's start, the runs that need the host to themselves, and the longest other one.
  */
 import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {availableParallelism, cpus, tmpdir} from 'node:os';
@@ -14,6 +14,7 @@ import {basename, join, resolve} from 'node:path';
 import {parseArgs} from 'node:util';
 import {partition} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
+import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {LAST_RELEASE} from '../released/_support/releases.ts';
 import {builtFolder} from './_support/built-folder.ts';
@@ -35,6 +36,8 @@ const CASES: Readonly<Record<string, readonly string[]>> = {
 	office: ['office.yaml'],
 	company: [resolve('topology/gallery/company.yaml')],
 	'split-brain': ['office.yaml', '--scenario', 'split-brain'],
+	'six-quick': [resolve('test/bench/designs/six-ceph-nodes.yaml'), '--quick'],
+	'seven-quick': [resolve('test/bench/designs/seven-in-two-rooms.yaml'), '--quick'],
 	'each-node': ['office.yaml', '--scenario', 'each-node.yaml'],
 };
 
@@ -63,15 +66,18 @@ try {
 			const {wallS = NaN, exitCode = '-'} =
 				(await runCommand(command, {checkout, cwd, limitS: LIMIT_S})) ?? {};
 			newS ??= wallS;
-			const result = JSON.parse(
-				readFileSync(join(cwd, build, 'latest/result.json'), 'utf8'),
-			) as Result;
+			const saved = (file: string): string =>
+				readFileSync(join(cwd, build, 'latest', file), 'utf8');
+			const result = JSON.parse(saved('result.json')) as Result;
+			// The lab's runs come first, and their clock begins with the lab's start.
+			const [firstEvent = ''] = saved('history/01.ndjson').split('\n');
+			const startMs = (JSON.parse(firstEvent) as HistoryEvent).atMs;
 			print(
 				name,
 				build,
 				wallS.toFixed(0),
 				(newS / wallS).toFixed(2),
-				...countsOf(result),
+				...countsOf(result, startMs),
 				exitCode,
 			);
 		}
@@ -80,7 +86,7 @@ try {
 	rmSync(cwd, {recursive: true, force: true});
 }
 
-function countsOf({scenarios, engine}: Result): readonly number[] {
+function countsOf({scenarios, engine}: Result, startMs: number): readonly number[] {
 	const live = scenarios.filter(
 		({evidence, status}) => evidence === 'measured' && status !== 'not-applicable',
 	);
@@ -89,7 +95,7 @@ function countsOf({scenarios, engine}: Result): readonly number[] {
 	).map(runs => runs.map(({durationMs}) => durationMs));
 	const repeated = engine.notes.find(note => note.startsWith('Taken from a second run'));
 	return [
-		Math.round((sum(alone) + Math.max(0, ...shared)) / 1000),
+		Math.round((startMs + sum(alone) + Math.max(0, ...shared)) / 1000),
 		live.length,
 		live.filter(({untrusted}) => untrusted !== null).length,
 		repeated?.split(': ')[1]?.split(', ').length ?? 0,
