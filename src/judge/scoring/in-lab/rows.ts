@@ -23,16 +23,10 @@ export function buildLabRows(
 	context: Context,
 ): readonly LabRow[] {
 	const ids = inLab.failure?.status === 'completed' ? [...IDS, 'failure' as const] : IDS;
-	return ids.map(id => {
+	const rows = ids.map((id): LabRow => {
 		const run = inLab[id];
 		if (run?.status !== 'completed') {
 			return {id, text: notRunText(network, id, run), run: null, labMs: null, simulatedMs: null};
-		}
-		const unjudged = id === 'latency' && describeWithoutVerdict(network, run, context.answers);
-		const loaded = id === 'latency' && describeUnderLoad(network, inLab.loaded);
-		if (typeof unjudged === 'string') {
-			const text = [unjudged, loaded].filter(Boolean).join(' ');
-			return {id, text, run: run.id, labMs: null, simulatedMs: null};
 		}
 		const counterpart = context.simulated.find(
 			candidate => candidate.id === run.id && candidate.status === 'completed',
@@ -45,7 +39,6 @@ export function buildLabRows(
 		const sentences = [
 			`${seen.lead}: ${clauseOf(seen)}${modelled ? ` (simulator: ${describeSimulated(seen, modelled)})` : ''}.`,
 			id === 'latency' && seen.ms !== null && assumptionsText(seen, context),
-			loaded,
 			seen.caveat,
 			id === 'partition' && run === inLab.cut && 'This is the same run as the cut link.',
 			stallOf(network, run) !== null && 'The host stalled meanwhile.',
@@ -58,6 +51,21 @@ export function buildLabRows(
 			simulatedMs: hasSameOutcome ? figureOf(modelled) : null,
 		};
 	});
+	return rows.map(row =>
+		row.id === 'latency' ? toLatencyRow(network, row, {inLab, ...context}) : row,
+	);
+}
+
+/** Takes the verdict out of the row where the answer has none, and adds the round trip under load. */
+function toLatencyRow(
+	network: Network,
+	row: LabRow,
+	{inLab: {latency: run, loaded}, answers}: Context & {readonly inLab: LabRuns},
+): LabRow {
+	const unjudged =
+		run?.status === 'completed' ? describeWithoutVerdict(network, run, answers) : null;
+	const text = [unjudged ?? row.text, describeUnderLoad(network, loaded)].filter(Boolean).join(' ');
+	return {...row, text, ...(unjudged !== null && {labMs: null, simulatedMs: null})};
 }
 
 const NO_MULTICAST = 'Not needed: this corosync sends none.';
