@@ -79,12 +79,12 @@ test('each run is made once, in at most so many labs, and the runs keep the orde
 });
 
 test('the starts of all labs are one step of the progress, and each run is one', async t => {
-	const ends: Progress[] = [];
-	const onProgress = (progress: Progress): void =>
-		void (progress.kind === 'end' && ends.push(progress));
+	const told: Progress[] = [];
+	const onProgress = (progress: Progress): void => void told.push(progress);
 	const {begun, done} = inLabs({work: {...work, onProgress}});
 	await done;
 	t.true(new Set(begun.map(({lab}) => lab)).size > 1);
+	const ends = told.filter(({kind}) => kind === 'end');
 	t.deepEqual([ends.filter(end => !('story' in end)).length, ends.length], [1, 1 + plans.length]);
 });
 

@@ -2,10 +2,10 @@
 import test from 'ava';
 import {posingAsLab} from '../../src/app/prove/live-estimate.ts';
 import type {Engine, EngineOptions} from '../../src/engines/interface/engine.types.ts';
-import {notesOnTopic} from '../../src/engines/interface/events.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
-import {REHEARSED_END, WAITED} from '../../src/engines/interface/stored-words.ts';
+import {WAITED} from '../../src/engines/interface/stored-words.ts';
 import {aroundPhase} from '../../src/engines/interface/timeline.ts';
+import {endsAsRehearsed} from '../../src/engines/readings/recovery.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {hasSettledAfterFaults} from '../../src/outcome/history/cluster.ts';
@@ -36,9 +36,6 @@ async function inLab(design: string, body: string, real = design) {
 	return {result, live: runs.filter(({evidence}) => evidence === 'measured')};
 }
 
-const endsEarly = ({events}: ScenarioRun): boolean =>
-	notesOnTopic(events, REHEARSED_END).length > 0;
-
 const bootsUnderFault = ({events}: ScenarioRun): boolean =>
 	aroundPhase(events, 'faults').during.some(
 		event => event.kind === 'device' && event.state === 'running',
@@ -56,7 +53,7 @@ test('`split-brain` repairs after the first resets, sees the nodes rejoin, and d
 	const {result, live} = await inLab(WITH_CEPH, 'split-brain');
 	const run = onePairApart(live);
 	t.deepEqual(
-		[endsEarly(run), bootsUnderFault(run), hasSettledAfterFaults(run)],
+		[endsAsRehearsed(run), bootsUnderFault(run), hasSettledAfterFaults(run)],
 		[true, false, false],
 	);
 	t.regex(
@@ -85,7 +82,7 @@ const QUORATE = '  - expect: {quorate: others, reset: [n1]}';
 
 test('a boot that changes nothing is not waited for', async t => {
 	const {result, live} = await inLab(WITH_HA, cutOff(QUORATE));
-	t.deepEqual([live.map(endsEarly), live.map(bootsUnderFault)], [[true], [false]]);
+	t.deepEqual([live.map(endsAsRehearsed), live.map(bootsUnderFault)], [[true], [false]]);
 	t.deepEqual(
 		result.tests?.[0]?.claims.map(({status}) => status),
 		['pass', 'pass'],
@@ -103,7 +100,7 @@ for (const [why, body] of [
 ] as const) {
 	test(`the boot is waited for if ${why}`, async t => {
 		const {live} = await inLab(WITH_HA, body);
-		t.deepEqual([live.map(endsEarly), live.map(bootsUnderFault)], [[false], [true]]);
+		t.deepEqual([live.map(endsAsRehearsed), live.map(bootsUnderFault)], [[false], [true]]);
 	});
 }
 
@@ -113,12 +110,12 @@ test('a lab that loses a quorum that its rehearsal kept waits in full', async t 
 		'{over: eth0}], quorum: {expected_votes: 5}',
 	);
 	const {live} = await inLab(WITH_HA, cutOff('  - expect: {splitBrain: none}'), needsEveryVote);
-	t.deepEqual([live.map(endsEarly), live.map(bootsUnderFault)], [[false], [true]]);
+	t.deepEqual([live.map(endsAsRehearsed), live.map(bootsUnderFault)], [[false], [true]]);
 });
 
 test('settings that allow a split brain get the whole time, and fail', async t => {
 	const pair = smallCluster({nodes: 2, corosync: TWO_NODE, rest: haGuest('n2')});
 	const {result, live} = await inLab(pair, 'split-brain');
-	t.false(live.some(endsEarly));
+	t.false(live.some(endsAsRehearsed));
 	t.is(result.outcome, 'failed');
 });

@@ -1,11 +1,7 @@
 /** Reads from a test's rehearsal until when something can still change one of its expectations. */
 import type {Claim} from '../../engines/interface/expectation.types.ts';
-import {isChange, isFaultStart} from '../../engines/interface/events.ts';
-import type {HistoryEvent} from '../../engines/interface/history.types.ts';
-import {isReset} from '../../engines/interface/resets.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {aroundPhase} from '../../engines/interface/timeline.ts';
-import {followCourse} from '../../engines/scenario/course.ts';
+import {readCourse} from '../../engines/scenario/course.ts';
 import {STEP_KINDS} from '../../engines/scenario/driver/step-kinds.ts';
 import type {PlannedRun, RehearsedEnd} from '../../engines/scenario/plan.types.ts';
 import {plannedExpectationsOf} from '../../engines/scenario/runner.ts';
@@ -37,8 +33,7 @@ export function findRehearsedEnd(
 	) {
 		return undefined;
 	}
-	const {upToEnd} = aroundPhase(rehearsal.events, 'faults');
-	const {afterMs, hasBoot, isFinal, state, resetCount, troubles} = readCourse(network, upToEnd);
+	const {afterMs, hasBoot, isFinal, state, resetCount, troubles} = readCourse(network, rehearsal);
 	if (isEndless) {
 		return {afterMs: 0, state: null, resetCount, troubles};
 	}
@@ -59,28 +54,3 @@ const maySplit = (network: Network, rehearsal: ScenarioRun): boolean =>
 	readSplitBrains(network, rehearsal).length > 0 ||
 	sharedStores(network).some(({mayDiverge}) => mayDiverge) ||
 	(network.cluster !== null && findPossibleSplit(network.cluster) !== null);
-
-/** Follows the course up to the first boot of a node that the last fault has reset. It `isFinal` if it stays the same from then on. */
-function readCourse(network: Network, events: readonly HistoryEvent[]) {
-	const courseOf = followCourse(network);
-	const faultIndex = events.findLastIndex(isFaultStart);
-	const seen = events.slice(0, faultIndex + 1);
-	const faultMs = seen.at(-1)?.atMs ?? 0;
-	const booting = new Set<string>();
-	let last = {state: courseOf(seen).state, afterMs: 0, resetCount: courseOf(seen).resets.size};
-	let [hasBoot, isFinal] = [false, true];
-	for (const event of events.slice(faultIndex + 1).filter(isChange)) {
-		seen.push(event);
-		if (isReset(event)) {
-			booting.add(event.node);
-		}
-		hasBoot ||= event.kind === 'device' && event.state === 'running' && booting.has(event.device);
-		const {state, resets} = courseOf(seen);
-		if (hasBoot) {
-			isFinal &&= state === last.state && !isReset(event);
-		} else if (state !== last.state) {
-			last = {state, afterMs: event.atMs - faultMs, resetCount: resets.size};
-		}
-	}
-	return {...last, hasBoot, isFinal, troubles: [...courseOf(seen).troubles]};
-}

@@ -1,6 +1,8 @@
 /** Decides whether a run waited long enough after its repair to say that the cluster does not re-form. */
 import {intersects, maxOf} from '../../core/lists.ts';
 import {downDevices} from '../interface/down-devices.ts';
+import {notesOnTopic} from '../interface/events.ts';
+import {REHEARSED_END} from '../interface/stored-words.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import {aroundPhase, runTimeline} from '../interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -26,6 +28,10 @@ export const endsBeforeBoot = ({evidence, events}: ScenarioRun): boolean =>
 	aroundPhase(events, 'settle').hasEnded &&
 	intersects(listResetNodes(events), downDevices(events)) &&
 	!hasResetLoop(events);
+
+/** Whether a live lab has repaired its last fault early, because the rehearsal had shown the rest. */
+export const endsAsRehearsed = ({events}: ScenarioRun): boolean =>
+	notesOnTopic(events, REHEARSED_END).length > 0;
 
 /** Whether the wait timed out before the tunnels' timers had, as it may in a live lab without `recovery: full`. */
 function endsBeforeTunnels(network: Network, run: ScenarioRun): boolean {

@@ -2,13 +2,15 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isQuorate} from '../interface/beliefs.ts';
-import {isFirstStep, onNewEvents} from '../interface/events.ts';
+import {isChange, isFaultStart, isFirstStep, onNewEvents} from '../interface/events.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import {isReset} from '../interface/resets.ts';
+import type {ScenarioRun} from '../interface/run.types.ts';
+import {aroundPhase} from '../interface/timeline.ts';
 import {holderKey} from '../interface/workload-state.ts';
 import {followSituation, type RunSituation} from '../readings/situation.ts';
 
-export type Course = {
+type Course = {
 	/** Who has quorum with whom, which stores those nodes lack, who holds each address and lease, and who was reset. Equal states have equal texts. */
 	readonly state: string;
 	/** The nodes that were reset since the first step. */
@@ -37,6 +39,32 @@ export function followCourse(network: Network): (history: readonly HistoryEvent[
 		const facts = [...listTroubledStores(now), ...listQuorums(now), ...listHolders(now)];
 		return {state: [...facts, ...listResets(resets)].sort().join('; '), resets, troubles};
 	};
+}
+
+/** Follows the course up to the first boot of a node that the last fault has reset. It `isFinal` if it stays the same from then on. */
+export function readCourse(network: Network, run: ScenarioRun) {
+	const events = aroundPhase(run.events, 'faults').upToEnd;
+	const courseOf = followCourse(network);
+	const faultIndex = events.findLastIndex(isFaultStart);
+	const seen = events.slice(0, faultIndex + 1);
+	const faultMs = seen.at(-1)?.atMs ?? 0;
+	const booting = new Set<string>();
+	let last = {state: courseOf(seen).state, afterMs: 0, resetCount: courseOf(seen).resets.size};
+	let [hasBoot, isFinal] = [false, true];
+	for (const event of events.slice(faultIndex + 1).filter(isChange)) {
+		seen.push(event);
+		if (isReset(event)) {
+			booting.add(event.node);
+		}
+		hasBoot ||= event.kind === 'device' && event.state === 'running' && booting.has(event.device);
+		const {state, resets} = courseOf(seen);
+		if (hasBoot) {
+			isFinal &&= state === last.state && !isReset(event);
+		} else if (state !== last.state) {
+			last = {state, afterMs: event.atMs - faultMs, resetCount: resets.size};
+		}
+	}
+	return {...last, hasBoot, isFinal, troubles: [...courseOf(seen).troubles]};
 }
 
 const listTroubles = (now: RunSituation, resets: Course['resets']): readonly string[] => [

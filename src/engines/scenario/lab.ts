@@ -109,9 +109,9 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const agenda = createAgenda(engine);
 	const watches = watchesOf(engine, agenda, network);
 	const timers = watchTimers(network, {movesGuests});
-	const rehearsal = watchRehearsal(engine, network);
 	const bootMs = (): number => (lab.awaitsResetNodes ? boots(engine.history()).dueMs : 0);
-	const timersEndMs = (): number => Math.max(timers(engine.history()), rehearsal.untilMs(bootMs()));
+	const rehearsal = watchRehearsal(engine, network, bootMs);
+	const timersEndMs = (): number => Math.max(timers(engine.history()), rehearsal.bootsEndMs());
 	const isLooping = (): boolean =>
 		boots(engine.history()).dueMs > 0 && hasResetLoop(engine.history());
 	const migrations = watchMigrations(engine, agenda, workload);
@@ -136,11 +136,8 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		unwatched,
 		hasState: participants(network).length > 0,
 		probe: probe => recordProbe(engine, probe),
-		retellWorkload: () => {
-			for (const happening of retell(workload.read(engine.history()))) {
-				engine.record(happening);
-			}
-		},
+		retellWorkload: () =>
+			retell(workload.read(engine.history())).forEach(happening => engine.record(happening)),
 		isHealthy: () => isAllHealthy(engine.history()),
 		waitForHealthy: async (limitMs, isWritten = false) => {
 			const healthy = {title: healthyWaitTitle(lab), holds: isAllHealthy};
@@ -157,12 +154,8 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 			}
 			return waited('every vote is counted', await untilEveryVoteCounts(lab, limitMs));
 		},
-		waitForQuiet: async (quietness, limitMs) => {
-			const isLoopSeen = rehearsal.isLoopSeen();
-			const outcome = await untilSettled(quiet, quietness, isLoopSeen ? 0 : limitMs);
-			const isLeftOut = isLoopSeen || (outcome === 'met' && bootMs() > engine.nowMs());
-			return waited(WAITED.settled, isLeftOut ? rehearsal.leaveOut(outcome) : outcome);
-		},
+		waitForQuiet: async (quietness, limitMs) =>
+			waited(WAITED.settled, await rehearsal.untilSettled(quiet, quietness, limitMs)),
 		outlastMigrations: migrations.outlast,
 		timersEndMs,
 		timersLeftMs: () => Math.max(0, timersEndMs() - engine.nowMs()),

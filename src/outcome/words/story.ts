@@ -12,11 +12,13 @@ import {maxOf, minOf} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {isQuorate} from '../../engines/interface/beliefs.ts';
-import {notesOnTopic} from '../../engines/interface/events.ts';
-import {REHEARSED_END} from '../../engines/interface/stored-words.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lengthOf} from '../../engines/interface/spans.ts';
-import {endsBeforeBoot, isRecoveryCutShort} from '../../engines/readings/recovery.ts';
+import {
+	endsAsRehearsed,
+	endsBeforeBoot,
+	isRecoveryCutShort,
+} from '../../engines/readings/recovery.ts';
 import {isFlappingAt} from '../../engines/readings/story/node-changes.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import {nodesText, resetText} from '../../engines/readings/words.ts';
@@ -57,9 +59,7 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 		...(isRecoveryCutShort(network, run)
 			? [`${endsBeforeBoot(run) ? 'the boot' : 'recovery of the tunnels'} not waited for`]
 			: recoveryWords(timeline, steps)),
-		...(notesOnTopic(run.events, REHEARSED_END).length > 0
-			? ['only the simulator kept the fault longer']
-			: []),
+		...(endsAsRehearsed(run) ? ['only the simulator kept the fault longer'] : []),
 		...(run.endedEarly === true ? ['the steps ended before the cluster had settled'] : []),
 	];
 	return parts.join('; ') || (hasContainers(run) ? null : 'no interruption');
