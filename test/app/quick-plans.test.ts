@@ -7,6 +7,7 @@ import {terminalSummary} from '../../src/report/terminal.ts';
 import {scenarioText} from '../_support/chaos.ts';
 import {labLike} from '../_support/lab-like.ts';
 import {latencyDesign} from '../_support/latency-design.ts';
+import {ACTIVE_BACKUP_OFFICE} from '../_support/office.ts';
 import {shippedText} from '../_support/networks.ts';
 import {TWO_HALLS} from '../_support/two-halls.ts';
 
@@ -45,12 +46,14 @@ test('the lab’s round trip names what it assumes, unless the answer on latency
 		];
 	};
 	t.deepEqual(await assumedIn(latencyDesign(lan)), [true, false, false]);
-	t.deepEqual(
-		await assumedIn(
-			TWO_HALLS.replace('west: {}', 'west: {place: 15km}').replace(', length: 500m', ''),
-		),
-		[false, true, true],
+	t.deepEqual(await assumedIn(ACTIVE_BACKUP_OFFICE.oneLink), [false, true, true]);
+	const farApart = TWO_HALLS.replace('west: {}', 'west: {place: 15km}').replace(
+		', length: 500m',
+		'',
 	);
+	const {answers, inLab} = (await quick(farApart)).result;
+	t.is(answers.latency?.belowTarget, 'unknown');
+	t.regex(inLab?.[0]?.text ?? '', /^No verdict/);
 });
 
 test('sites are split even if their nodes’ ids alternate', async t => {

@@ -2,9 +2,10 @@
 import test from 'ava';
 import {liveLab} from '../../src/app/node.ts';
 import {aroundPhase} from '../../src/engines/interface/timeline.ts';
+import {endsAsRehearsed, endsBeforeBoot} from '../../src/engines/readings/recovery.ts';
 import {chaos} from '../_support/chaos.ts';
 import {noteIfInconclusive} from '../_support/inconclusive.ts';
-import {smallCluster, TWO_NODE, withQdevice} from '../_support/small-clusters.ts';
+import {haGuest, smallCluster, TWO_NODE, withQdevice} from '../_support/small-clusters.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 const OPTIONS = {scenario: 'split-brain', engine: liveLab};
@@ -27,6 +28,19 @@ test.serial('a pair with a QDevice passes, also where qnetd has to choose', asyn
 	);
 	// Unplugged, n1 loses. With a path to the QDevice, its lower nodeid wins.
 	t.deepEqual(keepsQuorum, [false, true]);
+});
+
+test.serial('a test leaves out the boot that its rehearsal shows to change nothing', async t => {
+	const body = `steps:
+  - {fault: partition, target: 'node:n1'}
+  - wait: 80s
+  - expect: {quorate: others, reset: [n1], splitBrain: none}`;
+	const design = smallCluster({nodes: 3, rest: haGuest('n2')});
+	const {result, runs} = await chaos(body, {design, engine: liveLab});
+	noteIfInconclusive(t, result);
+	t.like(result.tests, [{claims: [{status: 'pass'}, {status: 'pass'}, {status: 'pass'}]}]);
+	const live = runs.filter(({evidence}) => evidence === 'measured');
+	t.deepEqual([live.map(endsAsRehearsed), live.map(endsBeforeBoot)], [[true], [false]]);
 });
 
 test.serial('`last_man_standing` gives two sides quorum, even with `wait_for_all`', async t => {
