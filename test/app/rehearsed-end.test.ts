@@ -113,6 +113,15 @@ test('a lab that loses a quorum that its rehearsal kept waits in full', async t 
 	t.deepEqual([live.map(endsAsRehearsed), live.map(bootsUnderFault)], [[false], [true]]);
 });
 
+test('a rehearsal that leaves out a part of the design ends nothing', async t => {
+	const design = smallCluster({nodes: 3, preset: 'corosync-3', rest: CEPH_ALONE});
+	const guest =
+		'services: {vm1: {server: n1, network: eth0, highlyAvailable: true, storage: ceph}}';
+	const ends = async (text: string) =>
+		endsAsRehearsed(onePairApart((await inLab(text, 'split-brain')).live));
+	t.deepEqual([await ends(design), await ends(design + guest)], [true, false]);
+});
+
 test('settings that allow a split brain get the whole time, and fail', async t => {
 	const pair = smallCluster({nodes: 2, corosync: TWO_NODE, rest: haGuest('n2')});
 	const {result, live} = await inLab(pair, 'split-brain');

@@ -27,6 +27,7 @@ export const ROOMS = {
 		'app/ping-series',
 		'app/printed-pings',
 		'app/quick-plans',
+		'app/rehearsed-end',
 		'app/worst-seed',
 		'cli/advise',
 		'cli/baseline',

@@ -5,6 +5,7 @@ import {readCourse} from '../../engines/scenario/course.ts';
 import {STEP_KINDS} from '../../engines/scenario/driver/step-kinds.ts';
 import type {PlannedRun, RehearsedEnd} from '../../engines/scenario/plan.types.ts';
 import {plannedExpectationsOf} from '../../engines/scenario/runner.ts';
+import {findUnsupportedInSimulator} from '../../engines/simulator/unsupported.ts';
 import {findPossibleSplit} from '../../judge/checks/_possible-split.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
@@ -29,7 +30,8 @@ export function findRehearsedEnd(
 		kinds.length === 0 ||
 		kinds.some(kind => !allowed.includes(kind)) ||
 		!endsUnderLastingFault(plan) ||
-		maySplit(network, rehearsal)
+		maySplit(network, rehearsal) ||
+		findUnsupportedInSimulator(network).length > 0
 	) {
 		return undefined;
 	}

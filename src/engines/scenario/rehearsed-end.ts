@@ -10,7 +10,7 @@ import type {HistoryEvent} from '../interface/history.types.ts';
 import {REHEARSED_END, WAITED} from '../interface/stored-words.ts';
 import {followCourse} from './course.ts';
 import {isDelayed, STEP_KINDS} from './driver/step-kinds.ts';
-import type {PlannedRun, PlannedStep, RehearsedEnd} from './plan.types.ts';
+import type {PlannedRun, RehearsedEnd} from './plan.types.ts';
 import {untilSettled} from './quiet.ts';
 
 export type RehearsalWatch = {
@@ -93,9 +93,9 @@ function noteEarlyEnd(engine: Engine): void {
 	}
 }
 
-/** Returns the last step that changes something, or whose wait a user has written. Only the waits after it may end early. */
-export const lastWrittenStep = ({steps, test}: PlannedRun): PlannedStep | undefined =>
-	steps.findLast(
+/** Returns the index of the last step that changes something, or whose wait a user has written. Only the waits after it may end early. */
+export const lastWrittenIndex = ({steps, test}: PlannedRun): number =>
+	steps.findLastIndex(
 		step =>
 			STEP_KINDS[step.kind].isChange ||
 			isDelayed(step) ||

@@ -35,7 +35,7 @@ import {voteObserver} from './measurements.ts';
 import {endedByMiss, faultsOfSteps, unlessFaultMissed, whyFaultWouldMiss} from './missed-faults.ts';
 import {type Patience, patienceFor} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
-import {lastWrittenStep} from './rehearsed-end.ts';
+import {lastWrittenIndex} from './rehearsed-end.ts';
 import {leavesTraces} from './spent-lab.ts';
 import {warmUp} from './warm-up.ts';
 
@@ -199,9 +199,9 @@ async function perform(
 	const driver = createDriver({lab, rules, patience: () => patience, started, signal});
 	try {
 		endedEarly = await inPhase(lab, 'faults', async () => {
-			for (const step of plan.steps) {
+			for (const [index, step] of plan.steps.entries()) {
 				await driver.take(step);
-				if (step === lastWrittenStep(plan)) {
+				if (index === lastWrittenIndex(plan)) {
 					lab.expectEnd(plan.rehearsedEnd);
 				}
 			}
