@@ -8,6 +8,11 @@ import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import {isInSubnet, parseAddress, subnetOf} from '../../../model/network/subnet.ts';
 import type {Ceph, StackEnd} from '../../../model/network/workload.types.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {
+	SITE_BUCKET,
+	STRETCH_RULE,
+	stretchRuleLines,
+} from '../../../model/workload/storage/_ceph-stretch-rule.ts';
 import {formatNameRanges, runEach, when} from '../../procedures/blocks.ts';
 import {
 	isProxmoxNode,
@@ -184,13 +189,10 @@ const networkAround = (addresses: readonly string[]): string | undefined =>
 		.map(subnetOf)
 		.find(subnet => addresses.every(address => isInSubnet(address, subnet)));
 
-/** The CRUSH bucket type for a design's site. The choice of type has no other effect. */
-const SITE = 'datacenter';
-
 /** The name of the CRUSH rule, or `null` for Ceph's default of one copy on each host. */
 function crushRule({failureDomain, tiebreaker}: Ceph): string | null {
 	if (tiebreaker !== null) {
-		return 'stretch';
+		return STRETCH_RULE;
 	}
 	return failureDomain === 'host' ? null : `by-${failureDomain}`;
 }
@@ -205,10 +207,12 @@ function placementCommands(network: Network, ceph: Ceph): readonly string[] {
 		...when(
 			failureDomain === 'site' || tiebreaker !== null,
 			...sites.flatMap(site => [
-				`ceph osd crush add-bucket ${site} ${SITE}`,
+				`ceph osd crush add-bucket ${site} ${SITE_BUCKET}`,
 				`ceph osd crush move ${site} root=default`,
 			]),
-			...osdHosts.map(({device}) => `ceph osd crush move ${device} ${SITE}=${siteOf(device)}`),
+			...osdHosts.map(
+				({device}) => `ceph osd crush move ${device} ${SITE_BUCKET}=${siteOf(device)}`,
+			),
 		),
 		...when(
 			ceph.downReporters !== 2,
@@ -221,36 +225,25 @@ function placementCommands(network: Network, ceph: Ceph): readonly string[] {
 		...when(elections !== 'classic', `ceph mon set election_strategy ${elections}`),
 		...when(
 			tiebreaker === null && rule !== null,
-			`ceph osd crush rule create-replicated ${rule ?? ''} default ${failureDomain === 'site' ? SITE : failureDomain}`,
+			`ceph osd crush rule create-replicated ${rule ?? ''} default ${failureDomain === 'site' ? SITE_BUCKET : failureDomain}`,
 			`for pool in $(ceph osd pool ls); do ceph osd pool set "$pool" crush_rule ${rule ?? ''}; done`,
 		),
 		...when(
 			tiebreaker !== null,
-			...monitors.map(({device}) => `ceph mon set_location ${device} ${SITE}=${siteOf(device)}`),
-			...stretchRule(failureDomain === 'osd' ? 'osd' : 'host'),
-			`ceph mon enable_stretch_mode ${tiebreaker ?? ''} stretch ${SITE}`,
+			...monitors.map(
+				({device}) => `ceph mon set_location ${device} ${SITE_BUCKET}=${siteOf(device)}`,
+			),
+			...addStretchRule(failureDomain === 'osd' ? 'osd' : 'host'),
+			`ceph mon enable_stretch_mode ${tiebreaker ?? ''} ${STRETCH_RULE} ${SITE_BUCKET}`,
 		),
 	];
 }
 
-/**
- * Adds the stretch rule by editing the CRUSH map, because no command creates a rule of two steps. Ceph 16 needs the
- * size bounds, and later releases ignore them.
- */
-const stretchRule = (leaf: string): readonly string[] => [
+const addStretchRule = (leaf: 'osd' | 'host'): readonly string[] => [
 	'ceph osd getcrushmap -o crush.bin',
 	'crushtool -d crush.bin -o crush.txt',
 	'cat >>crush.txt <<END',
-	'rule stretch {',
-	'  id 100',
-	'  type replicated',
-	'  min_size 1',
-	'  max_size 10',
-	'  step take default',
-	`  step choose firstn 0 type ${SITE}`,
-	`  step chooseleaf firstn 2 type ${leaf}`,
-	'  step emit',
-	'}',
+	...stretchRuleLines(leaf),
 	'END',
 	'crushtool -c crush.txt -o crush.new && ceph osd setcrushmap -i crush.new',
 ];
