@@ -1,14 +1,20 @@
 """What an administrator does for the lab's OSDs. It asks the monitors directly: each `ceph` command takes a second to start.
 
 usage: ceph-admin.py CONF osds UUID...      registers them as osd.0, osd.1, ...
-       ceph-admin.py CONF pool NAME OSDS    waits a while for so many OSDs, and makes the pool anew with the defaults of CONF
+       ceph-admin.py CONF pool NAME OSDS [RULE]
+                                            waits a while for so many OSDs, and makes the pool anew with the defaults of CONF
+       ceph-admin.py CONF stretch OSDS RULE RULE_TEXT TIEBREAKER "MONITOR TYPE=SITE"...
+                                            waits likewise, adds the rule, places the monitors and enables stretch mode
        ceph-admin.py CONF noout set|unset HOST
 """
 
 import json
+import subprocess
 import sys
+import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import rados
 
@@ -19,11 +25,27 @@ cluster = rados.Rados(conffile=conf, conf={"client_mount_timeout": str(PATIENCE_
 cluster.connect()
 
 
-def ask(prefix, **arguments):
-    code, answer, why = cluster.mon_command(json.dumps({"prefix": prefix, "format": "json", **arguments}), b"")
+def ask(prefix, data=b"", **arguments):
+    code, answer, why = cluster.mon_command(json.dumps({"prefix": prefix, "format": "json", **arguments}), data)
     if code != 0:
         sys.exit(f"{prefix}: {why}")
     return answer
+
+
+def await_osds(count):
+    end = time.monotonic() + PATIENCE_S
+    while json.loads(ask("osd stat"))["num_up_osds"] < count and time.monotonic() < end:
+        time.sleep(0.25)
+
+
+def add_rule(text):
+    with tempfile.TemporaryDirectory() as folder:
+        compiled, source = Path(folder, "crush.bin"), Path(folder, "crush.txt")
+        compiled.write_bytes(ask("osd getcrushmap"))
+        subprocess.run(["crushtool", "-d", compiled, "-o", source], check=True)
+        source.write_text(f"{source.read_text()}{text}\n")
+        subprocess.run(["crushtool", "-c", source, "-o", compiled], check=True)
+        ask("osd setcrushmap", compiled.read_bytes())
 
 
 if verb == "osds":
@@ -32,10 +54,17 @@ if verb == "osds":
         list(threads.map(lambda osd: ask("osd new", id=osd[0], uuid=osd[1]), enumerate(words)))
 elif verb == "noout":
     ask(f"osd {words[0]}-group", flags="noout", who=words[1:])
+elif verb == "stretch":
+    count, rule, rule_text, tiebreaker, *monitors = words
+    locations = dict(monitor.split(" ", 1) for monitor in monitors)
+    for name, location in locations.items():
+        ask("mon set_location", name=name, args=[location])
+    await_osds(int(count))
+    add_rule(rule_text)
+    site_type = locations[tiebreaker].split("=")[0]
+    ask("mon enable_stretch_mode", tiebreaker_mon=tiebreaker, new_crush_rule=rule, dividing_bucket=site_type)
 else:
-    name, count = words[0], int(words[1])
-    end = time.monotonic() + PATIENCE_S
-    while json.loads(ask("osd stat"))["num_up_osds"] < count and time.monotonic() < end:
-        time.sleep(0.25)
+    name, count, *rule = words
+    await_osds(int(count))
     ask("osd pool rm", pool=name, pool2=name, yes_i_really_really_mean_it=True)
-    ask("osd pool create", pool=name)
+    ask("osd pool create", pool=name, **({"rule": rule[0]} if rule else {}))

@@ -3,7 +3,8 @@
 usage: ceph-client.py CONF POOL OBJECTS
 
 Twice a second the next object gets a sector. Writes are blocked from the moment at which one was sent that is still
-unanswered after two seconds, until no such write is left.
+unanswered after two seconds, until no such write is left. The OSDs of a site that stretch mode has given up count as up only
+when it has recovered from that, because until then they cannot take over from the others.
 """
 
 import itertools
@@ -17,6 +18,7 @@ import rados
 INTERVAL_S = 0.5
 BLOCKED_S = 2
 BLOCK = bytes(512)
+NO_BUCKET = 0x7FFFFFFF
 
 conf, pool, count = sys.argv[1], sys.argv[2], int(sys.argv[3])
 osds_up = []
@@ -43,7 +45,11 @@ def follow_osds(cluster):
     while True:
         if ask("osd stat").get("epoch") != osd_map.get("epoch"):
             osd_map = ask("osd dump")
-            osds_up = [osd["osd"] for osd in osd_map.get("osds", []) if osd["up"]]
+            up = [osd["osd"] for osd in osd_map.get("osds", []) if osd["up"]]
+            for site in {entry["peering_crush_bucket_mandatory_member"] for entry in osd_map.get("pools", [])} - {NO_BUCKET}:
+                children = {node["id"]: node.get("children", []) for node in ask("osd tree").get("nodes", [])}
+                up = [osd for host in children.get(site, []) for osd in children[host] if osd in up]
+            osds_up = sorted(up)
         time.sleep(1)
 
 

@@ -15,6 +15,7 @@ import {readOptions, USAGE, type Options} from './_support/options.ts';
 import {rowsOf, tableText, troubleText, type Outcome} from './_support/table.ts';
 import {draw, type Draw} from './_support/trial.ts';
 import {STORAGE} from './storage/draw.ts';
+import {STRETCHED} from './storage/stretched.ts';
 import {compareTimes} from './timed/compare.ts';
 import {TUNNELS} from './tunnels/draw.ts';
 
@@ -78,6 +79,9 @@ async function main(args: readonly string[]): Promise<number> {
 	}
 	if (options.storage !== null) {
 		return (await compareTimes(STORAGE, options.storage, options)) ? 0 : 1;
+	}
+	if (options.stretched !== null) {
+		return (await compareTimes(STRETCHED, options.stretched, options)) ? 0 : 1;
 	}
 	const outcomes = await inLanes(options, async index => {
 		const outcome = await runDraw(draw(options.seed, index), options);

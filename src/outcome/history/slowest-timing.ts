@@ -17,7 +17,11 @@ import {
 	WATCHDOG_CLIENT_MS,
 	WATCHDOG_DEVICE_MS,
 } from '../../model/cluster/ha/times.ts';
-import {OSD_HEARTBEAT_GRACE_MS, SLOWEST_REPORT_MS} from '../../model/cluster/ceph-osd/timing.ts';
+import {
+	OSD_HEARTBEAT_GRACE_MS,
+	SLOWEST_REPORT_MS,
+	SLOWEST_SITE_LOSS_MS,
+} from '../../model/cluster/ceph-osd/timing.ts';
 import {maxOf} from '../../core/lists.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
@@ -58,12 +62,13 @@ export function latestEndMs(
 		.map(({startMs, latestMs}) => latestMs - startMs);
 	// Ceph notices a silent host sooner or later, by the moments of its pings and by which monitor each OSD has chosen.
 	const awaitsReport = store === 'ceph' && toMs - fromMs >= OSD_HEARTBEAT_GRACE_MS;
+	const reportMs = network.workload.ceph?.tiebreaker ? SLOWEST_SITE_LOSS_MS : SLOWEST_REPORT_MS;
 	return Math.max(
 		toMs + maxOf(delaysMs, 0),
 		...(own !== undefined && isAwaited(own)
 			? [own.latestMs, fromMs + AFTER_RESET_MS + own.waitMs]
 			: []),
-		...(awaitsReport ? [fromMs + SLOWEST_REPORT_MS] : []),
+		...(awaitsReport ? [fromMs + reportMs] : []),
 	);
 }
 

@@ -10,6 +10,8 @@ export type Options = {
 	readonly tunnels: Length | null;
 	/** The length of the faults, if designs with storage are drawn. */
 	readonly storage: Length | null;
+	/** The length of the faults, if designs with Ceph in stretch mode are drawn. */
+	readonly stretched: Length | null;
 	/** The first draw's index. */
 	readonly from: number;
 	/** Labs side by side. */
@@ -21,17 +23,18 @@ export type Options = {
 	readonly keep: string | null;
 };
 
-export const USAGE = `usage: npm run task fidelity -- --random N [--tunnels short|long | --storage short|long] [--seed S] [--from K] [--labs L] [--minutes M] [--keep FOLDER] [--json]
+export const USAGE = `usage: npm run task fidelity -- --random N [--tunnels L | --storage L | --stretched L] [--seed S] [--from K] [--labs L] [--minutes M] [--keep FOLDER] [--json]
 
   --random N     so many designs and schedules are drawn and run on the live lab and in the simulator
   --tunnels L    draws clusters on tunnels and compares times, with faults of up to 70 s (short) or 15 min (long)
   --storage L    draws Ceph, Gluster, iSCSI or sanlock and compares times, with faults of up to 100 s (short) or 15 min (long)
+  --stretched L  draws Ceph in stretch mode and compares times, with faults of up to 75 s (short) or 15 min (long)
   --seed S       what the draws depend on; 1 when left out
   --from K       the first draw; a run that ended early is taken up again with it
   --labs L       labs side by side; 3 when left out
   --minutes M    no draw is begun after so long
   --keep FOLDER  keeps design, scenario and both histories of every draw in disagreement;
-                 with --tunnels or --storage it keeps every lab's run, and does not repeat one that it finds there
+                 with --tunnels, --storage or --stretched it keeps every lab's run, and does not repeat one that it finds there
   --json         one JSON document on standard output`;
 
 export function readOptions(args: readonly string[]): Options | {readonly mistake: string} {
@@ -42,6 +45,7 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 				random: {type: 'string'},
 				tunnels: {type: 'string'},
 				storage: {type: 'string'},
+				stretched: {type: 'string'},
 				seed: {type: 'string', default: '1'},
 				from: {type: 'string', default: '1'},
 				labs: {type: 'string', default: '3'},
@@ -50,14 +54,15 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 				json: {type: 'boolean', default: false},
 			},
 		});
-		if (values.tunnels !== undefined && values.storage !== undefined) {
-			return {mistake: 'Give --tunnels or --storage, but not both.'};
+		if ([values.tunnels, values.storage, values.stretched].filter(Boolean).length > 1) {
+			return {mistake: 'Give only one of --tunnels, --storage and --stretched.'};
 		}
 		return {
 			count: wholeOf('--random', values.random ?? '', 1),
 			seed: wholeOf('--seed', values.seed, 0),
 			tunnels: lengthOf('--tunnels', values.tunnels),
 			storage: lengthOf('--storage', values.storage),
+			stretched: lengthOf('--stretched', values.stretched),
 			from: wholeOf('--from', values.from, 1),
 			labs: wholeOf('--labs', values.labs, 1),
 			limitMs: 60_000 * wholeOf('--minutes', values.minutes, 1),

@@ -22,7 +22,7 @@ export function storageTimes(events: readonly HistoryEvent[]): Times {
 
 type Wait = {readonly node: string; readonly fromMs: number; toMs: number};
 
-function waitsIn(events: readonly HistoryEvent[], endMs: number): readonly Wait[] {
+export function waitsIn(events: readonly HistoryEvent[], endMs: number): readonly Wait[] {
 	const waits: Wait[] = [];
 	const open = new Map<string, {readonly wait: Wait; readonly stores: Set<string>}>();
 	// A stall is recorded late, with the time of the write that began it.

@@ -73,7 +73,6 @@ function poolSettings(pool: CephPool): readonly string[] {
 		'osd pool default pg autoscale mode = off',
 		`osd crush chooseleaf type = ${CRUSH_TYPES[failureDomain]}`,
 		`mon osd min down reporters = ${downReporters}`,
-		'osd crush initial weight = 1',
 		'osd class update on start = false',
 		'mon allow pool delete = true',
 		'osd objectstore = memstore',

@@ -3,7 +3,7 @@
  * good, where real disks would have kept it. So it is then made again, as soon as enough OSDs run to serve it.
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
+import {findCopyShortage, hasEveryObject} from '../../../model/network/queries/ceph-copies.ts';
 import type {CephPool} from '../../../model/network/queries/ceph-pool.ts';
 import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {labNodeOf, type Lab, type LabNode} from '../lab.ts';
@@ -48,7 +48,7 @@ export function followPoolData(lab: Lab, {layout, osds}: CephPool, makePool: Mak
 		},
 		onOsdEnd: host => {
 			filled.delete(host);
-			if (findCopyShortage({...layout, minSize: 1}, other => filled.has(other)) !== null) {
+			if (!hasEveryObject(layout, other => filled.has(other))) {
 				losses += 1;
 			}
 		},

@@ -3,12 +3,14 @@ import {randomUUID} from 'node:crypto';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {CEPH_POOL, type CephPool, type PoolOsd} from '../../../model/network/queries/ceph-pool.ts';
+import {STRETCH_RULE} from '../../../model/workload/storage/_ceph-stretch-rule.ts';
 import {putFiles} from '../files.ts';
 import {canRun, labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {execute, executeOrThrow} from '../processes/exec.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing, hasSocket} from '../processes/start-up.ts';
 import {CONF, placementGroups} from './ceph-conf.ts';
+import {crushPlaceWords, hostBucket, stretchModeWords} from './ceph-crush.ts';
 import {followPoolData, type PoolData} from './ceph-data.ts';
 import {createObserver} from './observer.ts';
 import {recordStampedChange} from '../../interface/stamped-change.ts';
@@ -17,6 +19,7 @@ import {observerProgram} from './observers.ts';
 const DATA = '/srv/ceph-osd';
 const ADMIN = '/etc/ringproof/ceph-admin.py';
 const CLIENT = '/etc/ringproof/ceph-client.py';
+const MANAGER = '/etc/ringproof/ceph-manager.py';
 const POOL = 'guests';
 
 /** Starts the OSDs and clients. Each of their nodes gets `conf`, even if it has no monitor. */
@@ -25,6 +28,7 @@ export async function startPool(lab: Lab, pool: CephPool, conf: string): Promise
 		{path: CONF, content: conf, mode: 0o644},
 		{path: ADMIN, content: await observerProgram('ceph-admin'), mode: 0o644},
 		{path: CLIENT, content: await observerProgram('ceph-client'), mode: 0o644},
+		{path: MANAGER, content: await observerProgram('ceph-manager'), mode: 0o644},
 	];
 	const clients = pool.clients.map(({device}) => labNodeOf(lab, device));
 	await Promise.all(clients.map(({container}) => putFiles(container, files)));
@@ -37,11 +41,18 @@ export async function startPool(lab: Lab, pool: CephPool, conf: string): Promise
 		administer(lab, first, ['osds', ...osds.map(({uuid}) => uuid)]),
 		...osds.map(osd => makeStore(labNodeOf(lab, osd.device), osd)),
 	]);
-	const data = followPoolData(lab, pool, (node, osdCount) => makePool(lab, node, osdCount));
+	const rule = pool.layout.isStretched ? [STRETCH_RULE] : [];
+	const makePool = (node: LabNode, osdCount: number): Promise<boolean> =>
+		administer(lab, node, ['pool', POOL, String(osdCount), ...rule]);
+	const data = followPoolData(lab, pool, makePool);
 	// If the monitors have no quorum, that is a result of the test and not an error of the lab.
 	if (isRegistered) {
 		await Promise.all(osds.map(osd => startOsd(lab, pool, {osd, data})));
-		await makePool(lab, first, osds.length);
+		if (pool.layout.isStretched) {
+			await administer(lab, first, ['stretch', ...stretchModeWords(lab.network, pool)]);
+			await startManagers(lab, pool);
+		}
+		await makePool(first, osds.length);
 	}
 	await Promise.all(clients.map(node => startClient(lab, pool, {node, data})));
 }
@@ -68,8 +79,6 @@ async function startOsd(
 	{osd, data}: {readonly osd: Osd; readonly data: PoolData},
 ): Promise<void> {
 	const node = labNodeOf(lab, osd.device);
-	const site =
-		pool.ceph.failureDomain === 'site' ? ` datacenter=site.${String(node.device.site)}` : '';
 	const start = async (): Promise<void> => {
 		await runDaemon(lab, node, {
 			daemon: 'ceph-osd',
@@ -81,8 +90,7 @@ async function startOsd(
 				osd.front,
 				'--cluster-addr',
 				osd.back,
-				'--crush-location',
-				`root=default${site} host=${bucketOf(osd.device)}`,
+				...crushPlaceWords(pool, node.device),
 			],
 			onLine: () => undefined,
 			isOrdinary: true,
@@ -95,7 +103,24 @@ async function startOsd(
 	await awaitServing(lab, node, {name: 'ceph-osd', question: hasSocket('ceph-osd')});
 }
 
-const bucketOf = (host: DeviceId): string => `host.${host}`;
+/** Runs what stands in for ceph-mgr at each site of a stretch cluster. */
+async function startManagers(lab: Lab, {layout}: CephPool): Promise<void> {
+	const nodes = layout.places.flatMap(({hosts: [first]}) =>
+		first ? labNodeOf(lab, first.host) : [],
+	);
+	await Promise.all(
+		nodes.map(async node => {
+			const {start} = createObserver(lab, node, {
+				name: 'ceph-manager',
+				command: ['python3', MANAGER, CONF],
+				onLine: () => undefined,
+				onEnd: () => undefined,
+			});
+			node.afterBoot.push(start);
+			await start();
+		}),
+	);
+}
 
 /** Sets or unsets `noout` for a host. If the monitors have no quorum, the command fails and the history notes that. */
 export async function changeNoout(
@@ -108,12 +133,9 @@ export async function changeNoout(
 	);
 	const isSet = active.some(effect => effect.kind === 'noout' && effect.device === host);
 	if (adminNode !== undefined) {
-		await administer(lab, adminNode, ['noout', isSet ? 'set' : 'unset', bucketOf(host)]);
+		await administer(lab, adminNode, ['noout', isSet ? 'set' : 'unset', hostBucket(host)]);
 	}
 }
-
-const makePool = (lab: Lab, node: LabNode, osdCount: number): Promise<boolean> =>
-	administer(lab, node, ['pool', POOL, String(osdCount)]);
 
 /** Runs an admin command and returns whether it succeeded. A failure is noted in the history. */
 async function administer(lab: Lab, node: LabNode, words: readonly string[]): Promise<boolean> {

@@ -60,7 +60,7 @@ export async function startCeph(lab: Lab, ceph: Ceph): Promise<void> {
 			await startMonitor(lab, node, ceph);
 		}),
 	);
-	if (ceph.tiebreaker !== null) {
+	if (ceph.tiebreaker !== null && pool === null) {
 		await forbidToLead(first, ceph.tiebreaker);
 	}
 	if (pool !== null) {
@@ -69,7 +69,7 @@ export async function startCeph(lab: Lab, ceph: Ceph): Promise<void> {
 }
 
 /**
- * Keeps a monitor from leading, which is the part of stretch mode that affects elections (src/mon/MonmapMonitor.cc). A
+ * Keeps a monitor from leading, which is all of stretch mode that can be had without OSDs (src/mon/MonmapMonitor.cc). A
  * failure is ignored, because monitors without quorum have no leader anyway.
  */
 async function forbidToLead({container}: LabNode, monitor: string): Promise<void> {

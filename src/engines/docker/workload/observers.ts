@@ -5,6 +5,7 @@ export function observerProgram(
 	name:
 		| 'ceph-admin'
 		| 'ceph-client'
+		| 'ceph-manager'
 		| 'ceph-mon'
 		| 'gluster-client'
 		| 'iscsi-disk'

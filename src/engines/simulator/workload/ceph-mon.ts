@@ -71,7 +71,16 @@ const START_MS = 500;
 
 const QUORUM_TIMERS = ['probe', 'election', 'lease-renewal', 'lease-loss', 'lease-ack'] as const;
 
+/** The part of the monitor map that changes. */
+export type MonitorMap = {
+	/** The monitors of a site that stretch mode has given up. */
+	givenUp: readonly DeviceId[];
+	/** Tells each running monitor of a change. */
+	readonly readers: Set<() => void>;
+};
+
 type Part = {
+	readonly map: MonitorMap;
 	readonly ceph: Ceph;
 	readonly rank: number;
 	readonly sharesMembership: (node: DeviceId, peer: DeviceId) => boolean;
@@ -86,7 +95,7 @@ export function addMonitor(world: World, host: Host, part: Part): void {
 }
 
 function run(process: Process, part: Part): DaemonLogic {
-	const {ceph, rank} = part;
+	const {ceph, rank, map} = part;
 	const {timers, world, host} = process;
 	const localEnd = ceph.monitors[rank] ?? bug(`Ceph has no monitor of rank ${rank}`);
 	const streams = ceph.monitors.map(peer => openStream(process, localEnd, peer));
@@ -119,12 +128,22 @@ function run(process: Process, part: Part): DaemonLogic {
 		elections: ceph.elections,
 		tiebreaker:
 			ceph.tiebreaker && ceph.monitors.findIndex(({device}) => device === ceph.tiebreaker),
+		isGivenUp: (of: number) => map.givenUp.some(device => device === ceph.monitors[of]?.device),
 		pastScore: (of: number) => worstPastScore(world.network, part, of),
 	};
 	const monitor = createMonitor(config, sink);
 	recordQuorum([]);
 	handleMonitor(monitor, {type: 'start'});
+	const readMap = (): void => {
+		if (monitor.quorum.length > 0) {
+			timers.arm('map', 0, () => {
+				handleMonitor(monitor, {type: 'new-map'});
+			});
+		}
+	};
+	map.readers.add(readMap);
 	const end = (): void => {
+		map.readers.delete(readMap);
 		if (monitor.quorum.length > 0) {
 			recordQuorum([]);
 		}

@@ -13,14 +13,16 @@ import {
 import {MARK_DOWN_PERIOD_MS, MARK_DOWNS_MAX} from '../../../model/cluster/ceph-osd/timing.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import {findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
+import {hasEveryObject, mayUseMonitor} from '../../../model/network/queries/ceph-copies.ts';
 import {CEPH_POOL, type CephPool} from '../../../model/network/queries/ceph-pool.ts';
 import {daemonExited} from '../hosts/daemons.ts';
 import type {Host} from '../hosts/host.ts';
 import {after, type World, simulatedHostOf} from '../world.ts';
 import type {TcpEnd} from './backoff.ts';
+import type {MonitorMap} from './ceph-mon.ts';
 import {watchCephNetwork} from './ceph-paths.ts';
 import {createRebuilds} from './ceph-rebuild.ts';
+import {watchSites} from './ceph-stretch.ts';
 import {addProcess} from './process.ts';
 
 const STEP_MS = 500;
@@ -47,7 +49,7 @@ type Cluster = {
 	readonly flapped: Set<Host>;
 };
 
-export function addPool(world: World, config: CephPool): void {
+export function addPool(world: World, config: CephPool, map: MonitorMap): void {
 	const {osds, clients, ceph} = config;
 	const endOf = (device: DeviceId, address: string): TcpEnd => ({
 		host: simulatedHostOf(world, device),
@@ -71,10 +73,10 @@ export function addPool(world: World, config: CephPool): void {
 	for (const {host} of cluster.backs) {
 		addProcess(world, host, {name: 'ceph-osd', startMs: START_MS, begin: () => ({})});
 	}
-	run(cluster);
+	run(cluster, map);
 }
 
-function run(cluster: Cluster): void {
+function run(cluster: Cluster, map: MonitorMap): void {
 	const {world, config} = cluster;
 	const pool = createPool(
 		config.osds.length,
@@ -86,6 +88,7 @@ function run(cluster: Cluster): void {
 	let last: Surroundings | null = null;
 	let isAtRest = false;
 	const rebuilds = createRebuilds(world, config);
+	const sites = watchSites(world, config, map);
 	let up: readonly DeviceId[] = [];
 	let canRebuild = false;
 	const step = (): void => {
@@ -98,16 +101,30 @@ function run(cluster: Cluster): void {
 				.filter((_, host) => pool.osds[host]?.isUp === true)
 				.map(({device}) => device);
 			const hasCopies = (host: DeviceId): boolean => up.includes(host) || rebuilds.isRebuilt(host);
-			const lacksCopies = findCopyShortage(config.layout, hasCopies) !== null;
+			const isWhole =
+				config.osds.every(({device}) => hasCopies(device)) &&
+				blockedClients(pool, surroundings, world.nowMs) !== 'all';
+			const facts = {
+				quorum: quorumOf(cluster),
+				isUp: (host: DeviceId) => up.includes(host),
+				isWhole,
+			};
+			if (surroundings.canCommit) {
+				sites.advance(pool, facts);
+			}
 			const waiting = blockedClients(pool, surroundings, world.nowMs);
-			const blocked = lacksCopies ? 'all' : waiting;
-			report(blocked, up);
+			const blocked = sites.lacksCopies(hasCopies) ? 'all' : waiting;
+			report(
+				blocked,
+				up.filter(host => !sites.isGivenUp(host)),
+			);
 			// One copy is enough to rebuild from (PeeringState::recoverable, with osd_allow_recovery_below_min_size on by default).
-			const hasEveryObject = findCopyShortage({...config.layout, minSize: 1}, hasCopies) === null;
-			canRebuild = surroundings.canCommit && waiting !== 'all' && hasEveryObject;
+			canRebuild =
+				surroundings.canCommit && waiting !== 'all' && hasEveryObject(config.layout, hasCopies);
 			isAtRest =
 				blocked !== 'all' &&
 				blocked.size === 0 &&
+				!sites.isRecovering() &&
 				pool.osds.every(osd => osd.huntsAtMs === null && osd.reportsAtMs.size === 0);
 		}
 		if (rebuilds.advance(up, canRebuild)) {
@@ -214,14 +231,23 @@ type Paths = Pick<Surroundings, 'apart'> & {
 	readonly reachesMonitor: (host: number, rank: number) => boolean;
 };
 
-function surroundingsOf({backs, monitors, quorums, stopped}: Cluster, paths: Paths): Surroundings {
-	const quorumOf = ({host}: TcpEnd): readonly DeviceId[] =>
-		isRunning(host) ? (quorums.get(host.server.id) ?? []) : [];
+/** The quorum that a monitor is in. */
+const viewOf = ({quorums}: Cluster, {host}: TcpEnd): readonly DeviceId[] =>
+	isRunning(host) ? (quorums.get(host.server.id) ?? []) : [];
+
+/** The quorum on which all its members agree. It is empty if there is none. */
+function quorumOf(cluster: Cluster): readonly DeviceId[] {
+	const {monitors} = cluster;
 	const isAgreed = (quorum: readonly DeviceId[]): boolean =>
 		quorum.length > 0 &&
 		monitors.every(
-			end => !quorum.includes(end.host.server.id) || quorumOf(end).length === quorum.length,
+			end => !quorum.includes(end.host.server.id) || viewOf(cluster, end).length === quorum.length,
 		);
+	return monitors.map(end => viewOf(cluster, end)).find(isAgreed) ?? [];
+}
+
+function surroundingsOf(cluster: Cluster, paths: Paths): Surroundings {
+	const {backs, monitors, stopped, config} = cluster;
 	const stateOf = ({host}: TcpEnd): Surroundings['osds'][number] => {
 		if (isRunning(host)) {
 			return host.listeners.has('ceph-osd') ? 'runs' : 'ended';
@@ -230,14 +256,15 @@ function surroundingsOf({backs, monitors, quorums, stopped}: Cluster, paths: Pat
 	};
 	return {
 		osds: backs.map(stateOf),
-		canCommit: monitors.map(quorumOf).some(isAgreed),
+		canCommit: quorumOf(cluster).length > 0,
 		apart: paths.apart,
-		monitors: backs.map((_, osd) =>
+		monitors: backs.map(({host}, osd) =>
 			monitors.map((end, rank) =>
 				(!isRunning(end.host) && !stopped.has(`${end.host.server.id} ceph-mon`)) ||
 				!paths.reachesMonitor(osd, rank)
 					? 'silent'
-					: quorumOf(end).length > 0
+					: viewOf(cluster, end).length > 0 &&
+						  mayUseMonitor(config.layout, host.server.id, end.host.server.id)
 						? 'serves'
 						: 'refuses',
 			),

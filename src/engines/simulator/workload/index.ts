@@ -25,7 +25,7 @@ import {applyAdapters} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type StorageAdapters} from '../../../model/workload/storage/kind.ts';
 import {addAddressDaemon} from './address.ts';
 import {addArrays, type Arrays} from './array.ts';
-import {addMonitor} from './ceph-mon.ts';
+import {addMonitor, type MonitorMap} from './ceph-mon.ts';
 import {addPool} from './ceph-pool.ts';
 import {addDrbdNode} from './drbd.ts';
 import {createPeerFencing} from './drbd-fencing.ts';
@@ -68,18 +68,20 @@ const STORAGE: StorageAdapters<Context, void> = {
 };
 
 function addCeph(clusters: readonly Ceph[], {corosyncOf, world}: Context): void {
+	const map: MonitorMap = {givenUp: [], readers: new Set()};
 	for (const ceph of clusters) {
 		ceph.monitors.forEach(({device}, rank) => {
 			addMonitor(world, simulatedHostOf(world, device), {
 				ceph,
 				rank,
+				map,
 				sharesMembership: membershipTest(corosyncOf),
 			});
 		});
 	}
 	const pool = cephPool(world.network);
 	if (pool !== null) {
-		addPool(world, pool);
+		addPool(world, pool, map);
 	}
 }
 

@@ -3,7 +3,7 @@
  * The `connectivity` strategy elects whoever most of the others reach. Ceph also remembers, with a half-life of 12 hours, who was
  * away before; that decides between equals only, and is left to the caller's `pastScore`.
  */
-import type {Connections, Monitor, MonitorMessage} from './monitor.types.ts';
+import type {Connections, Monitor, MonitorConfig, MonitorMessage} from './monitor.types.ts';
 import {PING_MS} from './timing.ts';
 
 /** mon_elector_ping_timeout of 2 s at one ping a second. */
@@ -99,8 +99,12 @@ function scoreOf({config, connections}: Monitor, rank: number): number {
 	const reachedBy = [...connections.reports].filter(
 		([reporter, {alive}]) => reporter !== rank && alive.includes(rank),
 	);
-	return rank === config.tiebreaker ? -1 : reachedBy.length;
+	return mayLead(config, rank) ? reachedBy.length : -1;
 }
+
+/** Monitor::set_elector_disallowed_leaders. */
+export const mayLead = ({tiebreaker, isGivenUp}: MonitorConfig, rank: number): boolean =>
+	rank !== tiebreaker && isGivenUp?.(rank) !== true;
 
 export function sendToAllMonitors(monitor: Monitor, message: MonitorMessage): void {
 	for (let rank = 0; rank < monitor.config.count; rank += 1) {

@@ -14,6 +14,7 @@ import {
 	hearPing,
 	isBetter,
 	keepsVote,
+	mayLead,
 	pingMonitors,
 	sendToAllMonitors,
 } from './connections.ts';
@@ -47,6 +48,10 @@ export function handleMonitor(monitor: Monitor, input: MonitorInput): void {
 	switch (input.type) {
 		case 'start':
 			pingMonitors(monitor);
+			probe(monitor);
+			break;
+		case 'new-map':
+			// MonmapMonitor::update_from_paxos: every change of the monitor map ends the quorum.
 			probe(monitor);
 			break;
 		case 'message':
@@ -166,9 +171,8 @@ function hearProposal(monitor: Monitor, from: number, epoch: number): void {
 			elect(monitor);
 		}
 	} else if (
-		isNewEpoch ||
-		monitor.deferredTo === null ||
-		!isBetter(monitor, monitor.deferredTo, from)
+		mayLead(monitor.config, from) &&
+		(isNewEpoch || monitor.deferredTo === null || !isBetter(monitor, monitor.deferredTo, from))
 	) {
 		defer(monitor, from);
 	}

@@ -35,7 +35,7 @@ export type MonitorTimer =
 	| 'lease-ack';
 
 export type MonitorInput =
-	| {readonly type: 'start'}
+	| {readonly type: 'start' | 'new-map'}
 	| {readonly type: 'message'; readonly message: MonitorMessage}
 	| {readonly type: 'timer'; readonly timer: MonitorTimer};
 
@@ -57,6 +57,8 @@ export type MonitorConfig = {
 	readonly elections: 'classic' | 'connectivity';
 	/** The rank that votes and never leads, as stretch mode has one; `null`: any may lead. */
 	readonly tiebreaker: number | null;
+	/** Whether stretch mode has given up a monitor's site. It then does not lead either. */
+	readonly isGivenUp?: (rank: number) => boolean;
 	/** Stands for the remembered scores. Of two equals that do not reach each other, the higher one leads. */
 	readonly pastScore?: (rank: number) => number;
 };

@@ -1,4 +1,5 @@
 /** Ceph's defaults (src/common/options/*.yaml.in) for noticing a lost OSD, and what the live lab shows of the steps between them. */
+import {DEFERRED_MS} from '../ceph-mon/timing.ts';
 
 /** osd_heartbeat_grace: a ping that is unanswered for so long makes its sender report the peer (OSD::heartbeat_check). */
 export const OSD_HEARTBEAT_GRACE_MS = 20_000;
@@ -32,6 +33,10 @@ export const PEERING_MS = 1500;
 /** The longest that a write waits if the lost host had the monitor of an OSD that has to report it: for another monitor, and then for peering. */
 export const SLOWEST_REPORT_MS = MONITOR_TIMEOUT_MS + MONITOR_PING_MS + PEERING_MS;
 
+/** The same for a site in stretch mode. The monitors give it up after the last report, and then elect, which took up to two rounds in the live lab. */
+export const SLOWEST_SITE_LOSS_MS =
+	PING_MS_MAX + OSD_HEARTBEAT_GRACE_MS + REPORT_MS_MAX + 2 * DEFERRED_MS + PEERING_MS;
+
 /** Well beyond the longest that writes wait for a lost OSD where enough hosts report it: 40 s for another monitor, and peering. */
 export const FAILOVER_MS_MAX = 60_000;
 
@@ -40,3 +45,9 @@ export const DOWN_OUT_MS = 600_000;
 
 /** mon_osd_min_in_ratio: below it no more OSDs are marked out (OSDMonitor::can_mark_out). */
 export const IN_RATIO_MIN = 0.75;
+
+/** mon_stretch_cluster_recovery_ratio: a site that was given up begins to recover when more than this share of all OSDs is up. */
+export const STRETCH_RECOVERY_UP_RATIO = 0.6;
+
+/** mon_stretch_recovery_min_wait. */
+export const STRETCH_RECOVERY_MS_MIN = 15_000;

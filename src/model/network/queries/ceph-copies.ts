@@ -78,11 +78,32 @@ export function findCopyShortage<Machine>(
 	const needsPeering = places.some(({hosts}) => hosts.some(({host}) => !isThere(host)));
 	const bare = places.find(place =>
 		place.monitors.some(isThere)
-			? copiesIn(place, isLost) >= copiesIn(place, () => true)
+			? lacksAnObject(place, hasOsdsUp)
 			: needsPeering && place.hosts.some(({host}) => isThere(host)),
 	);
 	return bare === undefined ? null : {site: bare.title, left: 0, needed: 1};
 }
+
+/** Whether some object has lost all the copies that it has in this place. */
+export const lacksAnObject = <Machine>(
+	place: CopyPlace<Machine>,
+	isThere: (machine: Machine) => boolean,
+): boolean => copiesIn(place, machine => !isThere(machine)) >= copiesIn(place, () => true);
+
+/** Whether an OSD's host may use a monitor. In stretch mode those of other sites send it away (Monitor::session_stretch_allowed). */
+export const mayUseMonitor = (
+	{isStretched, places}: CopyLayout,
+	osdHost: DeviceId,
+	monitor: DeviceId,
+): boolean =>
+	!isStretched ||
+	places.some(
+		({hosts, monitors}) => monitors.includes(monitor) && hosts.some(({host}) => host === osdHost),
+	);
+
+/** Whether the hosts that are there have at least one copy of every object. */
+export const hasEveryObject = (layout: CopyLayout, isThere: (host: DeviceId) => boolean): boolean =>
+	findCopyShortage({...layout, minSize: 1, isStretched: false}, isThere) === null;
 
 /**
  * Whether a host's whole site is down, where copies are placed by site. Ceph then marks none of its OSDs out, and rebuilds nothing

@@ -69,9 +69,6 @@ export function whyNoOsds(network: Network): string | null {
 	if (ceph === null || layout === null) {
 		return null;
 	}
-	if (layout.isStretched) {
-		return 'in stretch mode, the simulator and the lab run only the monitors.';
-	}
 	if (
 		ceph.size > 1 &&
 		layout.places.some(({hosts}) => hosts.some(({copiesMax}) => copiesMax > 1))
