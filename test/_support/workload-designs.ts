@@ -157,3 +157,14 @@ export function leasesDesign(io: number, {disk = '', watchdog = true} = {}): str
 		],
 	});
 }
+
+/** Ceph in stretch mode, with two hosts in each of two rooms and the tiebreaker in an office. */
+export function twoRoomsDesign(monitors = 'a1, a2, b1, b2'): string {
+	const ceph = `monitors: [${monitors}, office], osds: {a1..2: 1, b1..2: 1}, tiebreaker_mon: office`;
+	return workloadDesign({
+		servers: ['a1', 'a2', 'b1', 'b2', 'office'],
+		stack: [`ceph: {over: eth0, ${ceph}}`],
+	})
+		.replace('servers:', 'sites: {site-a: {}, site-b: {}, site-o: {}}\nservers:')
+		.replace(/ {2}(([abo])\w+): \{interfaces/g, '  $1: {site: site-$2, interfaces');
+}

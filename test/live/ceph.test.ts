@@ -1,4 +1,5 @@
-/** Three real ceph-mon: the leader cut off and back, two sites that lose each other, and a pool whose OSDs all lose power. */
+/** Real Ceph: the leading monitor cut off and back, two sites that lose each other, OSDs that all lose power, and stretch mode without a site. */
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {cableId, deviceId} from '../../src/core/ids.ts';
@@ -60,6 +61,31 @@ test.serial(
 		t.is(await engine.waitFor(writes('n1'), 2 * WAIT_MS_MAX), 'met');
 		await engine.heal('n3');
 		t.is(await engine.waitFor(writes('n3'), WAIT_MS_MAX), 'met');
+	},
+);
+
+test.serial(
+	'the stretched Ceph of the gallery gives a lost room up, and writes in the other',
+	async t => {
+		await using engine = engineFor(readFileSync('topology/gallery/stretched-ceph.yaml', 'utf8'));
+		const workload = followWorkload();
+		const writesTo = (hosts: string) => {
+			const holds = (history: readonly HistoryEvent[]): boolean => {
+				const view = workload.read(history).stores.get(CEPH_POOL)?.get(deviceId('node3'));
+				return view?.state === 'available' && view.members.join(' ') === hosts;
+			};
+			return engine.waitFor({title: `node3 writes to ${hosts}`, holds}, 2 * WAIT_MS_MAX);
+		};
+		await engine.up();
+		t.is(await writesTo('node1 node2 node3 node4'), 'met');
+		const room = ['node1', 'node2', 'switch1'].map(deviceId);
+		await engine.apply(
+			'room',
+			room.map(device => ({kind: 'device', device, action: 'kill'})),
+		);
+		t.is(await writesTo('node3 node4'), 'met');
+		await engine.heal('room');
+		t.is(await writesTo('node1 node2 node3 node4'), 'met');
 	},
 );
 

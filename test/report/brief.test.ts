@@ -112,8 +112,13 @@ test('a design that fails is headed by the answer that says why', t => {
 });
 
 test('no line has a tick where the storage’s pause is not known', t => {
-	const {rows} = whatIfTable(check(shippedText('gallery/stretched-ceph')).result);
-	t.deepEqual([...new Set(rows.map(({tone}) => tone))], ['unknown']);
+	const tonesOf = (text: string) => [
+		...new Set(whatIfTable(check(text).result).rows.map(({tone}) => tone)),
+	];
+	const byHost = shippedText('gallery/stretched-ceph');
+	t.deepEqual(tonesOf(byHost), ['pass']);
+	const byOsd = byHost.replace('tiebreaker_mon:', 'failure_domain: osd, $&');
+	t.deepEqual(tonesOf(byOsd), ['fail', 'unknown']);
 });
 
 test('data at risk heads the answer on guests before an outage does', t => {

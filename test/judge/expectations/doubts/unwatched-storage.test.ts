@@ -36,7 +36,6 @@ services:
 const STRETCHED = design(', osds: {n1..6: 1}, tiebreaker_mon: witness, cluster_network: eth3');
 
 const DESIGNS = {
-	'in stretch mode': STRETCHED,
 	'with copies by OSD': design(', osds: {n1..6: 2}, size: 4, failure_domain: osd'),
 	'without named OSDs': design(''),
 };
@@ -76,8 +75,18 @@ test('stretched Ceph stops with its cluster network, although the monitors keep 
 	]);
 });
 
+test('a limit on the stall of stretched Ceph without a site gets an answer (long)', async t => {
+	const text = STRETCHED.replace('eth0}]}', 'eth0}], quorum: {auto_tie_breaker: 1}}');
+	const outcomeOf = async (stallMax: string) => {
+		const steps = [{fault: 'site-down', target: 'site:west'}, wait];
+		return (await chaosTest(text, {steps, expect: {stallMax}})).outcome;
+	};
+	t.is(await outcomeOf('20s'), 'failed');
+	t.is(await outcomeOf('1min'), 'passed');
+});
+
 test('a stall that nobody saw is no proof that a test did no harm', async t => {
-	const {outcome} = await chaosTest(STRETCHED, {
+	const {outcome} = await chaosTest(DESIGNS['with copies by OSD'], {
 		failOnHarm: true,
 		steps: [kill, {wait: 'settled'}],
 	});
