@@ -1,6 +1,6 @@
 /** What an arbiter's vote does for two nodes: lab-measured outcomes, from the models alone. */
 import test from 'ava';
-import type {DeviceId} from '../../../src/core/ids.ts';
+import {deviceId, type DeviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
 import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
@@ -8,6 +8,7 @@ import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {
 	cut,
+	cutCable,
 	daemon,
 	formed,
 	isQuorate,
@@ -217,4 +218,36 @@ test('A member’s device ends with its corosync, so that the arbiter can give t
 					event.state === 'exited',
 			),
 	);
+});
+
+/** The longest time from the end of a long fault until both nodes have the arbiter's vote, over the moments at which it may end. */
+async function slowestReturnMs(effects: readonly Effect[]): Promise<number> {
+	const waitsMs: number[] = [];
+	for (let faultMs = 80_000; faultMs < 88_000; faultMs += 500) {
+		const {sim} = await formed(ARBITER);
+		await sim.pass(20_000);
+		await sim.apply('away', effects);
+		await sim.pass(faultMs);
+		await sim.heal('away');
+		const healedMs = sim.nowMs();
+		while ((await votes(sim)).some(count => count !== 3) && sim.nowMs() < healedMs + 60_000) {
+			await sim.pass(250);
+		}
+		waitsMs.push(sim.nowMs() - healedMs);
+	}
+	return Math.max(...waitsMs);
+}
+
+test('An attempt to reach the arbiter ends when ARP fails, and the next waits for the daemon’s timeout', async t => {
+	const parted = ['n1', 'n2'].map((node): Effect => ({
+		kind: 'part',
+		servers: [deviceId(node), deviceId('q')],
+	}));
+	// While ARP works, Linux sends after 0, 1, 3 and 7 s of each attempt's 8 s. Otherwise it has given up after 3 s.
+	const [withArpMs, withoutArpMs] = [
+		await slowestReturnMs(parted),
+		await slowestReturnMs(cutCable(simulate(ARBITER), 'cq', 'silent')),
+	];
+	t.true(withArpMs <= 4250, String(withArpMs));
+	t.true(withoutArpMs > 4500 && withoutArpMs <= 8000, String(withoutArpMs));
 });

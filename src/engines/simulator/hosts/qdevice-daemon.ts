@@ -14,6 +14,13 @@ import {
 	unregisterDevice,
 } from '../../../model/cluster/votequorum/device.ts';
 import type {Cluster, Qdevice} from '../../../model/network/cluster.types.ts';
+import {
+	type Backoff,
+	hasArpFailed,
+	hasRetransmitted,
+	startBackoff,
+	startOpening,
+} from '../workload/backoff.ts';
 import {after, type World} from '../world.ts';
 import {
 	closeSocket,
@@ -28,6 +35,7 @@ import {runInMainLoop} from './corosync.ts';
 import type {Corosync, Watcher} from './corosync.types.ts';
 import {daemonExited, daemonStarted} from './daemons.ts';
 import type {Daemon, Host} from './host.ts';
+import {ARP_FAILS_MS} from './stale-arp.ts';
 import {createTimers, type Timers} from './timers.ts';
 
 /** The interval at which the daemon tries to connect. corosync accepts clients only after it has synchronised. */
@@ -116,7 +124,7 @@ function createProcess(options: ProcessOptions): Process {
 	const {world, host, corosync, isFrozen} = options;
 	const socket = openSocket({world, host, service: 'corosync-qdevice', isFrozen, accept: null});
 	const timers = createTimers<QdeviceTimer>(world, isFrozen);
-	const link: Link = {...options, socket, timers, connection: null};
+	const link: Link = {...options, socket, timers, connection: null, heardMs: null, silence: null};
 	const client = createClient(link);
 	/** Delivers a message from corosync over a local socket. A frozen daemon reads it when it resumes. */
 	const hearLater = (hear: () => void, atMs: number): void => {
@@ -171,6 +179,10 @@ type Link = ProcessOptions & {
 	readonly socket: Socket;
 	readonly timers: Timers<QdeviceTimer>;
 	connection: Connection | null;
+	/** When the arbiter last answered, which confirmed the ARP entry for it. */
+	heardMs: number | null;
+	/** TCP's attempts since then. */
+	silence: Backoff | null;
 };
 
 function createClient(link: Link): QdeviceClient {
@@ -211,20 +223,27 @@ function createClient(link: Link): QdeviceClient {
 	return client;
 }
 
-function connectToArbiter({world, socket, start}: Link, client: QdeviceClient): Connection | null {
+function connectToArbiter(link: Link, client: QdeviceClient): Connection | null {
+	const {world, socket, start} = link;
 	const {device, address} = start.qdevice;
 	const host = world.hosts.get(device);
 	if (host === undefined) {
 		return null;
 	}
-	return connectTcp(
+	const noteAnswer = (): void => {
+		link.heardMs = world.nowMs;
+		link.silence = null;
+	};
+	const connection = connectTcp(
 		socket,
 		{host, service: 'corosync-qnetd', address},
 		{
 			connected: () => {
+				noteAnswer();
 				handleQdevice(client, {type: 'connected'});
 			},
 			message: message => {
+				noteAnswer();
 				handleQdevice(client, {type: 'message', message: message as QnetdMessage});
 			},
 			lost: () => {
@@ -232,4 +251,36 @@ function connectToArbiter({world, socket, start}: Link, client: QdeviceClient): 
 			},
 		},
 	);
+	awaitArpFailure(link, connection, host);
+	return connection;
+}
+
+/** Linux ends an attempt with "No route to host" when ARP fails. The daemon then idles until its own timeout (qdevice-net-socket.c). */
+function awaitArpFailure(link: Link, connection: Connection, arbiter: Host): void {
+	const {world, host, socket, start, heardMs} = link;
+	const {address} = start.qdevice;
+	const path = {
+		world,
+		from: {host, address: world.router.sourceAddress(host.device, address) ?? ''},
+		to: {host: arbiter, address},
+		prng: world.prng.fork(`qdevice arp ${host.server.id} ${world.nowMs}`),
+	};
+	const attempt = startOpening(
+		path,
+		link.silence ?? (heardMs === null ? null : startBackoff(path, heardMs)),
+	);
+	link.silence = attempt;
+	const look = (): void => {
+		if (socket.ends.get(connection.id)?.state !== 'opening') {
+			return;
+		}
+		hasRetransmitted(attempt);
+		if (hasArpFailed(attempt)) {
+			attempt.entry.failedMs = world.nowMs;
+			connection.close();
+		} else {
+			after(world, ARP_FAILS_MS, look);
+		}
+	};
+	after(world, ARP_FAILS_MS, look);
 }

@@ -14,6 +14,9 @@ const REACHABLE_MS = 30_000;
 const FIRST_PROBE_DELAY_MS = 5000;
 const PROBING_MS = 3000;
 
+/** `mcast_solicit` times `retrans_time`: without an entry, the kernel asks for so long, and then ends an attempt to connect. */
+export const ARP_FAILS_MS = 3000;
+
 /** How long an entry stays reachable after it was last confirmed. */
 export const drawReachableMs = (prng: Prng): number => REACHABLE_MS * (0.5 + prng.next());
 

@@ -18,6 +18,7 @@
 import type {DeviceId} from '../../../../core/ids.ts';
 import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
 import {connectTcp, type Connection, type ConnectionEvents} from '../../hosts/connection.ts';
+import {ARP_FAILS_MS} from '../../hosts/stale-arp.ts';
 import {recordTunnel} from '../daemon.ts';
 import {daemonName} from '../tunnels.ts';
 import {conditionOf, failsArp} from './condition.ts';
@@ -44,7 +45,6 @@ const WAKES_WITHIN_MS = 100;
  * to connect fails after three such questions (arp(7): base_reachable_time, delay_first_probe_time, ucast_solicit, mcast_solicit).
  */
 const NEIGHBOUR_TRUSTED_MS = 38_000;
-const ARP_FAILS_MS = 3000;
 
 /** ID, METAKEY, CHALLENGE, CHAL_REPLY and ACK of both ends, in three round trips. */
 const LAST_AUTH_STEP = 6;
