@@ -90,6 +90,17 @@ export const TIME_ASSUMPTIONS = {
 		howToFind: 'Read `/sys/block/DISK/device/timeout`, or `TimeOutValue` in Windows.',
 		key: 'times.guestDiskTimeout',
 	},
+	'replication-job': {
+		title: 'A replication job with nothing to send',
+		unit: 'ms',
+		typical: 3000,
+		range: [1500, 10_000],
+		source:
+			'A guess. A job logs in to its target to prepare, to send each disk and to finish, and freezes the guest for its snapshots ' +
+			'(pve-guest-common, Replication.pm).',
+		howToFind: 'Read the duration of an idle guest’s job in `pvesr status`.',
+		key: 'times.replicationJob',
+	},
 	'bmc-fence': {
 		title: 'From the order to fence through a BMC until it is confirmed',
 		unit: 'ms',

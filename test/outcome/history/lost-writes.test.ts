@@ -43,7 +43,8 @@ test('a proof’s table has what protocol A loses (long)', async t => {
 });
 
 test('a replica loses its interval and its job’s time, which a limit allows or forbids', async t => {
-	const measured = 15 * 60_000 + 1000;
+	// Two jobs take 3 s each, and a second to send.
+	const measured = 15 * 60_000 + 7000;
 	t.deepEqual(await limited(ZFS, [CRASH], '16min'), {status: 'pass', measured, losesData: false});
 	t.deepEqual(await limited(ZFS, [CRASH], '15min'), {status: 'fail', measured, losesData: false});
 	t.like(await limited(ZFS, [{wait: '1min'}], '0s'), {status: 'pass', measured: 0});
@@ -101,14 +102,14 @@ test('a limit that the write rate decides has no answer, unless the design says 
 	t.like(await limited(sized(slow), [CRASH], '14min'), {status: 'fail'});
 	t.like(await limited(sized(`${slow}changedPerDay: 0.1%, `), [CRASH], '1h'), {status: 'pass'});
 	t.like(await limited(sized(`${slow}changedPerDay: 1%, `), [CRASH], '1h'), {status: 'fail'});
-	t.like(await limited(sized(''), [CRASH], '15min'), {status: 'unknown'});
+	t.like(await limited(sized(''), [CRASH], '910s'), {status: 'unknown'});
 	t.like(await limited(sized(''), [CRASH], '17min'), {status: 'pass'});
 });
 
 test('a job without a disk size counts a minute, which alone fails no limit', async t => {
 	const unsized = storedGuests('zfs');
 	t.like(await limited(unsized, [CRASH], '16min'), {status: 'pass', measured: 16 * 60_000});
-	t.like(await limited(unsized, [CRASH], '15min'), {status: 'unknown'});
+	t.like(await limited(unsized, [CRASH], '910s'), {status: 'unknown'});
 });
 
 test('a node without quorum replicates nothing until its reset', async t => {

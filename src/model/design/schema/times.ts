@@ -32,6 +32,9 @@ export const timesSchema = section('How long servers take. Each default is an as
 		duration('The shutdown of a node’s guests, in a plan’s timetable. Default: 2min.'),
 	),
 	guestDiskTimeout: exercised(duration('How long a guest waits for its disk. Default: 1min.')),
+	replicationJob: exercised(
+		duration('How long a replication job takes when nothing has changed. Default: 3s.'),
+	),
 	bmcFence: exercised(
 		duration('From the order to fence through a BMC until it is confirmed. Default: 4.5s.'),
 	),

@@ -1,7 +1,7 @@
 /**
  * How old a ZFS replica can be while its jobs work. A job sends the snapshot that it took at its start, so until it ends, the replica is
  * that of the job before. A node runs its jobs one after the other (pve-manager, API2/Replication.pm, run_jobs), and the one that is due
- * may be the last. So the age is the interval plus one round of all the node's jobs. Only the network is timed.
+ * may be the last. So the age is the interval plus one round of all the node's jobs. Each takes the network's time, and some of its own.
  */
 import {sum} from 'es-toolkit/math';
 import {groupBy} from '../../../core/group-by.ts';
@@ -10,6 +10,7 @@ import {maxOf} from '../../../core/lists.ts';
 import {memoize, memoizeByKey} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
+import {fastestMs, slowestMs, timeMs} from '../../network/times.ts';
 import type {Guest} from '../../network/workload.types.ts';
 import {lanesOf} from './channels.ts';
 import {guestsByNode} from './flows.ts';
@@ -22,15 +23,17 @@ export const SCHEDULER_TICK_MS = 60_000;
 export type JobGuess = {
 	/** The share of a disk that changes in a day. */
 	readonly changedPerDayRatio: number;
-	/** The time for the jobs of a node's guests that have no disk size. */
+	/** Picks the time that a job takes however little has changed from its range. */
+	readonly pickTimeMs: typeof timeMs;
+	/** The least time for a node's jobs, apart from sending the disks whose size is known, if some size is not. */
 	readonly unsizedMs: number;
 };
 
 /** All are guesses. A figure rests on `usual`. A limit is missed only if `least` misses it, and met only if `most` meets it. */
 export const JOB_GUESSES = {
-	least: {changedPerDayRatio: 0, unsizedMs: 0},
-	usual: {changedPerDayRatio: 0.05, unsizedMs: 60_000},
-	most: {changedPerDayRatio: 1, unsizedMs: 60_000},
+	least: {changedPerDayRatio: 0, pickTimeMs: fastestMs, unsizedMs: 0},
+	usual: {changedPerDayRatio: 0.05, pickTimeMs: timeMs, unsizedMs: 60_000},
+	most: {changedPerDayRatio: 1, pickTimeMs: slowestMs, unsizedMs: 60_000},
 } as const satisfies Record<string, JobGuess>;
 
 type Sender = {
@@ -62,9 +65,13 @@ const missedTickMs = (roundMs: number, everyMs: number): number =>
 export function jobRoundMs(network: Network, guest: Guest, sender: Sender): number {
 	const {node = guest.server, guess = JOB_GUESSES.usual, backlogMs = 0} = sender;
 	const ratio = network.traffic.changedPerDayRatio ?? guess.changedPerDayRatio;
-	const loads = [...new Set([guest.server, node])].flatMap(from => loadsOf(network)(from));
+	const senders = [...new Set([guest.server, node])];
+	const loads = senders.flatMap(from => loadsOf(network)(from));
+	const fixedMs =
+		guess.pickTimeMs(network, 'replication-job') *
+		sum(senders.map(from => countJobs(network, from)));
 	let timesMs = loads.map(() => 0);
-	let [lastMs, roundMs] = [-1, 0];
+	let [lastMs, roundMs] = [-1, fixedMs];
 	while (roundMs - lastMs >= 1) {
 		const beforeMs = roundMs;
 		timesMs = loads.map(({everyMs, fullMs}, index) => {
@@ -72,9 +79,10 @@ export function jobRoundMs(network: Network, guest: Guest, sender: Sender): numb
 			const gapMs = Math.max(everyMs, ownMs) + beforeMs - ownMs + missedTickMs(beforeMs, everyMs);
 			return fullMs * Math.min(1, (ratio * (gapMs + backlogMs)) / DAY_MS);
 		});
-		[lastMs, roundMs] = [beforeMs, sum(timesMs)];
+		[lastMs, roundMs] = [beforeMs, fixedMs + sum(timesMs)];
 	}
-	return roundMs + (hasUnsizedJobs(network, guest.server) ? guess.unsizedMs : 0);
+	const unsizedMs = hasUnsizedJobs(network, guest.server) ? guess.unsizedMs : 0;
+	return roundMs + Math.max(0, unsizedMs - fixedMs);
 }
 
 /** Says on which guesses the age of these guests' replicas rests, and which keys replace them. It is `null` if there is none. */
@@ -89,6 +97,9 @@ export function describeJobGuesses(network: Network, guests: readonly Guest[]): 
 			`${changedPerDayRatio * 100} % of a disk changes in a day (\`traffic.changedPerDay\`)`,
 		nodes.some(node => hasUnsizedJobs(network, node)) &&
 			`replicating the guests without a \`disk\` size takes ${unsizedMs / 60_000} min`,
+		nodes.length > 0 &&
+			network.times?.['replication-job'] === undefined &&
+			`a job takes ${timeMs(network, 'replication-job') / 1000} s besides sending (\`times.replicationJob\`)`,
 	].filter(text => text !== false);
 	return guesses.length === 0 ? null : `the guess that ${guesses.join(', and that ')}`;
 }
@@ -98,6 +109,14 @@ export function listLostDataGuesses(network: Network, guests: readonly Guest[]):
 	const guess = describeJobGuesses(network, guests);
 	return guess === null ? [] : [`Lost data rests on ${guess}.`];
 }
+
+/** A guest has one job for each node that holds a replica. */
+const countJobs = (network: Network, node: DeviceId): number =>
+	sum(
+		(guestsByNode(network).get(node) ?? []).map(
+			({replication}) => replication?.devices.filter(to => to !== node).length ?? 0,
+		),
+	);
 
 const hasUnsizedJobs = (network: Network, node: DeviceId): boolean =>
 	(guestsByNode(network).get(node) ?? []).some(

@@ -3,17 +3,20 @@ import {createPrng} from '../../../../src/core/prng.ts';
 import {
 	describeJobGuesses,
 	replicaAgeMs,
+	SCHEDULER_TICK_MS,
 } from '../../../../src/model/workload/traffic/replica-age.ts';
 import {networkOf} from '../../../_support/networks.ts';
 
 const MINUTE = 60_000;
 const DAY = 1440 * MINUTE;
+const JOB_MS = 2000;
 
 type Job = {server?: string; gb: number; everyMin: number};
 
 const cluster = (
 	jobs: readonly Job[],
 	traffic = 'changedPerDay: 20%, replication: {limit: 24Mbit}',
+	times = `replicationJob: ${JOB_MS}ms`,
 ) =>
 	networkOf(`schemaVersion: 2
 name: replicas
@@ -24,6 +27,7 @@ cables:
   c1..3: {ends: [n$n.eth0, sw], rate: 100Mbit}
 stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}
 traffic: {${traffic}}
+times: {${times}}
 services:
 ${jobs
 	.map(
@@ -43,8 +47,19 @@ const sendingMs = (gb: number, ms: number, rateBps = 24e6): number =>
 	(gb * 1e9 * 0.2 * (ms / DAY) * 8000) / rateBps;
 
 test('a replica is as old as its interval and its job', t => {
-	const ageMs = Math.round(15 * MINUTE + sendingMs(1000, 15 * MINUTE));
+	const ageMs = Math.round(15 * MINUTE + JOB_MS + sendingMs(1000, 15 * MINUTE + JOB_MS));
 	t.deepEqual(agesMs([{gb: 1000, everyMin: 15}]), [ageMs]);
+});
+
+test('forty jobs with nothing to send do not fit into a minute, and ten do', t => {
+	const ageMs = (count: number) =>
+		agesMs(
+			Array.from({length: count}, () => ({gb: 32, everyMin: 1})),
+			'changedPerDay: 0%',
+			'',
+		)[0];
+	t.is(ageMs(10), MINUTE + 10 * 3000);
+	t.is(ageMs(40), MINUTE + 40 * 3000 + SCHEDULER_TICK_MS);
 });
 
 test('a job that outlasts its interval gives no bound', t => {
@@ -61,17 +76,19 @@ test('the jobs of two nodes share the cable to their target', t => {
 	const [alone = 0] = agesMs([job], 'changedPerDay: 20%');
 	const [shared = 0] = agesMs([job, {...job, server: 'n2'}], 'changedPerDay: 20%');
 	t.true(alone - 15 * MINUTE >= sendingMs(1000, 15 * MINUTE, 100e6) - 1);
-	t.true(Math.abs(shared - 15 * MINUTE - 2 * (alone - 15 * MINUTE)) <= 2);
+	const unsentMs = 15 * MINUTE + JOB_MS;
+	t.true(Math.abs(shared - unsentMs - 2 * (alone - unsentMs)) <= 2);
 });
 
 test('a figure that the design leaves out is named as a guess', t => {
-	const guessOf = (gb: number, traffic: string) => {
-		const network = cluster([{gb, everyMin: 15}], traffic);
+	const guessOf = (gb: number, traffic: string, times?: string) => {
+		const network = cluster([{gb, everyMin: 15}], traffic, times);
 		return describeJobGuesses(network, network.workload.services);
 	};
 	t.is(guessOf(100, 'changedPerDay: 1%'), null);
 	t.regex(guessOf(100, '') ?? '', /5 %.*changedPerDay/);
 	t.regex(guessOf(0, 'changedPerDay: 1%') ?? '', /`disk` size/);
+	t.regex(guessOf(100, 'changedPerDay: 1%', '') ?? '', /3 s.*replicationJob/);
 });
 
 /** Plays one node's scheduler, and returns the greatest age of each replica once every job has run. */
@@ -87,7 +104,7 @@ function playScheduler(jobs: readonly Job[]): readonly number[] {
 				.filter(state => state.pass < pass && dueMs(state) <= nowMs)
 				.sort((a, b) => a.pass - b.pass || dueMs(a) - dueMs(b))[0];
 		for (let job = findNext(); job !== undefined; job = findNext()) {
-			const endMs = nowMs + sendingMs(job.gb, nowMs - job.triedMs);
+			const endMs = nowMs + JOB_MS + sendingMs(job.gb, nowMs - job.triedMs);
 			const ageMs = nowMs > 2 * DAY ? endMs - job.triedMs : 0;
 			Object.assign(job, {oldestMs: Math.max(job.oldestMs, ageMs), triedMs: nowMs, pass});
 			nowMs = endMs;
