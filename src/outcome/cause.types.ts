@@ -44,6 +44,7 @@ export type GuestCause =
 				| 'restarted'
 				| 'not-started'
 				| 'no-node-left'
+				| 'no-worker'
 				| 'pinned-to-disk'
 				| 'stopped-without-quorum'
 				| 'sbd-resets-survivor'

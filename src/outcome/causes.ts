@@ -44,6 +44,7 @@ const KINDS_BY_ROOT = {
 	],
 	affinity: ['kept-apart'],
 	memory: ['no-memory', 'too-large'],
+	workers: ['no-worker'],
 	subnet: ['other-subnet'],
 	users: [
 		'server-down',

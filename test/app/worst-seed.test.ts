@@ -6,7 +6,8 @@ import {chaos, scenarioText} from '../_support/chaos.ts';
 import {labLike} from '../_support/lab-like.ts';
 import {TWO_HALLS} from '../_support/two-halls.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
-import {SLOWEST_FAILOVER_MS} from '../../src/model/cluster/ha/times.ts';
+import {SLOWEST_FAILOVER_MS, SLOWEST_TURNS_RATIO} from '../../src/model/cluster/ha/times.ts';
+import {WORKER_PASS_MS} from '../../src/model/cluster/ha/workers.ts';
 
 async function siteLost(limit: string, options: ProveOptions = {}, head = '') {
 	const body = `${head}steps: [{fault: site-down, target: 'site:east'}, {wait: 20s}]\nexpect: {withoutQuorumMax: ${limit}}`;
@@ -41,7 +42,9 @@ const nodeDies = (expected: string, head = ''): string =>
 	`${head}steps: [{fault: node-kill, target: 'node:node2'}, {expect: {${expected}}}]`;
 
 test('a limit that leaves a guest no time to boot has no answer, unless the design states that time', async t => {
-	const limit = (spareMs: number): string => `${SLOWEST_FAILOVER_MS + spareMs}ms`;
+	// The checks of the new node's own guests take the workers once.
+	const slowestMs = SLOWEST_FAILOVER_MS + SLOWEST_TURNS_RATIO * WORKER_PASS_MS;
+	const limit = (spareMs: number): string => `${slowestMs + spareMs}ms`;
 	const {result} = await chaos([
 		nodeDies(`downtimeMax: ${limit(800)}`),
 		nodeDies(`services: running, within: ${limit(800)}`),

@@ -1,14 +1,19 @@
 /** Forecasts what a failure does to the guests: which nodes are reset, where their guests can restart, and why some cannot. */
 import {countBy, uniq} from 'es-toolkit/array';
+import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {SurvivingState} from './surviving-state.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
-import {armedNodes, haManagerOf} from '../../model/network/queries/moved-guests.ts';
+import {armedNodes, haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestFates} from '../../model/workload/placement.ts';
 import type {Fate, PlacementRefusal} from '../../model/workload/placement.types.ts';
-import {startWaitMs} from '../../model/workload/start-turns.ts';
+import {
+	guestsWithoutWorker,
+	haGuestsPerNodeMax,
+	startWaitMs,
+} from '../../model/workload/start-turns.ts';
 import {fencedNodes, isKnownOff, type FailureAftermath, fencedRecoveryMs} from './fenced.ts';
 import type {GuestCause} from '../cause.types.ts';
 import {forecastDataLost} from './lost-data.ts';
@@ -45,6 +50,7 @@ export function forecastGuests(network: Network, after: AftermathWithDead): read
 	const arrivals = countBy([...fates.values()], ({kind, target}) =>
 		kind === 'failover' && target.kind === 'node' ? target.node : '',
 	);
+	const passedOver = findGuestsWithoutWorker(network, fates);
 	const nodes = nodeIds(network);
 	const isNoneLeft = nodes.length > 1 && nodes.every(node => after.dead.has(node));
 	return network.workload.services.flatMap((guest): Disruption | readonly Disruption[] => {
@@ -61,8 +67,27 @@ export function forecastGuests(network: Network, after: AftermathWithDead): read
 		if (fate.kind === 'stopped' || isNoneLeft) {
 			return {...down, cause: {kind: isNoneLeft ? 'no-node-left' : 'stopped-without-quorum'}};
 		}
+		if (fate.kind === 'failover' && fate.target.kind === 'node' && passedOver.has(guest)) {
+			return {...down, cause: {kind: 'no-worker'}};
+		}
 		return {...down, ...forecastRestart(network, guest, {after, fate, reset, arrivals})};
 	});
+}
+
+function findGuestsWithoutWorker(
+	network: Network,
+	fates: ReadonlyMap<Guest, Fate>,
+): ReadonlySet<Guest> {
+	const guests = movedGuests(network);
+	const nodeOf = (guest: Guest): DeviceId => {
+		const fate = fates.get(guest);
+		return fate?.kind === 'failover' && fate.target.kind === 'node'
+			? fate.target.node
+			: guest.server;
+	};
+	const byNode =
+		guests.length > haGuestsPerNodeMax(network) ? [...groupBy(guests, nodeOf).values()] : [];
+	return new Set(byNode.flatMap(onNode => guestsWithoutWorker(network, onNode)));
 }
 
 /** Returns what becomes of each guest that does not simply keep running. */

@@ -22,13 +22,14 @@ import {
 	SLOWEST_REPORT_MS,
 	SLOWEST_SITE_LOSS_MS,
 } from '../../model/cluster/ceph-osd/timing.ts';
+import {WORKER_PASS_MS} from '../../model/cluster/ha/workers.ts';
 import {maxOf} from '../../core/lists.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
+import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {timeMs} from '../../model/network/times.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
-import {startWaitMs} from '../../model/workload/start-turns.ts';
+import {slowestStartWaitMs} from '../../model/workload/start-turns.ts';
 import type {Reading} from './reading.ts';
 import {listGuestStays} from './places.ts';
 import {isReset} from '../../engines/interface/resets.ts';
@@ -72,15 +73,16 @@ export function latestEndMs(
 	);
 }
 
-/** Whether an outage is just the slowest failover, with or without the guest's boot, and whole turns of starts. No other timing makes that longer. */
+/** Whether an outage is just the slowest failover, with or without the guest's boot, and whole turns of starts and checks. No other timing makes that longer. */
 export const isSlowestFailover = (network: Network, lastsMs: number): boolean =>
 	[0, timeMs(network, 'guest-boot')].some(bootMs => {
 		const waitMs = Math.round(lastsMs - bootMs) - SLOWEST_FAILOVER_MS;
-		return (
-			waitMs === 0 ||
-			(waitMs > 0 && waitMs % (SLOWEST_TURNS_RATIO * timeMs(network, 'guest-start')) === 0)
-		);
+		const stepMs = greatestCommonDivisor(timeMs(network, 'guest-start'), WORKER_PASS_MS);
+		return waitMs >= 0 && waitMs % (SLOWEST_TURNS_RATIO * stepMs) === 0;
 	});
+
+const greatestCommonDivisor = (one: number, other: number): number =>
+	other === 0 ? one : greatestCommonDivisor(other, one % other);
 
 /** Whether an outage lasts no longer than a failover may. */
 export const fitsFailover = (outage: Span): boolean => lengthOf(outage) <= SLOWEST_FAILOVER_MS;
@@ -129,22 +131,33 @@ function findFailovers(
 			.slice(0, 1)
 			.map(span => ({guest, span})),
 	);
-	const byTarget = groupBy(firsts, ({guest, span}) => {
-		const stays = listGuestStays(network, run).get(guest);
-		return stays?.find(({toMs}) => toMs > span.toMs)?.host;
-	});
+	const hostAfter = (guest: Guest, atMs: number) =>
+		listGuestStays(network, run)
+			.get(guest)
+			?.find(({toMs}) => toMs > atMs)?.host;
+	const byTarget = groupBy(firsts, ({guest, span}) => hostAfter(guest, span.toMs));
 	return new Map(
-		[...byTarget.values()].flatMap(arrivals =>
-			arrivals.map(({guest, span}) => {
+		[...byTarget].flatMap(([target, arrivals]) => {
+			const lastMs = maxOf(arrivals.map(({span}) => span.toMs));
+			const hosted = movedGuests(network).filter(
+				guest => hostAfter(guest, lastMs) === target,
+			).length;
+			return arrivals.map(({guest, span}) => {
 				const queue = arrivals.filter(
 					other => other.span.fromMs < span.toMs && span.fromMs < other.span.toMs,
 				);
-				const waitMs = SLOWEST_TURNS_RATIO * startWaitMs(network, queue.length);
+				const waitMs = slowestStartWaitMs(network, {
+					starting: queue.length,
+					running: Math.max(0, hosted - queue.length),
+				});
 				const slowestMs =
 					lostAtMs(span.fromMs) + SLOWEST_FAILOVER_MS + waitMs + detourMs(guest, span);
-				return [guest.name, {startMs: span.toMs, latestMs: Math.max(span.toMs, slowestMs), waitMs}];
-			}),
-		),
+				return [
+					guest.name,
+					{startMs: span.toMs, latestMs: Math.max(span.toMs, slowestMs), waitMs},
+				] as const;
+			});
+		}),
 	);
 }
 

@@ -10,6 +10,7 @@ import type {UnreachedReason} from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import type {PlacementRefusal} from '../../model/workload/placement.types.ts';
 import {explainRefusal} from '../../model/workload/refusal-text.ts';
+import {haGuestsPerNodeMax} from '../../model/workload/start-turns.ts';
 import type {Shortage} from '../../model/workload/storage/kind.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import type {Cause, CutOffVoters} from '../cause.types.ts';
@@ -88,6 +89,8 @@ const WHY_LOST: Wordings = {
 		`${nameResetter(network)} resets ${isBrief ? 'the node' : node}`,
 	'stopped-without-quorum': 'the node has no quorum',
 	'sbd-resets-survivor': 'sbd resets the other node too',
+	'no-worker': (_, {network}) =>
+		`the HA manager gets to only ${haGuestsPerNodeMax(network)} guests of a node`,
 	'lease-expires': KILLED_BY_SANLOCK,
 	'lease-lost': KILLED_BY_SANLOCK,
 	pinned: wordRefusal,

@@ -82,6 +82,7 @@ export const CAUSES = {
 	'not-restarted': 'no HA',
 	'by-hand': 'until started by hand',
 	memory: 'too little memory',
+	workers: 'too few HA workers',
 	'some-users': 'for some users',
 	'other-side': 'from the other side of the split',
 	subnet: 'wrong subnet',

@@ -51,6 +51,44 @@ test('the simulator starts as many guests at a time as there are workers, and th
 	);
 });
 
+/** pve2 runs so many HA guests of its own, and has to start the four of pve1, whose ids come last. */
+const besideRunning = (count: number, preset: string, keys = '') =>
+	networkOf(
+		office({
+			[`own1..${count}`]: guest(2, 1, {group: ['pve2']}),
+			'vm1..4': guest(1, 1, {group: ['pve1', 'pve2']}),
+		}).replace('proxmox-ve-9', preset) + keys,
+	);
+
+test('the checks of the running guests may come before a start', async t => {
+	const network = besideRunning(16, 'proxmox-ve-9');
+	const row = rowOf(network, 'server:pve1', await simulate(network, 'node-crash:pve1'));
+	t.is(longestRestartMs(row), SLOWEST_FAILOVER_MS + SLOWEST_TURNS_RATIO * 4000);
+});
+
+test('before Proxmox VE 9, the guests with the last ids on a crowded node never start', async t => {
+	for (const [preset, workers, expected] of [
+		['proxmox-ve-8', 1, ['vm3', 'vm4']],
+		['proxmox-ve-8', 2, []],
+		['proxmox-ve-9', 1, []],
+	] as const) {
+		const network = besideRunning(16, preset, withWorkers(workers));
+		for (const runs of [[], await simulate(network, 'node-crash:pve1')]) {
+			const disruptions = rowOf(network, 'server:pve1', runs)?.outcome.disruptions ?? [];
+			const starved = disruptions.filter(({cause}) => cause.kind === 'no-worker');
+			t.deepEqual(
+				starved.flatMap(({ids}) => ids),
+				[...expected],
+			);
+			t.true(
+				starved.every(
+					({toMs, evidence}) => toMs === null && (evidence === 'simulated') === runs.length > 0,
+				),
+			);
+		}
+	}
+});
+
 test('a run begins with its guests running, without turns', async t => {
 	const [run] = await simulate(crowd(20, withWorkers(1)), 'node-crash:pve1');
 	const startsMs = (run?.events ?? [])

@@ -23,7 +23,9 @@ import {
 import {deviceId, type DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import {firstMaster} from '../../../model/network/queries/moved-guests.ts';
+import {firstMaster, guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {toNames} from '../../../core/named-items.ts';
+import {guestsWithoutWorker, haGuestsPerNodeMax} from '../../../model/workload/start-turns.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {staticScheduler} from '../../../model/workload/scheduler.ts';
 import type {Corosync} from '../hosts/corosync.types.ts';
@@ -272,6 +274,17 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 		// A run begins with its guests running, so their first starts take no turns.
 		get workers() {
 			return world.hasBegun ? world.network.traffic.migrationsAtOnce : Infinity;
+		},
+		withoutWorker: names => {
+			const {network, hasBegun} = world;
+			return hasBegun && names.length > haGuestsPerNodeMax(network)
+				? toNames(
+						guestsWithoutWorker(
+							network,
+							names.flatMap(name => guestNamed(network, name) ?? []),
+						),
+					)
+				: [];
 		},
 		runningCount: () => ha.running.get(on)?.size ?? 0,
 		isRunning: guest => isRunning({ha, guest, on}),

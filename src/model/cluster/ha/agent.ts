@@ -290,7 +290,7 @@ function carryOutOrders(agent: Agent): void {
 		return;
 	}
 	const results = new Map<number, boolean>();
-	const workers = workersOf(agent);
+	const workers = workersOf(agent, orders);
 	let retries = 0;
 	agent.isMigrating = false;
 	for (const [name, entry] of orders.entries) {
@@ -310,10 +310,13 @@ function carryOutOrders(agent: Agent): void {
 	writeFiles(node, files => files.results.set(node.name, results));
 }
 
-type Workers = {free: number};
+type Workers = {free: number; readonly passedOver: ReadonlySet<string>};
 
 /** While guests wait, all workers are busy. */
-const workersOf = ({node, isQueued}: Agent): Workers => ({free: isQueued ? 0 : node.workers});
+const workersOf = ({node, isQueued}: Agent, {entries}: NodeOrders): Workers => ({
+	free: isQueued ? 0 : node.workers,
+	passedOver: new Set(node.withoutWorker?.([...entries.keys()])),
+});
 
 /** Carries out one order, and returns whether it succeeded. `null` means that there is nothing to report, or that it will be tried again. */
 function carryOut(
@@ -326,6 +329,9 @@ function carryOut(
 		return target !== null && node.migrate(name, target);
 	}
 	if (state !== 'started' || node.stoppedServices().has(name)) {
+		return null;
+	}
+	if (!node.isRunning(name) && workers.passedOver.has(name)) {
 		return null;
 	}
 	if (!node.isRunning(name) && workers.free-- <= 0) {

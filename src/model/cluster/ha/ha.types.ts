@@ -107,6 +107,8 @@ export type HaNode = {
 	readonly scheduler?: StaticScheduler | null;
 	/** How many guests it starts at a time (`max_workers`). */
 	readonly workers: number;
+	/** Of the services that it has orders for, those that never get a worker. Without it, all get one. */
+	readonly withoutWorker?: (ordered: readonly string[]) => readonly string[];
 	readonly runningCount: () => number;
 	readonly isRunning: (service: string) => boolean;
 	/** `false`: it cannot be started here. */

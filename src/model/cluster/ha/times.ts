@@ -29,8 +29,8 @@ export const FENCE_DELAY_MS = 60_000;
 export const SLOWEST_FAILOVER_MS = LOCK_LIFETIME_MS + FENCE_DELAY_MS + 2.5 * HA_ROUND_MS;
 
 /**
- * How much longer starts may wait than their turns alone take. A worker also checks the running guests, and takes no new start in
- * a round's last second (LRM.pm, run_workers). An estimate: with upstream's code, it was up to 1.23.
+ * How much longer starts may wait than the starts and checks before them take, since a worker takes no new command in
+ * a round's last second (LRM.pm, run_workers). An estimate from runs of upstream's code.
  */
 export const SLOWEST_TURNS_RATIO = 1.25;
 
