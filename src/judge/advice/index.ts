@@ -192,6 +192,7 @@ const BY_CAUSE: Readonly<Record<RootCause, readonly RepairKind[]>> = {
 	'not-restarted': ANOTHER_HOST,
 	affinity: [haRules, guestDisks, ...SPLIT_RISK, anotherNode],
 	memory: [spreadReplicas, haRules, placeGuests, moreMemory, anotherNode],
+	workers: [],
 	subnet: [failoverAddress],
 	users: [failoverAddress, ...ANOTHER_WAY_IN],
 	address: ANOTHER_WAY_IN,

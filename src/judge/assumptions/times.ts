@@ -60,6 +60,8 @@ export const TIME_USES = {
 		({workload}) => workload.services.some(isOnStore),
 		() => 'Guests wait while their storage pauses. Their own disk timeout is often 60 s.',
 	),
+	// It is named with the other guesses that lost data rests on.
+	'replication-job': NOT_IN_RESULTS,
 	'bmc-fence': unlessStated(
 		'bmc-fence',
 		({cluster}) => cluster?.fencing?.agent === 'fence_ipmilan',

@@ -54,6 +54,9 @@ const ADVICE: Readonly<Record<RootCause, (facts: FailureFacts) => string | null>
 	affinity: ({guests}) => `Add a node, or relax the affinity rule of ${namesOf(guests)}.`,
 	memory: ({guests, part}) =>
 		`Add memory or a node, so that there is room for ${namesOf(guests)} after the loss of ${part}.`,
+	workers: ({network}) =>
+		`Raise \`max_workers\` (\`traffic.migration.workers\`, now ${network.traffic.migrationsAtOnce}), ` +
+		'or run Proxmox VE 9 with pve-ha-manager 5.2.6 or later.',
 	subnet: ({guests}) =>
 		`Give ${namesOf(guests)} a bridge of ${oneOrMany(guests, 'its', 'their')} own on a VLAN or VXLAN that reaches all these nodes, ` +
 		'or let each guest run only on nodes of its own subnet.',
