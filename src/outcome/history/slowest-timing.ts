@@ -20,10 +20,11 @@ import {
 import {
 	OSD_HEARTBEAT_GRACE_MS,
 	SLOWEST_REPORT_MS,
-	SLOWEST_SITE_LOSS_MS,
+	slowestSiteLossMs,
 } from '../../model/cluster/ceph-osd/timing.ts';
 import {WORKER_PASS_MS} from '../../model/cluster/ha/workers.ts';
-import {maxOf} from '../../core/lists.ts';
+import {intersects, maxOf} from '../../core/lists.ts';
+import {ofKind} from '../../core/of-kind.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {timeMs} from '../../model/network/times.ts';
@@ -38,6 +39,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {droppedAddresses} from '../../engines/interface/effective.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {noticedRemoval} from '../../engines/readings/remaining-network.ts';
+import {copyLayout} from '../../model/network/queries/ceph-copies.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
 import {qdeviceConfigOf} from '../../model/cluster/qdevice/config.ts';
 import {situationAfter} from '../../engines/readings/situation.ts';
@@ -63,13 +65,33 @@ export function latestEndMs(
 		.map(({startMs, latestMs}) => latestMs - startMs);
 	// Ceph notices a silent host sooner or later, by the moments of its pings and by which monitor each OSD has chosen.
 	const awaitsReport = store === 'ceph' && toMs - fromMs >= OSD_HEARTBEAT_GRACE_MS;
-	const reportMs = network.workload.ceph?.tiebreaker ? SLOWEST_SITE_LOSS_MS : SLOWEST_REPORT_MS;
 	return Math.max(
 		toMs + maxOf(delaysMs, 0),
 		...(own !== undefined && isAwaited(own)
 			? [own.latestMs, fromMs + AFTER_RESET_MS + own.waitMs]
 			: []),
-		...(awaitsReport ? [fromMs + reportMs] : []),
+		...(awaitsReport ? [fromMs + slowestCephStallMs(network, run, toMs)] : []),
+	);
+}
+
+/** How long a stall of Ceph that ended at this time can last. In stretch mode that depends on whether a site's monitors were out of the quorum. */
+function slowestCephStallMs(network: Network, {events}: ScenarioRun, endMs: number): number {
+	const layout = copyLayout(network);
+	if (layout?.isStretched !== true) {
+		return SLOWEST_REPORT_MS;
+	}
+	const before = inTimeOrder(events).filter(({atMs}) => atMs <= endMs);
+	const {members = []} =
+		ofKind(before, 'storage').findLast(
+			({store, state}) => store === 'ceph' && state === 'available',
+		) ?? {};
+	const lost = layout.places.find(({monitors}) => !intersects(monitors, members));
+	if (lost === undefined) {
+		return SLOWEST_REPORT_MS;
+	}
+	const {idle} = situationAfter(network, before);
+	return slowestSiteLossMs(
+		lost.monitors.every(monitor => idle.has(monitor)) ? 'alone' : 'contested',
 	);
 }
 

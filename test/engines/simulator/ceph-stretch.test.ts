@@ -2,13 +2,17 @@ import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import {followWorkload} from '../../../src/engines/interface/workload-state.ts';
-import type {Simulator} from '../../../src/engines/simulator/simulator.ts';
+import {createSimulator, type Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {
 	OSD_HEARTBEAT_GRACE_MS,
-	SLOWEST_SITE_LOSS_MS,
+	SLOWEST_REPORT_MS,
+	slowestSiteLossMs,
 } from '../../../src/model/cluster/ceph-osd/timing.ts';
 import {CEPH_POOL} from '../../../src/model/network/queries/ceph-pool.ts';
+import {readDisruptions} from '../../../src/outcome/history/read.ts';
+import {networkOf} from '../../_support/networks.ts';
 import {twoRoomsDesign} from '../../_support/workload-designs.ts';
+import {runDraw} from '../../fidelity/timed/trial.ts';
 import {storageUp} from './_support/storage.ts';
 
 const ALL = 'a1 a2 b1 b2';
@@ -28,7 +32,7 @@ const end = (daemon: 'ceph-mon' | 'ceph-osd', ...names: readonly string[]): read
 /** Applies a fault, and waits for as long as Ceph may take to get over one. */
 async function strike(sim: Simulator, id: string, effects: readonly Effect[]): Promise<void> {
 	await sim.apply(id, effects);
-	await sim.pass(SLOWEST_SITE_LOSS_MS);
+	await sim.pass(slowestSiteLossMs('contested'));
 }
 
 async function afterFault(effects: readonly Effect[], monitors?: string): Promise<Simulator> {
@@ -42,7 +46,7 @@ test('writes wait for a lost site until it is given up, and count on it again af
 	await sim.apply('site', kill('a1', 'a2'));
 	await sim.pass(OSD_HEARTBEAT_GRACE_MS);
 	t.is(writesOf(sim, 'b1'), 'blocked');
-	await sim.pass(SLOWEST_SITE_LOSS_MS - OSD_HEARTBEAT_GRACE_MS);
+	await sim.pass(slowestSiteLossMs('alone') - OSD_HEARTBEAT_GRACE_MS);
 	t.is(writesOf(sim, 'b1'), 'b1 b2');
 	await sim.heal('site');
 	await sim.pass(12_000);
@@ -101,4 +105,21 @@ test('no write waits for the tiebreaker', async t => {
 	const since = sim.history().slice(before);
 	t.is(writesOf(sim, 'a1'), ALL);
 	t.false(since.some(event => event.kind === 'storage' && event.store === CEPH_POOL));
+});
+
+test('a run with a quick election allows for the slowest that its fault can have', async t => {
+	const guests = 'services: {in-a: {server: a2, storage: ceph}, in-b: {server: b2, storage: ceph}}';
+	const designText = `${twoRoomsDesign()}${guests}\n`;
+	for (const [fault, expectedMs] of [
+		['node-kill, target: a1', SLOWEST_REPORT_MS],
+		[`site-down, target: 'site:site-a'`, slowestSiteLossMs('alone')],
+		[`partition, target: [[a1, a2], [b1, b2]], by: firewall`, slowestSiteLossMs('contested')],
+	] as const) {
+		const scenarioText = `schemaVersion: 2\nname: lost\nsteps: [{fault: ${fault}}, {wait: 2min}]\n`;
+		const run = await runDraw({title: fault, designText, scenarioText}, createSimulator, 2);
+		const pause = readDisruptions(networkOf(designText), run).find(
+			({state, atMostMs}) => state === 'paused' && atMostMs !== undefined,
+		);
+		t.is(Math.round((pause?.atMostMs ?? 0) - (pause?.fromMs ?? 0)), expectedMs, fault);
+	}
 });

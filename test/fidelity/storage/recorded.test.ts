@@ -1,6 +1,6 @@
 /**
  * Holds the simulator to times that the live lab measured on storage. To add a draw, copy its title, texts and `lab` from the output of
- * `npm run task fidelity -- --storage short --random N --json`.
+ * `npm run task fidelity -- --storage short --random N --json`, or with `--stretched`.
  */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
@@ -9,6 +9,7 @@ import {gradeOf, timesText} from '../timed/grade.ts';
 import type {TimedDraw, Times} from '../timed/timed.types.ts';
 import {simulatedTimes} from '../timed/trial.ts';
 import {STORAGE, STORAGE_KINDS} from './draw.ts';
+import {STRETCHED} from './stretched.ts';
 
 const RECORDED = JSON.parse(
 	readFileSync('test/fixtures/storage-labs.json', 'utf8'),
@@ -18,6 +19,18 @@ for (const {lab, ...drawn} of RECORDED) {
 	test(`the simulator agrees with the lab on ${drawn.title} (long)`, async t => {
 		const seeds = await simulatedTimes(STORAGE, drawn);
 		t.is(gradeOf(lab, seeds), 'agrees', timesText(lab, seeds));
+	});
+}
+
+/** `grade` marks the draws on which the simulator is known to be too gloomy. */
+const RECORDED_STRETCHED = JSON.parse(
+	readFileSync('test/fixtures/stretched-labs.json', 'utf8'),
+) as readonly (TimedDraw & {readonly lab: Times; readonly grade?: 'too gloomy'})[];
+
+for (const {lab, grade = 'agrees', ...drawn} of RECORDED_STRETCHED) {
+	test(`the simulator is no more hopeful than the lab on ${drawn.title} (long)`, async t => {
+		const seeds = await simulatedTimes(STRETCHED, drawn);
+		t.true(['agrees', grade].includes(gradeOf(lab, seeds)), timesText(lab, seeds));
 	});
 }
 

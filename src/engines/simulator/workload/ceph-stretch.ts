@@ -7,10 +7,12 @@ import {
 	createStretchMode,
 	type StretchFacts,
 } from '../../../model/cluster/ceph-osd/stretch-mode.ts';
-import {PEERING_MS} from '../../../model/cluster/ceph-osd/timing.ts';
+import {PEERING_MS, SITE_ELECTION_MS} from '../../../model/cluster/ceph-osd/timing.ts';
 import {findCopyShortage, lacksAnObject} from '../../../model/network/queries/ceph-copies.ts';
 import type {CephPool} from '../../../model/network/queries/ceph-pool.ts';
-import type {World} from '../world.ts';
+import type {Ceph} from '../../../model/network/workload.types.ts';
+import {simulatedHostOf, type World} from '../world.ts';
+import {carriesTcp} from './backoff.ts';
 import type {MonitorMap} from './ceph-mon.ts';
 
 export type Sites = {
@@ -38,9 +40,9 @@ export function watchSites(world: World, {ceph, layout}: CephPool, map: MonitorM
 			}
 			map.givenUp = mode.givenUp?.monitors ?? [];
 			map.readers.forEach(read => read());
-			// An election that all attend takes no time, unless one misses its start and it runs out. The live lab shows both, so seeds take turns.
-			const runsOut = mode.givenUp === null && world.seed % 2 === 1;
-			pool.peeredAtMs = runsOut ? world.nowMs + ELECTION_MS + PEERING_MS : null;
+			// The live lab shows both quick and slow elections, so seeds take turns.
+			const slowMs = world.seed % 2 === 1 ? slowElectionMs(world, ceph, map) : 0;
+			pool.peeredAtMs = slowMs > 0 ? world.nowMs + slowMs + PEERING_MS : null;
 		},
 		isGivenUp: host => mode?.givenUp?.osdHosts.some(({device}) => device === host) === true,
 		isRecovering: () => mode !== null && mode.recoversSinceMs !== null,
@@ -51,4 +53,23 @@ export function watchSites(world: World, {ceph, layout}: CephPool, map: MonitorM
 						place => place.title !== mode.givenUp?.name && lacksAnObject(place, hasCopies),
 					),
 	};
+}
+
+/** How long the election after a change of the mode can take through races that the simulated monitors do not have. It is 0 where they show it well. */
+function slowElectionMs(world: World, {monitors, tiebreaker}: Ceph, {givenUp}: MonitorMap): number {
+	if (givenUp.length === 0) {
+		// One that all attend takes no time, unless a monitor misses its start and it runs out.
+		return ELECTION_MS;
+	}
+	const running = monitors
+		.map(({device, address}) => ({host: simulatedHostOf(world, device), address}))
+		.filter(({host}) => host.device.powered && host.running.has('ceph-mon'));
+	const arbiter = running.find(({host}) => host.server.id === tiebreaker);
+	const isContested = running.some(
+		end =>
+			arbiter !== undefined &&
+			givenUp.includes(end.host.server.id) &&
+			carriesTcp(world, end, arbiter),
+	);
+	return isContested ? SITE_ELECTION_MS.contested : 0;
 }

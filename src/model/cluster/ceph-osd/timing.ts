@@ -33,9 +33,15 @@ export const PEERING_MS = 1500;
 /** The longest that a write waits if the lost host had the monitor of an OSD that has to report it: for another monitor, and then for peering. */
 export const SLOWEST_REPORT_MS = MONITOR_TIMEOUT_MS + MONITOR_PING_MS + PEERING_MS;
 
-/** The same for a site in stretch mode. The monitors give it up after the last report, and then elect, which took up to two rounds in the live lab. */
-export const SLOWEST_SITE_LOSS_MS =
-	PING_MS_MAX + OSD_HEARTBEAT_GRACE_MS + REPORT_MS_MAX + 2 * DEFERRED_MS + PEERING_MS;
+/**
+ * The election after stretch mode has given up a site. Both are estimates from the live lab: it took up to two rounds, and three where that
+ * site's monitors still ran and competed for the tie-breaker.
+ */
+export const SITE_ELECTION_MS = {alone: 2 * DEFERRED_MS, contested: 4 * DEFERRED_MS} as const;
+
+/** The longest that a write waits for a lost site: for the last report, that election, and peering. */
+export const slowestSiteLossMs = (election: keyof typeof SITE_ELECTION_MS): number =>
+	PING_MS_MAX + OSD_HEARTBEAT_GRACE_MS + REPORT_MS_MAX + SITE_ELECTION_MS[election] + PEERING_MS;
 
 /** Well beyond the longest that writes wait for a lost OSD where enough hosts report it: 40 s for another monitor, and peering. */
 export const FAILOVER_MS_MAX = 60_000;
