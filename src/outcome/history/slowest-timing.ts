@@ -95,7 +95,10 @@ function slowestCephStallMs(network: Network, {events}: ScenarioRun, endMs: numb
 	);
 }
 
-/** Whether an outage is just the slowest failover, with or without the guest's boot, and whole turns of starts and checks. No other timing makes that longer. */
+/**
+ * Whether an outage is just the slowest failover, with or without the guest's boot, and whole turns of starts and checks.
+ * No other timing makes that longer.
+ */
 export const isSlowestFailover = (network: Network, lastsMs: number): boolean =>
 	[0, timeMs(network, 'guest-boot')].some(bootMs => {
 		const waitMs = Math.round(lastsMs - bootMs) - SLOWEST_FAILOVER_MS;

@@ -1,4 +1,7 @@
-/** `npm run task fidelity` with `--tunnels`, `--storage` or `--stretched`: runs each draw in the lab, and then grades the simulator's times against the lab's. */
+/**
+ * `npm run task fidelity` with `--tunnels`, `--storage` or `--stretched`: runs each draw in the lab, and then grades the simulator's
+ * times against the lab's.
+ */
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {createDockerEngine} from '../../../src/engines/docker/engine.ts';

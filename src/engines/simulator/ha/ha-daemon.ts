@@ -275,17 +275,7 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 		get workers() {
 			return world.hasBegun ? world.network.traffic.migrationsAtOnce : Infinity;
 		},
-		withoutWorker: names => {
-			const {network, hasBegun} = world;
-			return hasBegun && names.length > haGuestsPerNodeMax(network)
-				? toNames(
-						guestsWithoutWorker(
-							network,
-							names.flatMap(name => guestNamed(network, name) ?? []),
-						),
-					)
-				: [];
-		},
+		withoutWorker: names => namesWithoutWorker(world, names),
 		runningCount: () => ha.running.get(on)?.size ?? 0,
 		isRunning: guest => isRunning({ha, guest, on}),
 		start: guest => startService(world, {ha, guest, on}),
@@ -309,4 +299,15 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 			world.journal.record({kind: 'fence', node: deviceId(lost), state: 'acknowledged'});
 		},
 	};
+}
+
+function namesWithoutWorker(
+	{network, hasBegun}: World,
+	names: readonly string[],
+): readonly string[] {
+	if (!hasBegun || names.length <= haGuestsPerNodeMax(network)) {
+		return [];
+	}
+	const guests = names.flatMap(name => guestNamed(network, name) ?? []);
+	return toNames(guestsWithoutWorker(network, guests));
 }

@@ -170,13 +170,13 @@ function hearProposal(monitor: Monitor, from: number, epoch: number): void {
 		if (isNewEpoch || monitor.state !== 'electing') {
 			elect(monitor);
 		}
-	} else if (
-		mayLead(monitor.config, from) &&
-		(isNewEpoch || monitor.deferredTo === null || !isBetter(monitor, monitor.deferredTo, from))
-	) {
+	} else if (mayLead(monitor.config, from) && (isNewEpoch || !backsBetterThan(monitor, from))) {
 		defer(monitor, from);
 	}
 }
+
+const backsBetterThan = (monitor: Monitor, rank: number): boolean =>
+	monitor.deferredTo !== null && isBetter(monitor, monitor.deferredTo, rank);
 
 function defer(monitor: Monitor, to: number): void {
 	leave(monitor, 'electing');
