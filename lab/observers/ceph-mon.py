@@ -33,7 +33,8 @@ def status(path):
         connection.sendall(COMMAND)
         (length,) = struct.unpack(">I", receive(connection, 4))
         answer = json.loads(receive(connection, length))
-    return {"state": answer["state"], "rank": answer["rank"], "quorum": answer["quorum"]}
+    quorum = [monitor["name"] for monitor in answer["monmap"]["mons"] if monitor["rank"] in answer["quorum"]]
+    return {"state": answer["state"], "rank": answer["rank"], "quorum": quorum}
 
 
 last = None

@@ -15,17 +15,18 @@ import {cephDesign, stretchDesign} from '../_support/workload-designs.ts';
 const WAIT_MS_MAX = 90_000;
 
 test.serial('the monitors tell who is in quorum through a partition and its repair', async t => {
-	await using engine = engineFor(cephDesign(3));
+	// Ceph ranks them in another order than this design does.
+	await using engine = engineFor(cephDesign(3).replace('[a, b, c]', '[c, a, b]'));
 	await engine.up();
-	t.true(await says(engine, ['abc', 'abc', 'abc']));
+	t.true(await says(engine, ['cab', 'cab', 'cab']));
 	await engine.apply('cut', [
 		{kind: 'cut', cable: cableId('c-a'), direction: 'both', mode: 'silent'},
 	]);
 	const cutMs = engine.nowMs();
-	t.true(await says(engine, ['', 'bc', 'bc']));
+	t.true(await says(engine, ['', 'cb', 'cb']));
 	t.log(`the others have a leader ${Math.round(engine.nowMs() - cutMs)} ms after the cut`);
 	await engine.heal('cut');
-	t.true(await says(engine, ['abc', 'abc', 'abc']));
+	t.true(await says(engine, ['cab', 'cab', 'cab']));
 });
 
 test.serial(

@@ -9,7 +9,7 @@ export const MONITOR_SOCKET = '/run/ceph-mon.asok';
 /** The bucket types of a new CRUSH map by their numbers (src/osd/OSDMap.cc, _build_crush_types). */
 const CRUSH_TYPES = {osd: 0, host: 1, site: 8};
 
-/** Returns the arguments for monmaptool, with the monitors in the order of their ranks. */
+/** Returns the arguments for monmaptool. The monitors of a first map rank themselves by their addresses (Monitor::bootstrap). */
 export function monitorMapWords({monitors}: Ceph, fsid: string): readonly string[] {
 	return [
 		'--fsid',

@@ -107,12 +107,12 @@ async function startMonitor(lab: Lab, node: LabNode, ceph: Ceph): Promise<void> 
 	await awaitServing(lab, node, {name: 'ceph-mon', question: ['test', '-S', MONITOR_SOCKET]});
 }
 
-type Status = {readonly state: string; readonly quorum: readonly number[]};
+type Status = {readonly state: string; readonly quorum: readonly string[]};
 
 function watchMonitor(lab: Lab, node: LabNode, ceph: Ceph): Observer {
 	let lastReported = '';
-	const recordQuorum = (quorum: readonly number[]): void => {
-		const members = quorum.flatMap(rank => ceph.monitors[rank]?.device ?? []);
+	const recordQuorum = (quorum: readonly string[]): void => {
+		const members = ceph.monitors.flatMap(({device}) => (quorum.includes(device) ? device : []));
 		if (lastReported !== members.join(' ') || lastReported === '') {
 			lastReported = members.join(' ');
 			const state = members.length > 0 ? 'available' : 'blocked';
