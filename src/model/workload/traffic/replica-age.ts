@@ -91,13 +91,17 @@ export function describeJobGuesses(network: Network, guests: readonly Guest[]): 
 		...new Set(guests.flatMap(({server, replication}) => (replication ? server : []))),
 	];
 	const {changedPerDayRatio, unsizedMs} = JOB_GUESSES.usual;
+	// The guess for guests without a size includes the jobs' own time, as far as it has room for that.
+	const isCovered = (node: DeviceId): boolean =>
+		hasUnsizedJobs(network, node) &&
+		countJobs(network, node) * slowestMs(network, 'replication-job') <= unsizedMs;
 	const guesses = [
 		network.traffic.changedPerDayRatio === null &&
 			nodes.some(node => loadsOf(network)(node).some(({fullMs}) => fullMs > 0)) &&
 			`${changedPerDayRatio * 100} % of a disk changes in a day (\`traffic.changedPerDay\`)`,
 		nodes.some(node => hasUnsizedJobs(network, node)) &&
 			`replicating the guests without a \`disk\` size takes ${unsizedMs / 60_000} min`,
-		nodes.length > 0 &&
+		nodes.some(node => !isCovered(node)) &&
 			network.times?.['replication-job'] === undefined &&
 			`a job takes ${timeMs(network, 'replication-job') / 1000} s besides sending (\`times.replicationJob\`)`,
 	].filter(text => text !== false);
