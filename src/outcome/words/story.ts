@@ -54,27 +54,30 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 		return null;
 	}
 	const parts = [
-		...describeCluster(network, run, steps),
+		...describeCluster({network, run, steps}),
 		...describeRunOutages(network, run, steps),
 		...(isRecoveryCutShort(network, run)
 			? [`${endsBeforeBoot(run) ? 'the boot' : 'recovery of the tunnels'} not waited for`]
 			: recoveryWords(timeline, steps)),
-		...(endsAsRehearsed(run) ? ['only the simulator kept the fault longer'] : []),
+		...describeRehearsedEnd(run),
 		...(run.endedEarly === true ? ['the steps ended before the cluster had settled'] : []),
 	];
 	return parts.join('; ') || (hasContainers(run) ? null : 'no interruption');
 }
 
+const describeRehearsedEnd = (run: ScenarioRun): readonly string[] =>
+	endsAsRehearsed(run) ? ['only the simulator kept the fault longer'] : [];
+
 /** The beginning of the story, without lengths of stalls: who kept quorum and who was reset. It is empty without a cluster. */
 export function describeClusterBriefly(network: Network, run: ScenarioRun): readonly string[] {
 	const {steps} = runTimeline(network, run);
-	return steps === null ? [] : describeCluster(network, run, steps, 1);
+	return steps === null
+		? []
+		: [...describeCluster({network, run, steps}, 1), ...describeRehearsedEnd(run)];
 }
 
 function describeCluster(
-	network: Network,
-	run: ScenarioRun,
-	steps: Span,
+	{network, run, steps}: Steps,
 	quorumPartsMax = Infinity,
 ): readonly string[] {
 	// A watchdog that has given up fires even after the repair.

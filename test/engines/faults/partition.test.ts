@@ -21,7 +21,9 @@ test('a range and a nested list are one side each, with cables to cut or without
 			t.deepEqual(sides, ['1+2', '3+4'], lines);
 			t.regex(
 				lines,
-				design === TWO_RACKS ? /cut trunk,.*Still connected: eth1/ : /firewall rule.*No network/,
+				design === TWO_RACKS
+					? /cut trunk,.*Still connected: eth1/
+					: /firewall rule would\. Sides: [^.]+\.$/,
 			);
 			t.regex(lines, /Sides: n1, n2 \| n3, n4\./);
 		}
