@@ -22,7 +22,7 @@ import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
 import type {Evidence} from '../engines/interface/engine.types.ts';
 import type {Row} from '../outcome/row.schema.ts';
 import type {Whereabouts} from '../outcome/history/whereabouts.ts';
-import {briefFaultsOf} from '../engines/readings/faults/fault-lines.ts';
+import type {briefFaultsOf} from '../engines/readings/faults/fault-lines.ts';
 import {rootOf} from '../outcome/causes.ts';
 
 /** What some faults did. Every time counts from the first of them. */

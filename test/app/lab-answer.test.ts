@@ -18,7 +18,7 @@ test('`split-brain` gives each engine’s answer under its own name, and the lab
 	);
 	const lines = found?.targets.map(({title, cluster}) => `${title}: ${cluster}`) ?? [];
 	t.is(lines.length, 2);
-	t.true(lines.some(line => /^Partition around n1: n2 and n3 kept quorum/.test(line)));
+	t.true(lines.some(line => line.startsWith('Partition around n1: n2 and n3 kept quorum')));
 	t.true(
 		found?.disruptions.some(({what, happens}) => what === 'vm1' && happens.endsWith('(simulated)')),
 	);

@@ -1,4 +1,5 @@
 /** Notices when processes without real-time scheduling starve: Ceph and Pacemaker on the Docker host, or this process on its own. */
+import {performance} from 'node:perf_hooks';
 import {addTo} from '../../core/files/write.ts';
 import {starvationOf, type Starvation} from '../interface/busyness.ts';
 import type {DockerHost} from './docker-host.ts';
