@@ -5,7 +5,8 @@ usage: ceph-admin.py CONF osds UUID...      registers them as osd.0, osd.1, ...
                                             waits a while for so many OSDs, and makes the pool anew with the defaults of CONF;
                                             with a rule, only in stretch mode
        ceph-admin.py CONF stretch OSDS RULE RULE_TEXT TIEBREAKER "MONITOR TYPE=SITE"...
-                                            waits likewise, adds the rule, places the monitors and enables stretch mode
+                                            waits likewise, adds the rule, places the monitors and enables stretch mode;
+                                            a second call does what the first has left
        ceph-admin.py CONF noout set|unset HOST
 """
 
@@ -81,7 +82,8 @@ elif verb == "stretch":
     for name, location in locations.items():
         insist(lambda: has_location(name), "mon set_location", name=name, args=[location])
     await_osds(int(count))
-    add_rule(rule_text)
+    if rule not in json.loads(ask("osd crush rule ls")):
+        add_rule(rule_text)
     site_type = locations[tiebreaker].split("=")[0]
     insist(is_stretched, "mon enable_stretch_mode", tiebreaker_mon=tiebreaker, new_crush_rule=rule, dividing_bucket=site_type)
 else:

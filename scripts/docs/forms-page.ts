@@ -87,8 +87,8 @@ export function formsPage(): string {
 	});
 	const {ANSWER_WORDS: words, ...lists} = VALUES;
 	return [
-		'All that the first screen’s answers and cells can say. `npm run generate` writes this file.\n',
-		`The ${examples.length} forms, each with an example\n\n${listOf(Object.fromEntries(examples))}`,
+		'What the first screen’s answers and cells can say. `npm run generate` writes this file.\n',
+		`The ${examples.length} forms, with examples\n\n${listOf(Object.fromEntries(examples))}`,
 		...Object.entries(words).map(
 			([question, list]) => `Words for ${question}, and their sentences\n\n${listOf(list)}`,
 		),

@@ -6,6 +6,7 @@ import {cableId, deviceId} from '../../src/core/ids.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
+import {notesOnTopic} from '../../src/engines/interface/events.ts';
 import {followWorkload} from '../../src/engines/interface/workload-state.ts';
 import {CEPH_POOL} from '../../src/model/network/queries/ceph-pool.ts';
 import {smallCluster} from '../_support/small-clusters.ts';
@@ -78,15 +79,16 @@ test.serial(
 			return engine.waitFor({title: `node3 writes to ${hosts}`, holds}, 2 * WAIT_MS_MAX);
 		};
 		await engine.up();
-		t.is(await writesTo('node1 node2 node3 node4'), 'met');
+		notesOnTopic(engine.history(), 'ceph-set-up').forEach(({text}) => t.log(text));
+		t.is(await writesTo('node1 node2 node3 node4'), 'met', 'after the start');
 		const room = ['node1', 'node2', 'switch1'].map(deviceId);
 		await engine.apply(
 			'room',
 			room.map(device => ({kind: 'device', device, action: 'kill'})),
 		);
-		t.is(await writesTo('node3 node4'), 'met');
+		t.is(await writesTo('node3 node4'), 'met', 'without the room');
 		await engine.heal('room');
-		t.is(await writesTo('node1 node2 node3 node4'), 'met');
+		t.is(await writesTo('node1 node2 node3 node4'), 'met', 'after the repair');
 	},
 );
 

@@ -49,12 +49,23 @@ export async function startPool(lab: Lab, pool: CephPool, conf: string): Promise
 	if (isRegistered) {
 		await Promise.all(osds.map(osd => startOsd(lab, pool, {osd, data})));
 		if (pool.layout.isStretched) {
-			await administer(lab, first, ['stretch', ...stretchModeWords(lab.network, pool)]);
+			await enableStretchMode(lab, pool, first);
 			await startManagers(lab, pool);
 		}
 		await makePool(first, osds.length);
 	}
 	await Promise.all(clients.map(node => startClient(lab, pool, {node, data})));
+}
+
+const STRETCH_ATTEMPTS = 3;
+
+/** Each monitor's location starts an election, which can outlast the patience of one call. */
+async function enableStretchMode(lab: Lab, pool: CephPool, node: LabNode): Promise<void> {
+	for (let attempt = 1; attempt <= STRETCH_ATTEMPTS; attempt += 1) {
+		if (await administer(lab, node, ['stretch', ...stretchModeWords(lab.network, pool)])) {
+			return;
+		}
+	}
 }
 
 type Osd = PoolOsd & {readonly id: number; readonly uuid: string};
