@@ -1,8 +1,8 @@
 /** The gallery's table of clusters that people built and wrote about. `test/cli/shipped-designs.test.ts` holds each row to real proofs. */
 import type {Verdict} from '../../src/judge/scoring/result.types.ts';
-import type {CheckId} from '../../src/model/network/check-ids.ts';
 import {VERDICT_WORDS} from '../../src/report/words.ts';
 import {table} from './reference-page.ts';
+import type {CheckId} from '../../src/model/network/check-id.types.ts';
 
 type PublishedCluster = {
 	/** The design's name in `topology`. */

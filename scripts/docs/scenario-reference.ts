@@ -27,6 +27,7 @@ import {
 	type Schema,
 	withoutRepeats,
 } from './reference-page.ts';
+import {SHOWN_BY_SCENARIO} from '../../src/judge/scoring/predicted-harm.ts';
 
 const introduction = (quantities: string): string => `# Scenario files
 
@@ -144,7 +145,7 @@ function selectorTable(): string {
 }
 
 function predictedBy(scenario: string): string {
-	const ids = CHECKS.filter(({shownBy = []}) => shownBy.includes(scenario)).map(
+	const ids = CHECKS.filter(({id}) => SHOWN_BY_SCENARIO[scenario]?.some(shown => shown === id)).map(
 		({id}) => `\`${id}\``,
 	);
 	return ids.length === 0 ? '' : `if ${joined(ids, 'or')} fails`;

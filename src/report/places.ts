@@ -1,6 +1,5 @@
 /** The lines of the design that a finding is about. Read from the design as it was saved, so that they are those of the run. */
 import {uniq} from 'es-toolkit/array';
-import type {CheckId} from '../model/network/check-ids.ts';
 import type {Category} from '../judge/checks/check.types.ts';
 import type {Place} from '../core/errors.ts';
 import type {DocumentPath} from '../core/places.ts';
@@ -12,6 +11,7 @@ import type {Requirement} from '../model/network/network.types.ts';
 import {parseRequirement} from '../model/network/requirement-line.ts';
 import type {ReportInput} from './report.types.ts';
 import {valueAt} from '../core/shape-problems.ts';
+import type {CheckId} from '../model/network/check-id.types.ts';
 
 type Places = {
 	readonly place: Place;

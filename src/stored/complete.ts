@@ -9,9 +9,7 @@ import {
 	decideStateAndMark,
 } from '../judge/scoring/answers/state-and-mark.ts';
 import {isAccessUnchecked} from '../judge/scoring/answers/unchecked-access.ts';
-import {compareFindingSeverity, DRAFT_DEFAULTS} from '../judge/scoring/findings/draft.ts';
 import {findCheck} from '../judge/checks/index.ts';
-import {findingOfCheck} from '../judge/scoring/findings/of-one-check.ts';
 import {
 	type Finding,
 	listOpenFindings,
@@ -19,6 +17,7 @@ import {
 	titleAsClause,
 	UNTESTED,
 	type WithFindings,
+	compareFindingSeverity,
 } from '../judge/scoring/findings/read.ts';
 import {shownRemedy} from '../judge/scoring/findings/untried.ts';
 import type {NextStep} from '../judge/scoring/next-steps.ts';
@@ -27,8 +26,9 @@ import {factsOfOlderResult} from './figures.ts';
 import {addAnswerTexts} from '../judge/scoring/answers/statements/index.ts';
 import {losesQuorum} from '../outcome/quorum.ts';
 import {isSinglePoint} from '../outcome/rows.ts';
-import {type PartialResult, partialResultSchema} from './fields.ts';
+import {type PartialResult, partialResultSchema, PLAIN_FINDING} from './fields.ts';
 import {rebuildTests, withCauses, migrateTest} from './tests.ts';
+import {findingOfCheck} from '../judge/scoring/findings/finding.ts';
 
 /** @throws ZodError if it is not even a part of a result */
 export function completeResult(value: unknown): Result {
@@ -96,10 +96,9 @@ function rebuiltFindings(result: Omit<PartialResult, 'pipeline' | 'tests'>): rea
 				? []
 				: withFailures(check, result);
 		}
-		const {riskPoints: _, ...plain} = DRAFT_DEFAULTS;
 		const isOpen = verdict !== 'not-ready';
 		return {
-			...plain,
+			...PLAIN_FINDING,
 			id: isOpen && isForecast ? UNTESTED : `reason:${index + 1}`,
 			state: 'blocks',
 			...(isOpen && {unanswered: true}),

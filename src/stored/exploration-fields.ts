@@ -1,10 +1,10 @@
 /** Gives an exploration of version 1 the fields that later ones always have. Its rows are converted elsewhere. */
-import {DRAFT_DEFAULTS} from '../judge/scoring/findings/draft.ts';
 import {maxOf} from '../core/lists.ts';
 import {formatDurationMs} from '../core/units.ts';
 import {HARM_MS} from '../engines/readings/thresholds.ts';
 import type {Exploration} from '../judge/scoring/exploration.schema.ts';
 import type {Finding} from '../judge/scoring/findings/schema.ts';
+import {PLAIN_FINDING} from './fields.ts';
 
 type Later = 'findings' | 'consequences' | 'beyond' | 'overruled';
 
@@ -44,11 +44,10 @@ function findingsFromReason({
 	) {
 		return [];
 	}
-	const {riskPoints: _, ...defaults} = DRAFT_DEFAULTS;
 	const state = verdict === 'ready-with-risks' ? 'to-decide' : 'blocks';
 	return [
 		{
-			...defaults,
+			...PLAIN_FINDING,
 			id: 'reason:1',
 			state,
 			...(verdict === 'inconclusive' && {unanswered: true}),

@@ -1,7 +1,6 @@
 /** Recovers the figures of the answers from a result of 0.2.0, which has them only in its checks' `values`. */
 import {sum} from 'es-toolkit/math';
 import {type AssumptionId, ASSUMPTIONS} from '../model/network/assumptions.ts';
-import type {CheckId} from '../model/network/check-ids.ts';
 import type {
 	AnswerFacts,
 	AnswerInput,
@@ -10,6 +9,7 @@ import type {
 import type {LinkFigures, Range} from '../judge/scoring/answers/schema.ts';
 import {countGuestsWith} from '../outcome/fates.ts';
 import {isWithoutHa} from '../outcome/rows.ts';
+import type {CheckId} from '../model/network/check-id.types.ts';
 
 export function factsOfOlderResult(result: AnswerInput): AnswerFacts {
 	const stopped = result.consequences

@@ -5,7 +5,7 @@
  *   2 → 3   each scenario says whether its figures are to be trusted; version 2 only said so where a check was unknown
  *   3 → 4   each scenario says what happened, what it expects and what it stands for; there is a table of failures
  *   4 → 5   a row has an outcome in place of cells, and what releases had added to version 4 one by one is always there
- *   5 → 6   a test has a line for each target, and a table
+ *   5 → 6   a test has a line for each target, and a table; a check's kind of flaw is no longer among its `values`
  */
 import * as z from 'zod';
 import {joined} from '../core/text.ts';

@@ -2,10 +2,10 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {describeNotJudged} from '../../src/app/compare/not-judged.ts';
-import type {CheckId} from '../../src/model/network/check-ids.ts';
 import {type Changes, withKeys} from '../_support/key-edits.ts';
 import {forecast, gate} from '../_support/pull-requests.ts';
 import {listChanges} from '../../src/judge/compare/changes.ts';
+import type {CheckId} from '../../src/model/network/check-id.types.ts';
 
 const [MESH, STRETCHED, PACEMAKER] = [
 	'topology/gallery/full-mesh-ceph.yaml',

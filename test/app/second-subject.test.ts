@@ -1,9 +1,9 @@
 /** A check that fails for one subject hides no other: harming a second one is red, and an acceptance covers only its own. */
 import test from 'ava';
 import {listGains} from '../../src/app/compare/gains.ts';
-import type {CheckId} from '../../src/model/network/check-ids.ts';
 import {accepting, forecast, gate} from '../_support/pull-requests.ts';
 import {listChanges} from '../../src/judge/compare/changes.ts';
+import type {CheckId} from '../../src/model/network/check-id.types.ts';
 
 /** What is wrong with a part, by the check that finds it. */
 type Flaws = Readonly<Partial<Record<CheckId, readonly number[]>>>;

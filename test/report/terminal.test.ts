@@ -2,11 +2,11 @@ import {readFileSync} from 'node:fs';
 import {stripVTControlCharacters} from 'node:util';
 import test from 'ava';
 import {check} from '../../src/app/index.ts';
-import {DRAFT_DEFAULTS} from '../../src/judge/scoring/findings/draft.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {hostileInput} from '../_support/hostile.ts';
 import {sampleInput} from '../_support/sample-run.ts';
 import {completeResult} from '../../src/stored/complete.ts';
+import {madeUpFinding} from '../_support/findings.ts';
 
 const {result} = sampleInput();
 
@@ -75,13 +75,9 @@ test('the last line of a long screen has the verdict, its evidence and the repor
 });
 
 test('no risk is left out, however many there are', t => {
-	const findings = Array.from({length: 30}, (_, index) => ({
-		...DRAFT_DEFAULTS,
-		id: `risk:${index}` as const,
-		state: 'to-decide' as const,
-		title: 'A risk',
-		text: `Risk ${index}.`,
-	}));
+	const findings = Array.from({length: 30}, (_, index) =>
+		madeUpFinding('to-decide', {id: `risk:${index}`, title: 'A risk', text: `Risk ${index}.`}),
+	);
 	const options = {width: 80, colour: false, reportPath: 'x/report.html'};
 	const text = terminalSummary({...result, verdict: 'ready-with-risks', findings}, options);
 	t.deepEqual(

@@ -1,5 +1,4 @@
 /** Forecasts a design after its owner has accepted the latency that misses the default limit, so that the offer can say where it ends. */
-import {parse} from 'yaml';
 import {compileSpecIfValid} from '../../judge/advice/_edited.ts';
 import {
 	type Finding,
@@ -63,13 +62,13 @@ export function tryAcceptingLatency(
 /** Writes into the design the very entry that the finding offers. */
 function withAcceptance({design}: Variant, finding: Finding | undefined): Variant | undefined {
 	const {spec, network} = design;
-	const [, entry] = /`(.+?)`/.exec(finding?.acceptance ?? '') ?? [];
-	if (entry === undefined || network.requirements.defaultLimit === undefined) {
+	const {lines, profile} = finding?.toAccept ?? {};
+	if ((lines ?? profile) === undefined || network.requirements.defaultLimit === undefined) {
 		return undefined;
 	}
-	const added = parse(entry) as NonNullable<DesignSpec['requirements']>;
-	const lines = added.lines && {lines: [...(spec.requirements?.lines ?? []), ...added.lines]};
-	const requirements = {...spec.requirements, ...added, ...lines};
+	const added =
+		lines === undefined ? {profile} : {lines: [...(spec.requirements?.lines ?? []), ...lines]};
+	const requirements = {...spec.requirements, ...added} as NonNullable<DesignSpec['requirements']>;
 	const changed = compileSpecIfValid({...spec, requirements});
 	return changed === null
 		? undefined

@@ -1,7 +1,7 @@
 /** The document that `advise` ends with. */
-import type {CheckId} from '../../model/network/check-ids.ts';
 import type {TradeOff} from '../../report/summary/trade-off.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 export const ADVICE_SCHEMA_VERSION = 1;
 

@@ -20,7 +20,6 @@ import {type Design, type DesignSource, openDesign} from '../design/design.ts';
 import {listSpoiledAnswers} from './repair-outcome.ts';
 import {hasToSplit} from './needed-steps.ts';
 import type {WorkOptions} from '../work-options.types.ts';
-import {capScore} from '../../judge/scoring/score.ts';
 import {describeScope} from '../../judge/scoring/scope.ts';
 import {describeLimits, describeOutagesLeft} from '../../report/summary/limits.ts';
 import {leadingAnswersOf} from '../../report/summary/answers.ts';
@@ -75,7 +74,7 @@ export async function advise(source: DesignSource, options: AdviseOptions = {}):
 		command: commandFor(design, seed),
 		verdict: base.judgement.verdict,
 		...(missesTwoMs(base.judgement) && {missesTwoMs: true}),
-		score: capScore(base.judgement).score,
+		score: base.judgement.score,
 		...(base.text === null && {evidence: 'static'}),
 		turning: turning.map(describe),
 		...(isVariantReady(base) || turning.length > 0

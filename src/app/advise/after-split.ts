@@ -4,10 +4,8 @@
  */
 import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {distanceAdvice} from '../../judge/checks/latency/_distance-advice.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
 import {markAsUntried} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {type NextStep, RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
@@ -22,6 +20,7 @@ import {type RepairSearch, searchFrom, type Variant} from './search.ts';
 import {endOf, makeRepairStep, type RepairStep} from './repair-steps.ts';
 import {designedRttMsMax} from '../../judge/checks/latency/_round-trips.ts';
 import type {RootCause} from '../../outcome/causes.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 const SETTLED_BY_SPLIT = markAsUntried(
 	'Splitting the cluster settles the loss of quorum too, so buy nothing for it. You then restore a lost site’s guests by hand.',

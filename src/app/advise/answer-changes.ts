@@ -3,8 +3,7 @@
  * two forecasts, or two proofs.
  */
 import {isSubset} from 'es-toolkit/array';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import type {Finding} from '../../judge/scoring/findings/read.ts';
+import {type Finding, isFatal} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isUnformed} from '../../judge/scoring/answers/state-and-mark.ts';
 import {isFastButForSpare} from '../../judge/scoring/answers/latency.ts';

@@ -7,9 +7,8 @@ import {proposalsOf} from '../../judge/advice/index.ts';
 import {correctMisconfiguration} from '../../judge/advice/misconfigurations/correct-slip.ts';
 import {listBrokenRoutes} from '../../judge/checks/_broken-routes.ts';
 import {missingPathCount} from '../../judge/checks/_needed-paths.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
-import {scoreGain} from '../../judge/scoring/score.ts';
+import {type Finding, listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
+import {compareRisks} from '../../judge/scoring/score.ts';
 import {isGoodEnough, isStillFatal} from './repair-outcome.ts';
 import {type RepairSearch, type Variant, withChanges} from './search.ts';
 import {endOf, makeRepairStep, type RepairStep} from './repair-steps.ts';
@@ -51,7 +50,7 @@ function findBestCorrection(
 	});
 	return steps.toSorted(
 		({after: a}, {after: b}) =>
-			countMissingPaths(a) - countMissingPaths(b) || scoreGain(a.judgement, b.judgement),
+			countMissingPaths(a) - countMissingPaths(b) || compareRisks(a.judgement, b.judgement),
 	)[0];
 }
 

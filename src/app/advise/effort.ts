@@ -14,7 +14,7 @@ import {
 	purchaseWeightOf,
 } from '../../judge/advice/_purchase.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
-import {scoreGain} from '../../judge/scoring/score.ts';
+import {compareRisks} from '../../judge/scoring/score.ts';
 import {listWorsenedAnswers} from './answer-changes.ts';
 import {isHarmfulRepair} from './harm.ts';
 import {hasId, toIds, withStatus} from '../../core/named-items.ts';
@@ -68,11 +68,11 @@ export function isWaste(set: RepairSet, other: RepairSet): boolean {
 }
 
 /**
- * Whether a set buys nothing that the other does not, and is better: it scores more, or as much in a lower tier, and no answer is worse. `scoreGain` is
+ * Whether a set buys nothing that the other does not, and is better: it scores more, or as much in a lower tier, and no answer is worse. `compareRisks` is
  * the second `score` minus the first, except that it compares the risks alone if just one of the two is inconclusive for lack of a run.
  */
 function beats(set: RepairSet, other: RepairSet): boolean {
-	const gain = scoreGain(other.judgement, set.judgement);
+	const gain = compareRisks(other.judgement, set.judgement);
 	return (
 		costTierOfSet(set) <= costTierOfSet(other) &&
 		buysAll(purchaseOf(other), purchaseOf(set)) &&

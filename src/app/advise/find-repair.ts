@@ -1,7 +1,6 @@
 /** Finds the repair of a finding in the lowest cost tier. The tiers run from free settings through cables and small parts up to a redesign. */
 import {COST_TIERS} from '../../judge/advice/_purchase.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import type {Finding} from '../../judge/scoring/findings/read.ts';
+import {type Finding, isFatal} from '../../judge/scoring/findings/read.ts';
 import {isUnformed} from '../../judge/scoring/answers/state-and-mark.ts';
 import type {FindingId} from '../../judge/scoring/findings/schema.ts';
 import {cheaperSetFirst, isFree, costTierOfSet} from './effort.ts';

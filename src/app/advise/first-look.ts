@@ -4,7 +4,6 @@ import {groupBy} from '../../core/group-by.ts';
 import {forecastCausesByFailure} from '../../judge/advice/_caused-losses.ts';
 import type {DesignAsWritten} from '../../judge/advice/_change.ts';
 import {checkItem, type ProblemToRepair} from '../../judge/advice/_problems.ts';
-import {readOutcomeFlags} from '../../judge/checks/_flags.ts';
 import {findCheck} from '../../judge/checks/index.ts';
 import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
@@ -23,10 +22,7 @@ export function firstLook(
 	const check = findCheck(problem.cause);
 	if (check !== undefined) {
 		const outcome = evaluateCheck(check, {network, runs: []});
-		if (
-			outcome.status !== 'fail' ||
-			(readOutcomeFlags(outcome).isNote === true && readOutcomeFlags(problem).isNote !== true)
-		) {
+		if (outcome.status !== 'fail' || (outcome.isNote === true && problem.isNote !== true)) {
 			return 'solved';
 		}
 		if (problem.items.includes(checkItem({...outcome, id: check.id}))) {

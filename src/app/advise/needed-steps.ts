@@ -4,10 +4,9 @@
  */
 import {COST_TIERS, purchaseWeightOf} from '../../judge/advice/_purchase.ts';
 import {mayStayStretched} from '../../judge/checks/latency/_tolerance.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import type {Finding} from '../../judge/scoring/findings/read.ts';
+import {type Finding, isFatal} from '../../judge/scoring/findings/read.ts';
 import {isTooFar} from '../../judge/scoring/findings/too-far.ts';
-import {scoreGain} from '../../judge/scoring/score.ts';
+import {compareRisks} from '../../judge/scoring/score.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isWorthMore} from './benefit.ts';
 import {isFree, costTierOfSet, weightOfSet} from './effort.ts';
@@ -104,7 +103,7 @@ export function findNeededSteps(
 const isWorthReordering = (other: Variant, worstFirst: Variant): boolean =>
 	weightOfSet(worstFirst) - weightOfSet(other) >=
 		purchaseWeightOf({switches: 1}) - purchaseWeightOf() &&
-	scoreGain(worstFirst.judgement, other.judgement) >= 0;
+	compareRisks(worstFirst.judgement, other.judgement) >= 0;
 
 /**
  * A recommended step may happen to remove a blocker, and is then needed. Returns the needed steps plus the recommended ones up to the last such step, or

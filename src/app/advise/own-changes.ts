@@ -112,8 +112,8 @@ function createOutcomeReader(
 			outcomes.set(failure, outcomes.get(failure) ?? 'survived');
 		}
 		if (check !== undefined) {
-			const {status, values} = evaluateCheck(check, {network, runs: []});
-			outcomes.set(id, status === 'fail' ? checkItem({id: check.id, values}) : status);
+			const outcome = evaluateCheck(check, {network, runs: []});
+			outcomes.set(id, outcome.status === 'fail' ? checkItem({...outcome, id}) : outcome.status);
 		}
 		return outcomes;
 	};

@@ -5,13 +5,13 @@
 
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
 import {COST_TIERS} from '../../judge/advice/_purchase.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
 	type Finding,
 	listBlockers,
 	listOpenFindings,
 	listRisksToDecide,
 	missesTwoMs,
+	isFatal,
 } from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
@@ -202,7 +202,7 @@ function isWorthIt(step: RepairStep, placesLeft: number): boolean {
 /** The findings that may get a recommended step, the worst first. */
 function listRisks(judgement: Judgement): readonly Finding[] {
 	const open = listRisksToDecide(judgement).toSorted(
-		(a, b) => urgencyOf(b) - urgencyOf(a) || (b.scoreCost ?? 0) - (a.scoreCost ?? 0),
+		(a, b) => urgencyOf(b) - urgencyOf(a) || (b.weight ?? 0) - (a.weight ?? 0),
 	);
 	const notes = judgement.findings.filter(({id}) => id in REPAIRED_NOTES);
 	return [...open, ...acceptedIn(judgement), ...notes].filter(finding =>

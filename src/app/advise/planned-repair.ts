@@ -1,6 +1,5 @@
 /** Matches findings to the steps of the repair plan, so that a finding's remedy and the result's next steps name the same repair. */
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, UNTESTED} from '../../judge/scoring/findings/read.ts';
+import {type Finding, UNTESTED, isFatal} from '../../judge/scoring/findings/read.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import {
 	isGoodEnough,

@@ -5,8 +5,7 @@
 import {uniq} from 'es-toolkit/array';
 import {listBlockingProblems, type ProblemToRepair} from '../../judge/advice/_problems.ts';
 import type {WorkerPool} from '../../judge/explore/run/worker-pool.types.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import {isSimulated} from '../../engines/simulator/unsupported.ts';

@@ -9,7 +9,6 @@ import type {Network} from '../../model/network/network.types.ts';
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
 import {shoppingList, sumPurchases} from '../../judge/advice/_purchase.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
 	findCheckWith,
 	type Finding,
@@ -17,11 +16,13 @@ import {
 	riskLeftText,
 	rowsOfFinding,
 	withPurchase,
+	isFatal,
+	isGap,
 } from '../../judge/scoring/findings/read.ts';
 import {markAsUntried} from '../../judge/scoring/findings/untried.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import {CHECKS} from '../../judge/checks/index.ts';
+import {CHECKS, readsTable} from '../../judge/checks/index.ts';
 import {parseDesignDraft, specOf} from '../../model/design/load-design.ts';
 import {tryAcceptingLatency} from './accepted-latency.ts';
 import {withRemediesForSplit, planAroundSplit} from './after-split.ts';
@@ -45,7 +46,6 @@ import type {Design} from '../design/design.ts';
 import {describeRepairDrawback, withStepsDrawback} from './drawbacks.ts';
 import {trySilentRemedy, wantsSilentRemedy} from './silent-remedy.ts';
 import {isOfOnlySite} from './still-lost.ts';
-import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {remedyText} from '../../outcome/words/remedies.ts';
 import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
@@ -369,9 +369,7 @@ const causeOf = ({id, state, cause}: Finding, [worst]: readonly Row[]): RootCaus
 /** Returns the check's remedy without the way to accept the risk, which a finding has in a separate field. */
 const ownAdvice = ({remedy, advice = remedy}: CheckResult): string | null => advice;
 
-const IMPACT_TABLE_CHECKS = new Set<string>(
-	CHECKS.flatMap(({id, readsTable}) => (readsTable === true ? id : [])),
-);
+const IMPACT_TABLE_CHECKS = new Set<string>(toIds(CHECKS.filter(readsTable)));
 
 /**
  * Gives a failed check the remedies of its findings. That applies if they are accepted or wait for a split, or if the check reads the impact table, is a

@@ -4,8 +4,6 @@ import {isSameJson} from '../../core/merge-patch.ts';
 import {intersects, maxOf} from '../../core/lists.ts';
 import {checkItem} from '../../judge/advice/_problems.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {
 	findCheckWith,
 	type Finding,
@@ -14,9 +12,12 @@ import {
 	listBlockers,
 	listOpenFindings,
 	rowsOfFinding,
+	isFatal,
+	isGap,
+	UNTESTED,
 } from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
-import {scoreGain} from '../../judge/scoring/score.ts';
+import {compareRisks} from '../../judge/scoring/score.ts';
 import {improvesAnswer, listNewBlockers, listWorsenedAnswers} from './answer-changes.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
 import {removesHarm} from './harm-left.ts';
@@ -84,13 +85,13 @@ export function isGone(finding: Finding, after: Judgement): boolean {
 	return !isFound && leavesNothing({...finding, state: 'accepted'}, after);
 }
 
-/** Whether a finding is still there with the same title and figures, if only as a note. A check's boolean values only set its severity, and are ignored. */
+/** Whether a finding is still there with the same title and figures, if only as a note. */
 export function isStillTrue({id, title}: Finding, before: Judgement, after: Judgement): boolean {
 	const valuesIn = ({checks}: Judgement) => findById(checks, id)?.values ?? {};
 	return (
 		after.findings.some(other => other.id === id && other.title === title) &&
-		Object.entries(valuesIn(after)).every(
-			([key, value]) => typeof value === 'boolean' || isSameJson(value, valuesIn(before)[key]),
+		Object.entries(valuesIn(after)).every(([key, value]) =>
+			isSameJson(value, valuesIn(before)[key]),
 		)
 	);
 }
@@ -104,10 +105,11 @@ export function listSideEffects(before: Judgement, after: Judgement): readonly F
 	const spoiling = listSpoiledAnswers(before, after).flatMap(
 		question => after.answers[question]?.findings ?? [],
 	);
-	const costs = new Map(before.findings.map(({id, scoreCost}) => [id, scoreCost]));
-	const isLower = scoreGain(before, after) < 0;
+	const costs = new Map(before.findings.map(({id, weight}) => [id, weight]));
+	const isLower = compareRisks(before, after) < 0;
 	return after.findings.filter(
-		({id, scoreCost = 0}) => (isLower || spoiling.includes(id)) && scoreCost > (costs.get(id) ?? 0),
+		({id, weight = 0}) =>
+			id !== UNTESTED && (isLower || spoiling.includes(id)) && weight > (costs.get(id) ?? 0),
 	);
 }
 
@@ -126,7 +128,7 @@ export function makesSmaller(finding: Finding, before: Judgement, after: Judgeme
 	const rest = listRemainingFindings(finding, after);
 	const isSmaller =
 		isReduced(finding, rest) &&
-		(scoreGain(before, after) > 0 || keepsQuorum(finding, before, after));
+		(compareRisks(before, after) > 0 || keepsQuorum(finding, before, after));
 	const isBetter =
 		(isDowngraded(finding, rest) || isSmaller) && improvesAnswer(finding, before, after);
 	return (isBetter || isNarrowed(finding, before, after)) && isNoWorse(before, after);
@@ -195,7 +197,7 @@ const keepsQuorum = (finding: Finding, before: Judgement, after: Judgement): boo
 	!rowsOfFinding(finding, after).some(losesQuorum);
 
 const isNoWorse = (before: Judgement, after: Judgement): boolean =>
-	scoreGain(before, after) >= 0 && doesNoHarm(before, after);
+	compareRisks(before, after) >= 0 && doesNoHarm(before, after);
 
 /**
  * Returns the questions whose answer is so much worse that the repair is not offered. If the answer on guests keeps its mark and no more data is at
@@ -238,7 +240,7 @@ function hasMoved({state, cause, failures}: Finding, before: Judgement, after: J
 	const kinds = new Set(failures.map(id => failureKind({id})));
 	return (
 		isRenamed ||
-		(scoreGain(before, after) <= 0 && similarFailures.some(id => kinds.has(failureKind({id}))))
+		(compareRisks(before, after) <= 0 && similarFailures.some(id => kinds.has(failureKind({id}))))
 	);
 }
 

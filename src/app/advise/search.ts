@@ -9,7 +9,7 @@ import {refitProposal} from '../../judge/advice/_proposal.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
-import {scoreGain} from '../../judge/scoring/score.ts';
+import {compareRisks} from '../../judge/scoring/score.ts';
 import {sharesSlowPing} from '../../model/network/delays/budget.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {compiledEdit} from '../design/changed-design.ts';
@@ -139,7 +139,7 @@ const promisingFirst =
 	(base: Variant, goal: Goal) =>
 	(a: Attempt, b: Attempt): number =>
 		Number(a.parent !== base) - Number(b.parent !== base) ||
-		scoreGain(a.parent.judgement, b.parent.judgement) ||
+		compareRisks(a.parent.judgement, b.parent.judgement) ||
 		cheaperFirst(base, goal)(a, b);
 
 /** Several searches make the same attempt. */

@@ -11,7 +11,6 @@ import {slowPathAdvice} from '../../judge/checks/latency/_speed-advice.ts';
 import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
-import {capScore} from '../../judge/scoring/score.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
 import {countedRisks} from '../../report/summary/risks.ts';
 import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
@@ -48,7 +47,7 @@ export function describeTriedSet(candidate: Candidate, base: Candidate): TriedSe
 		verdict: judgement.verdict,
 		...(missesTwoMs(judgement) && {missesTwoMs: true}),
 		// The score that is shown is capped while latency or quorum is in doubt. The search compares the uncapped `judgement.score`.
-		score: capScore(judgement).score,
+		score: judgement.score,
 		evidence: text === null ? 'static' : 'simulated',
 		turns: isVariantReady(candidate) && !isVariantReady(base),
 		// A forecast leaves the checks that need a run `unknown`, so that status counts as open only on a side that was simulated.

@@ -1,7 +1,6 @@
 /** Words the steps of a repair plan, with one entry for each change, and says where the needed ones end. */
 import {listPurchases} from '../../judge/advice/_proposal.ts';
 import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
 	type Finding,
 	listBlockers,
@@ -9,6 +8,8 @@ import {
 	listRisksToDecide,
 	mainText,
 	missesTwoMs,
+	isFatal,
+	isGap,
 } from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
@@ -24,7 +25,6 @@ import {
 	listSideEffects,
 } from './repair-outcome.ts';
 import {describeStepDrawbacks} from './drawbacks.ts';
-import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {describeReason} from './step-reason.ts';
 import {listLargeOutages} from '../../report/summary/large-outages.ts';
 import type {Variant} from './search.ts';

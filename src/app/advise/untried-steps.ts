@@ -4,7 +4,7 @@ import {describeManualTakeover} from '../../judge/advice/general/_general-advice
 import {listPurchases} from '../../judge/advice/_proposal.ts';
 import {findBlamedDistance} from '../../judge/checks/latency/_distance-advice.ts';
 import {adviceForTwoMs} from '../../judge/checks/latency/_speed-advice.ts';
-import {type Finding, rowsOfFinding} from '../../judge/scoring/findings/read.ts';
+import {type Finding, rowsOfFinding, isGap} from '../../judge/scoring/findings/read.ts';
 import {adviceIn} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
@@ -18,7 +18,6 @@ import {
 	leavesAnswerOpen,
 } from './repair-outcome.ts';
 import {isGuess} from '../../report/summary/findings.ts';
-import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {describeReason} from './step-reason.ts';
 import {resumesByHand} from '../../outcome/rows.ts';
 import {findById, toTitles} from '../../core/named-items.ts';

@@ -1,8 +1,7 @@
 /** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. */
 import {isSimulated} from '../../engines/simulator/unsupported.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
-import {scoreGain} from '../../judge/scoring/score.ts';
+import {listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
+import {compareRisks} from '../../judge/scoring/score.ts';
 import {type Advantage, advantagesOf} from '../../report/comparison/advantages.ts';
 import type {ComparedPair, Side} from '../../report/comparison/comparison.types.ts';
 import type {RankedPair} from '../../report/comparison/conclusion.ts';
@@ -52,7 +51,7 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 	const results = [unaccepted[0].result, unaccepted[1].result] as const;
 	// The score also counts the harm that a design makes milder without removing it.
 	const carriesMoreRisk = (side: 0 | 1): boolean =>
-		!SIDES.some(has('scope')) && scoreGain(results[side], results[otherSide(side)]) > 0;
+		!SIDES.some(has('scope')) && compareRisks(results[side], results[otherSide(side)]) > 0;
 	const hasOwnFlaw = (side: 0 | 1): boolean => unsharedFindings(compared, side).some(isFatal);
 	if (verdict.includes('not-ready') || SIDES.some(hasOwnFlaw)) {
 		// A verdict that only accepts the same flaw, or applies a looser limit, is no reason.

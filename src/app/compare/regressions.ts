@@ -3,10 +3,9 @@ import {uniqBy} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import {statusCost} from '../../judge/checks/_costs.ts';
 import type {Cost} from '../../judge/checks/check.types.ts';
-import {findCheck} from '../../judge/checks/index.ts';
+import {findCheck, readsTable} from '../../judge/checks/index.ts';
 import {type DesignChange, type JudgedDesign, listChanges} from '../../judge/compare/changes.ts';
 import {wasStoredWithout} from '../../judge/compare/pairing.ts';
-import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import {
@@ -18,6 +17,7 @@ import {
 import type {CheckResult} from '../../judge/scoring/result.types.ts';
 import {describeChange} from '../../report/comparison/change-text.ts';
 import {hasId} from '../../core/named-items.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/rules/failure-table.ts';
 
 /** One failure, check, finding, answer, protection or expectation that got worse. */
 export type Regression = Blocker & {
@@ -74,7 +74,7 @@ function isComparable(change: DesignChange, before: Compared, after: Compared): 
 
 /** Whether a check only sums up the table of failures, whose rows say better what got worse. */
 export const sumsUpTable = (change: DesignChange | undefined): boolean =>
-	change?.kind === 'check' && findCheck(change.id)?.readsTable === true;
+	change?.kind === 'check' && readsTable(findCheck(change.id));
 
 /** Whether what was told before this change reports the same. */
 function isRepeat(change: DesignChange, told: readonly Blocker[], {findings}: Compared): boolean {

@@ -2,7 +2,6 @@
 import {difference} from 'es-toolkit/array';
 import {memoize} from '../../core/memoize.ts';
 import {judge} from '../../judge/scoring/judge.ts';
-import {capScore} from '../../judge/scoring/score.ts';
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {SurvivalDemands} from '../../model/network/network.types.ts';
 import type {Side} from '../../report/comparison/comparison.types.ts';
@@ -23,7 +22,7 @@ const judgeUnaccepted = memoize((input: ReportInput): ReportInput => {
 		return input;
 	}
 	const network = {...input.network, requirements: {...requirements, survival: strip(survival)}};
-	return {...input, network, result: {...result, ...capScore(judge({network, runs}))}};
+	return {...input, network, result: {...result, ...judge({network, runs})}};
 });
 
 const listAcceptedClasses = ({written = [], survive}: SurvivalDemands) =>

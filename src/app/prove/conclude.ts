@@ -19,7 +19,6 @@ import {crashNotes} from './crash-notes.ts';
 import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 import {describeScope} from '../../judge/scoring/scope.ts';
-import {capScore} from '../../judge/scoring/score.ts';
 import {isReset} from '../../engines/interface/resets.ts';
 
 /** What a proof or a forecast has produced, before it is judged. */
@@ -101,7 +100,7 @@ export function buildResult(
 			...(engine.methodNotes && {methodNotes: [...engine.methodNotes, ...emulationNotes(runs)]}),
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
-		...capScore(judgement),
+		...judgement,
 		hardware: hardwareOf(network),
 		notJudged: [],
 	};

@@ -1,6 +1,6 @@
 /** Finds out which measured scenario each failed check comes from, so that a report can link a finding to its logs. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {CHECKS} from '../../judge/checks/index.ts';
+import {CHECKS, readsTable} from '../../judge/checks/index.ts';
 import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 
@@ -11,7 +11,7 @@ import type {ReportInput} from '../../report/report.types.ts';
 export function withFailedChecks({result, network, runs}: ReportInput): readonly ScenarioRun[] {
 	const failed = result.checks
 		.filter(({status, evidence}) => status === 'fail' && evidence !== 'static')
-		.flatMap(({id}) => CHECKS.find(check => check.id === id && check.readsTable !== true) ?? []);
+		.flatMap(({id}) => CHECKS.find(check => check.id === id && !readsTable(check)) ?? []);
 	return runs.map(run => {
 		if (run.logs === undefined) {
 			return run;

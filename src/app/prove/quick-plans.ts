@@ -11,7 +11,7 @@ import {planRuns} from '../../engines/scenario/plan.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {findShippedScenario} from '../../engines/scenario/suite.ts';
 import type {CheckInput} from '../../judge/checks/check.types.ts';
-import {CHECKS} from '../../judge/checks/index.ts';
+import {CHECKS, readsTable} from '../../judge/checks/index.ts';
 import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {
@@ -77,7 +77,7 @@ export function findRunBehindWorstFinding(
 
 /** The ids of the single failures whose run is enough to fail a check. */
 function failingAlone(id: string, {network, runs}: CheckInput): readonly string[] {
-	const check = CHECKS.find(candidate => candidate.id === id && candidate.readsTable !== true);
+	const check = CHECKS.find(candidate => candidate.id === id && !readsTable(candidate));
 	return runs
 		.filter(run => run.tags.includes('single-failure'))
 		.flatMap(run => {

@@ -8,7 +8,6 @@ import {withRemedies} from '../advise/remedies.ts';
 import {openDesign} from '../design/design.ts';
 import {differences} from '../prove/differences.ts';
 import {describeScope} from '../../judge/scoring/scope.ts';
-import {capScore} from '../../judge/scoring/score.ts';
 
 export type Rechecked = ReportInput & {
 	/** One line for each difference from the saved result. */
@@ -22,7 +21,7 @@ export function recheck(kept: ReportInput): Rechecked {
 		network: kept.network,
 	});
 	const runs = kept.runs.map(run => unlessSavedFaultMissed(design.network, run));
-	const judgement = capScore(withRemedies(design, judge({network: design.network, runs})));
+	const judgement = withRemedies(design, judge({network: design.network, runs}));
 	const {
 		afterNeededSteps: _after,
 		afterAcceptingLatency: _accepted,

@@ -9,7 +9,7 @@ import type {Blocks, Document, SectionBlock} from '../../report/document/documen
 import {describePurchase} from '../../report/summary/step-purchase.ts';
 import {repairTradeOffTexts} from '../../report/summary/trade-off.ts';
 import type {Advice, TriedSet} from '../../app/advise/advice.types.ts';
-import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/rules/failure-table.ts';
 
 const PATCH_LINES_MAX = 60;
 

@@ -1,6 +1,5 @@
 /** The verdict with which an import ends: the forecast's, or the simulator's once every question is answered. */
 import {joined} from '../../core/text.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import {scoreWords} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {foundNoFlaw, listOpenFindings} from '../../judge/scoring/findings/read.ts';
@@ -14,6 +13,7 @@ import {printResult} from '../text/print-result.ts';
 import type {Terminal} from '../text/terminal.ts';
 import type {ImportVerdicts} from './import-text.ts';
 import {verdictWords} from '../../report/summary/findings.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 /** What `ringproof check` would say first, and what it would say once every assumption is confirmed. */
 export function forecastImportVerdicts(text: string, file = 'the design'): ImportVerdicts {

@@ -4,15 +4,15 @@ import type {Network} from '../../model/network/network.types.ts';
 import type {Finding} from '../scoring/findings/read.ts';
 import type {FindingId} from '../scoring/findings/schema.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';
-import {REQUIRED_FAILURES_CHECK} from '../scoring/findings/of-failures.ts';
 import {type CausedLoss, findCausedLosses} from './_caused-losses.ts';
 import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isNoticed} from '../../outcome/severity.ts';
 import {isCheckId} from '../checks/index.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import {findById, hasId, toNames, withStatus} from '../../core/named-items.ts';
+import {REQUIRED_FAILURES_CHECK} from '../scoring/rules/failure-table.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 export type ProblemToRepair = {
 	/** One of `CAUSES` for a row of the impact table; otherwise the id of the check. */
@@ -23,6 +23,8 @@ export type ProblemToRepair = {
 	readonly losses: readonly CausedLoss[];
 	/** The figures that the check reported. It is empty for a problem from the impact table. */
 	readonly values: Readonly<Record<string, unknown>>;
+	/** Whether the check's flaw is only a note. */
+	readonly isNote?: true | undefined;
 	/** One key for each thing that is wrong, such as each guest that a failure stops. A repair after which all keys remain has done nothing. */
 	readonly items: readonly string[];
 };
@@ -85,14 +87,21 @@ function lostDiskPaths(network: Network, rows: readonly Row[]): readonly Problem
 	return problemsOfRows(network, harmful, false).filter(({cause}) => cause === 'storage-path');
 }
 
-/** Returns a check's key for `items`. It contains the check's figures, so it changes if a repair changes any of them. */
-export const checkItem = ({id, values}: Pick<CheckResult, 'id' | 'values'>): string =>
-	`${id}: ${JSON.stringify(values)}`;
+/** Returns a check's key for `items`. It contains the check's flaw and figures, so it changes if a repair changes any of them. */
+export const checkItem = ({
+	id,
+	flaw,
+	isNote,
+	values,
+}: Pick<CheckResult, 'flaw' | 'isNote' | 'values'> & {readonly id: string}): string =>
+	`${id}: ${JSON.stringify([flaw, isNote, values])}`;
 
-const problemsOfCheck = ({id, values}: CheckResult): readonly ProblemToRepair[] =>
-	isCheckId(id)
-		? [{cause: id, check: id, losses: [], values, items: [checkItem({id, values})]}]
+function problemsOfCheck(check: CheckResult): readonly ProblemToRepair[] {
+	const {id, values, isNote} = check;
+	return isCheckId(id)
+		? [{cause: id, check: id, losses: [], values, isNote, items: [checkItem(check)]}]
 		: [];
+}
 
 function problemsOfRows(
 	network: Network,

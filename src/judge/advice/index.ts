@@ -1,6 +1,5 @@
 /** Every change that `ringproof advise` knows, and which of them are tried for which problem. */
 import {unlessRefused} from '../../model/edit/spec.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import type {RepairKind, DesignAsWritten, Proposal} from './_change.ts';
 import {NO_PROBLEM, type ProblemToRepair} from './_problems.ts';
 import {deriveProposal} from './_proposal.ts';
@@ -82,6 +81,7 @@ import {witness} from './votes/witness.ts';
 import {zoning} from './storage/zoning.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import {isCheckId} from '../checks/index.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 /** The changes that can be offered without a specific problem. Settings come before purchases. */
 const GENERAL: readonly RepairKind[] = [

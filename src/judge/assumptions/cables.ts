@@ -11,7 +11,6 @@ import {jobsFinishInTime} from '../checks/storage/jobs-finish-in-time.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {extremeSizes} from './queues.ts';
 import {roundTripsStay} from './threshold.ts';
-import {readOutcomeFlags} from '../checks/_flags.ts';
 import {isForHome} from '../checks/_network.ts';
 
 /** A statement of the result, with a test of whether it still holds for a changed network. */
@@ -107,7 +106,7 @@ export const checkPassesClaim = ({id, judge}: Check, words: string): Claim => ({
 	isDemanded: false,
 	words,
 	holds(network) {
-		const {status, values} = judge({network, runs: []});
-		return status !== 'fail' || readOutcomeFlags({values}).isNote === true;
+		const {status, isNote} = judge({network, runs: []});
+		return status !== 'fail' || isNote === true;
 	},
 });

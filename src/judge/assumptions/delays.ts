@@ -24,7 +24,7 @@ import {
 	leavesOpen,
 } from '../checks/latency/_ranges.ts';
 import {findBlamedDistance} from '../checks/latency/_distance-advice.ts';
-import {ifTooSlow} from '../checks/latency/_speed-advice.ts';
+import {ifTooSlow, adviceForTwoMs} from '../checks/latency/_speed-advice.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {askWithWayOut} from '../checks/_request.ts';
 import {
@@ -37,6 +37,8 @@ import {
 } from '../checks/latency/_round-trips.ts';
 import {maxBy} from 'es-toolkit/array';
 import {nameEnds} from '../checks/_sentences.ts';
+import {aimsAtTwoMs} from '../checks/latency/_offered-limit.ts';
+import {missesTarget} from '../../model/network/two-ms.ts';
 
 export type DelayAssumptionId = 'cable-delay' | 'line-delay' | 'tunnel-delay';
 
@@ -82,17 +84,21 @@ export function findDelayThreshold(
 	};
 }
 
-/** Asks for the real delay. If even the lowest delay takes half of the limit, it also says what to do should the limit be missed. */
+/** Asks for the real delay. If even the lowest delay takes half of the limit, it also says what to do should the limit be missed. If 2 ms are missed
+ * for certain, it says what would meet them. */
 function askAbout(
 	network: Network,
 	{check, budget, limitMs}: OpenClaim,
 ): Pick<AssumptionThreshold, 'question' | 'request'> {
 	const question = describeHowToMeasure(network, budget);
 	const isClose = check === 'ring-latency' && budget.lowMs >= limitMs / 2;
-	if (!isClose || findBlamedDistance(network) === null) {
+	const isFar = isClose && findBlamedDistance(network) !== null;
+	const missesTwoMs =
+		check === 'ring-latency' && aimsAtTwoMs(network) && ringBudgets(network).some(missesTarget);
+	if (!isFar && !missesTwoMs) {
 		return {question};
 	}
-	const {remedy, request} = askWithWayOut(question, ifTooSlow(network));
+	const {remedy, request} = askWithWayOut(question, (isFar ? ifTooSlow : adviceForTwoMs)(network));
 	return {question: remedy, request};
 }
 

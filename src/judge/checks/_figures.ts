@@ -1,7 +1,7 @@
-/** Typed access to those of a check's `values` that other code reads. The names are keys in a saved result, so they must not change. */
-import type {CheckId} from '../../model/network/check-ids.ts';
+/** Typed access to those of a check's `values` that other code reads. The names are keys in a saved result, so another name needs a migration. */
 import type {CheckOutcome} from './check.types.ts';
 import {findById} from '../../core/named-items.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 export type Figures = {
 	/** The round trip that the check is about, and the same with its jitter or under load. */
@@ -43,11 +43,12 @@ export type Figures = {
 	readonly link?: number;
 	/** The port beneath every corosync link. */
 	readonly sharedPort?: string;
-	/** The ids of the failures that cut every corosync link, and of those that do harm because of this check's flaw. Read both with `splitFailureIds`. */
-	readonly shared?: string;
-	readonly harmfulFailures?: string;
-	/** The ids of the failures whose runs showed the check's flaw. */
-	readonly seenIn?: string;
+	/** The failure after which the figures are as bad as that. */
+	readonly failure?: string;
+	/** It is 1 if a node that has lost all others may keep quorum, and is then not reset. */
+	readonly quorumNodesMin?: number;
+	/** How many guests are unreachable on their own node, before anything fails. */
+	readonly unreachedAtHome?: number;
 	/** How many guests cannot reach their disks from their own node, before anything fails. */
 	readonly guestsWithoutDisk?: number;
 	/** The raw space that Ceph needs, and what it has after the worst loss of a node whose copies it rebuilds. */
@@ -67,6 +68,3 @@ export const findCheckFigures = (
 	checks: readonly (WithValues & {readonly id: string})[],
 	id: CheckId,
 ): Figures => findById(checks, id)?.values ?? {};
-
-export const splitFailureIds = (list: string | undefined): readonly string[] =>
-	list?.split(', ') ?? [];

@@ -6,15 +6,14 @@ import type {Network} from '../../model/network/network.types.ts';
 import {portKey} from '../../model/network/queries/lookup.ts';
 import {isNic} from '../../model/network/queries/nics.ts';
 import {portsBeneath} from '../../model/network/queries/ports-beneath.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import type {MissingPath, PathUse} from './_missing-path.types.ts';
 import {missingPaths} from './_needed-paths.ts';
 import {failed} from './_outcome.ts';
-import type {CheckOutcome, Cost} from './check.types.ts';
-import {outcomeFlags} from './_flags.ts';
+import type {CheckOutcome, Cost, FlawKind} from './check.types.ts';
 import {failsFor, about} from './_costs.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import {toDevices, toNames} from '../../core/named-items.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 /**
  * The check that reports a missing path of each use. The order matters: if one unplugged NIC carries both corosync and storage,
@@ -27,6 +26,13 @@ const REPORTED_BY: readonly (readonly [PathUse, CheckId])[] = [
 	['guests', 'users-reach-services'],
 	['backup', 'jobs-finish-in-time'],
 ];
+
+const SAME_NIC_AS: Readonly<Partial<Record<PathUse, FlawKind>>> = {
+	corosync: 'no-path-as-corosync',
+	storage: 'no-path-as-storage',
+	replication: 'no-path-as-storage',
+	guests: 'no-path-as-guests',
+};
 
 const CONSEQUENCES: Readonly<Partial<Record<PathUse, string>>> = {
 	storage: 'cannot start there',
@@ -49,15 +55,13 @@ export function missingPathOutcome(network: Network, check: CheckId): CheckOutco
 	if (first === undefined) {
 		return null;
 	}
-	const followsFrom = findEarlierCheck(network, paths, check);
-	return failed(
-		{
-			reason: `Even before anything fails, ${first.text}.${describeConsequence(first)}`,
-			remedy: uniq(paths.map(({remedy}) => remedy)).join(' '),
-			gate: isNeeded(first),
-		},
-		outcomeFlags(followsFrom === undefined ? {standsAlone: true} : {followsFrom}),
-	);
+	const earlier = findEarlierUse(network, paths, check);
+	return failed({
+		reason: `Even before anything fails, ${first.text}.${describeConsequence(first)}`,
+		remedy: uniq(paths.map(({remedy}) => remedy)).join(' '),
+		gate: isNeeded(first),
+		flaw: earlier === undefined ? 'no-path' : SAME_NIC_AS[earlier],
+	});
 }
 
 const isNeeded = ({guests, isNeededWithoutGuests = false}: MissingPath): boolean =>
@@ -70,12 +74,12 @@ function describeConsequence({use, guests}: MissingPath): string {
 		: ` As a result, ${listed(toNames(guests))} ${consequence}.`;
 }
 
-/** Finds an earlier check that blocks because of the NICs beneath all of these paths. */
-function findEarlierCheck(
+/** Finds the use of an earlier check that blocks because of the NICs beneath all of these paths. */
+function findEarlierUse(
 	network: Network,
 	paths: readonly MissingPath[],
 	check: CheckId,
-): CheckId | undefined {
+): PathUse | undefined {
 	const nicsOf = ({port}: MissingPath): readonly string[] =>
 		port === null
 			? []
@@ -86,7 +90,7 @@ function findEarlierCheck(
 	return REPORTED_BY.slice(0, checkIndex).find(([use]) => {
 		const reportedNics = missingPaths(network, use).filter(isNeeded).flatMap(nicsOf);
 		return paths.every(path => intersects(nicsOf(path), reportedNics));
-	})?.[1];
+	})?.[0];
 }
 
 /** The subjects of a check's missing paths: each node that lacks one, and each guest that depends on it. */

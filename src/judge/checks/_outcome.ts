@@ -4,7 +4,6 @@ import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckInput, CheckOutcome} from './check.types.ts';
-import {withFlags} from './_flags.ts';
 import {remedyText} from '../../outcome/words/remedies.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 
@@ -30,7 +29,7 @@ export function failed(
 		remedy = null,
 		acceptance = null,
 		...rest
-	}: Pick<CheckOutcome, 'reason' | 'gist' | 'title' | 'gate'> & {
+	}: Pick<CheckOutcome, 'reason' | 'gist' | 'title' | 'gate' | 'flaw' | 'failures' | 'toAccept'> & {
 		readonly remedy?: string | null;
 		readonly acceptance?: string | null;
 	},
@@ -90,7 +89,8 @@ export function untested<Outcome extends Pick<CheckOutcome, 'status' | 'reason' 
 	because: string,
 ): Outcome {
 	return {
-		...withFlags(outcome, {isUntested: true}),
+		...outcome,
+		awaits: 'repair',
 		status: 'not-applicable',
 		reason: `Not judged, because ${because}.`,
 	};
@@ -128,3 +128,7 @@ export const evidenceOfReadings = (readings: readonly {readonly run: ScenarioRun
 export const RUN_STEADY_STATE = 'Run the scenario steady-state.';
 
 export const NOT_TIMED = unknown('No scenario timed round trips between nodes.', RUN_STEADY_STATE);
+
+/** Whether the flaw is a link that stays full for so long that watchdogs reset nodes. */
+export const staysFull = ({flaw}: Pick<CheckOutcome, 'flaw'>): boolean =>
+	flaw === 'link-stays-full' || flaw === 'link-stays-full-beyond-limit';

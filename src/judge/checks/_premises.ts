@@ -3,7 +3,6 @@ import {idleLimitsOf} from '../../model/network/default-limit.ts';
 import {lacksLinkInUse} from '../../model/network/delays/open-path.ts';
 import type {Requirement} from '../../model/network/network.types.ts';
 import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
-import {readOutcomeFlags} from './_flags.ts';
 import {requirementsFor} from './_requirements.ts';
 import {storageLimits} from './_storage-limit.ts';
 import type {Premise} from './check.types.ts';
@@ -72,9 +71,7 @@ export const allVotesCount: Premise = ({failed}) =>
 		? 'not every vote is cast'
 		: null;
 
-export const noFenceLoop: Premise = ({failed}) => {
-	const options = failed('quorum-configuration');
-	return options !== undefined && readOutcomeFlags(options).risksQuorum === true
+export const noFenceLoop: Premise = ({failed}) =>
+	failed('quorum-configuration')?.flaw === 'fence-loop'
 		? 'the fenced node can fence the other after its boot'
 		: null;
-};

@@ -5,7 +5,6 @@ import type {Network} from '../../model/network/network.types.ts';
 import {type ObservedFault, observationsOf} from '../../outcome/history/single-fault.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {formatCommand} from '../../core/design-commands.ts';
-import {outcomeFlags} from './_flags.ts';
 import {recordsGuests} from '../../engines/interface/guest-spans.ts';
 import {singleFaults} from './_single-faults.ts';
 
@@ -18,7 +17,7 @@ export function leftToSimulator(
 	reason = 'No scenario showed where guests run.',
 ): CheckOutcome {
 	const remedy = `Run \`${formatCommand('prove', network)} --engine simulator\`: the live lab has no HA manager.`;
-	return {...unknown(reason, remedy), values: outcomeFlags({simulatorOnly: true})};
+	return {...unknown(reason, remedy), awaits: 'simulator'};
 }
 
 /** Returns the runs that record where guests run. Those of the live lab do not. */

@@ -3,7 +3,6 @@ import type {Network} from '../../model/network/network.types.ts';
 import {hasHaManager} from '../../model/network/queries/moved-guests.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {notApplicable} from './_outcome.ts';
-import {withFlags} from './_flags.ts';
 import {isForHome} from './_network.ts';
 
 export const NOT_PROXMOX = notApplicable('The design has no Proxmox VE cluster.');
@@ -11,7 +10,7 @@ export const NOT_PROXMOX = notApplicable('The design has no Proxmox VE cluster.'
 export const isProxmox = ({cluster}: Network): boolean => hasHaManager(cluster?.preset ?? '');
 
 /** Makes a failed check a note, which changes neither the verdict nor the score. */
-export const asNote = (outcome: CheckOutcome): CheckOutcome => withFlags(outcome, {isNote: true});
+export const asNote = (outcome: CheckOutcome): CheckOutcome => ({...outcome, isNote: true});
 
 /** For a flaw that only makes a cluster slow or wasteful: it becomes a note in a home design, and stays a risk in any other. */
 export const noteAtHome = (network: Network, outcome: CheckOutcome): CheckOutcome =>

@@ -27,15 +27,6 @@ export function percent(ratio: number): string {
 export const CONFIRM =
 	'Correct the design if needed, then add `confirmed: true` to the entry under `unconfirmed`.';
 
-/** Returns a round number above a latency, to suggest as a limit: 20 for 12 ms, 100 for 65 ms. */
-export function roundLimitMs(latencyMs: number): number {
-	const decade = 10 ** Math.floor(Math.log10(Math.max(1, latencyMs)));
-	return (
-		[2, 5].map(step => step * decade).find(limit => limit > 1.1 * latencyMs) ??
-		(latencyMs < 9 * decade ? 10 : 20) * decade
-	);
-}
-
 /** Says what the rows of the impact table rest on, such as `19 were tested, 65 taken from an identical part and 21 forecast.` */
 export function describeRowEvidence(
 	rows: readonly {readonly runs: readonly string[]; readonly sameAs?: string | undefined}[],

@@ -2,10 +2,10 @@
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import type {RoundTripRequest} from './_request.ts';
-import type {RootCause} from '../../outcome/causes.ts';
 import type {Topic} from '../../outcome/outcome.types.ts';
+import type {EntriesToAccept} from './_acceptance.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 export type Category =
 	| 'latency'
@@ -24,6 +24,40 @@ export type CheckInput = {
 	readonly runs: readonly ScenarioRun[];
 };
 
+/** The kinds of flaw that a check tells apart from its usual one. `scoring/findings/causes.ts` says what each means for a result. */
+export const FLAW_KINDS = [
+	// A path is missing, by itself or for the same NIC as that of corosync, storage or the guests.
+	'no-path',
+	'no-path-as-corosync',
+	'no-path-as-storage',
+	'no-path-as-guests',
+	// The typical round trip misses the limit, but its range does not decide that.
+	'likely-too-slow',
+	// A link stays full for so long that watchdogs reset nodes. It may also miss a mandatory limit, which holds for every purpose.
+	'link-stays-full',
+	'link-stays-full-beyond-limit',
+	// A job fills every link, but is not known to outlast a watchdog.
+	'short-job',
+	'unlimited-traffic',
+	// Corosync shares only a broadcast domain with storage, and no cable.
+	'one-segment',
+	'lossy-detour',
+	'dead-spare-link',
+	// One failure brings corosync onto a link that misses the owner's limit.
+	'slow-fallback',
+	'root-decides-latency',
+	'one-working-link',
+	'links-share-port',
+	'links-share-part',
+	'bond-beneath-every-link',
+	'fence-loop',
+	'leases-expire',
+	'ha-without-fencing',
+] as const;
+
+export type FlawKind = (typeof FLAW_KINDS)[number];
+
+/** An outcome that fails or has no answer is one flaw. */
 export type CheckOutcome = {
 	readonly status: Status;
 	readonly evidence: Evidence;
@@ -33,11 +67,19 @@ export type CheckOutcome = {
 	readonly gist?: string | undefined;
 	/** What to change, or `null` if nothing has to change. */
 	readonly remedy: string | null;
-	/** What the remedy of an unanswered check asks for, if that is only a run or the confirmation of an import's guess. */
-	readonly awaits?: 'run' | 'confirmation' | undefined;
+	/** The kind of its flaw, unless that is the check's usual one. */
+	readonly flaw?: FlawKind | undefined;
+	/** The flaw is only a note, which changes neither the verdict nor the score. */
+	readonly isNote?: true | undefined;
+	/** The rows of the impact table in which the flaw shows. */
+	readonly failures?: readonly string[] | undefined;
+	/** What a check without an answer needs, if that is only a run, the simulator, the confirmation of an import's guess, or the repair of another flaw. */
+	readonly awaits?: 'run' | 'simulator' | 'confirmation' | 'repair' | undefined;
 	readonly request?: RoundTripRequest | undefined;
 	/** The end of the remedy: how to accept the risk instead. */
 	readonly acceptance?: string;
+	/** The limit that `acceptance` offers. */
+	readonly toAccept?: EntriesToAccept | undefined;
 	/** The remedy without that end. */
 	readonly advice?: string | null;
 	/** The open question of the design with which the reason begins, and what follows it. */
@@ -61,32 +103,11 @@ export type Caveat = {
 	readonly isHarmless?: true;
 };
 
-/** The three answers of a result. */
-type Question = 'latency' | 'quorum' | 'users';
-
-/** The kinds of harm that no shortened list of findings leaves out. */
-export type Harm = 'data' | 'every-guest' | 'hidden-dependency';
-
 /** Returns a clause that says why the premise does not hold, or `null` if it holds. `failed` returns the outcome of a check that has failed. */
 export type Premise = (facts: {
 	readonly network: Network;
-	readonly failed: (id: CheckId) => Pick<CheckOutcome, 'gate' | 'values'> | undefined;
+	readonly failed: (id: CheckId) => Pick<CheckOutcome, 'gate' | 'flaw' | 'values'> | undefined;
 }) => string | null;
-
-/** A finding that shows harm without knowing why. */
-export type Symptom = {
-	readonly id: string;
-	readonly cause?: RootCause | undefined;
-	readonly failures: readonly string[];
-};
-
-export type SymptomFacts = {
-	readonly network: Network;
-	/** Returns a check's values if it has failed, and empty values otherwise. */
-	readonly failed: (id: CheckId) => Pick<CheckOutcome, 'values'>;
-};
-
-export type SymptomTest = (symptom: Symptom, facts: SymptomFacts) => boolean;
 
 /** What bears a cost: one part or figure, or several parts together. A comparison knows it by its `parts` and `pattern`, and never by its words. */
 export type Subject = {
@@ -128,10 +149,11 @@ export type Cost = Subject & {
  */
 export type ListCosts = (
 	network: Network,
-	outcome: Pick<CheckOutcome, 'values' | 'evidence'>,
+	outcome: Pick<CheckOutcome, 'failures' | 'values' | 'evidence'>,
 ) => readonly Cost[];
 
 export type Check = {
+	/** It is also the name of its file, from which `npm run generate` makes the type. */
 	readonly id: CheckId;
 	/** The check's title when it passes and when it fails. `afterFailure` names what is in doubt if only the state after a failure is unknown. */
 	readonly titles: {readonly pass: string; readonly fail: string; readonly afterFailure?: string};
@@ -140,49 +162,22 @@ export type Check = {
 	readonly source: string;
 	/** A failed gate makes the design not ready, whatever the score is. */
 	readonly gate: boolean;
-	/** The answers that the check bears on whenever it does not pass, even if it does not block. */
-	readonly questions?: readonly Question[];
-	/** The answers that it denies when it blocks, if those are not the ones of its category. */
-	readonly denies?: readonly Question[];
-	/** What its failure means, if a shortened list of findings must keep it. */
-	readonly harm?: Harm;
 	/** What has to hold for a pass to have tested anything. */
 	readonly premises?: readonly Premise[];
 	/**
-	 * The findings whose cause this check names when it fails. They join its finding. If several checks explain one symptom, the lowest `rank` gets
-	 * it, and then the first in the registry.
+	 * What a failure of the check costs each subject, so that a comparison sees a second one. With `'rows'` it only reports the impact table, and
+	 * with `'runs'` its subjects are runs. Both are compared one by one. It is `'whole'` if it has no parts: it judges one setting, or is only ever a
+	 * note. If it has no `figures` either, a comparison lists it as not judged when it fails in another way.
 	 */
-	readonly symptoms?: {readonly rank: 1 | 2 | 3 | 4 | 5; readonly include: SymptomTest};
-	/**
-	 * What a failure of the check costs each subject, so that a comparison sees a second one. It is `'failures'` if its subjects are rows of the impact
-	 * table or runs, which are compared one by one. It is `'whole'` if it has no parts: it judges one setting, or is only ever a note. If it
-	 * has no `figures` either, a comparison lists it as not judged when it fails in another way.
-	 */
-	readonly costs: ListCosts | 'failures' | 'whole';
+	readonly costs: ListCosts | 'rows' | 'runs' | 'whole';
 	/** The `values` by which the check as a whole fails. The larger, the worse. They are compared even if the earlier design is not known. */
 	readonly figures?:
 		| Readonly<Record<string, Measure>>
 		| ((values: CheckOutcome['values']) => readonly Cost[]);
-	/** Whether the check only reports the impact table, which already weighs measured against simulated runs. */
-	readonly readsTable?: true;
-	/** Whether it judges what failures cost, and so fails with the rows of the impact table. */
-	readonly failsWithRows?: true;
-	/** The shipped scenarios whose question it answers from the design, where a run cannot or need not show it. */
-	readonly answersFor?: readonly string[];
-	/** The risk points of its failure, in place of its category's. A failure that blocks has at least those of any mandatory check. */
-	readonly riskPoints?: number;
-	/** The causes in the impact table that this check also finds. A result reports each cause once, from either the table or the check. */
-	readonly finds?: readonly RootCause[];
-	/** Checks whose failure makes this one fail too. It then joins their finding. */
-	readonly followsFrom?: readonly CheckId[];
-	/** Checks that only show an effect of this one's flaw. Where this one blocks, they join its finding. */
-	readonly explains?: readonly CheckId[];
-	/** The scenarios that show the harm which this check predicts. Where it fails, the default suite runs them too. */
-	readonly shownBy?: readonly string[];
 	/** Returns the warnings that an outcome puts on single failures. The impact table shows no tick for a failure with a warning. */
 	readonly caveats?: (
 		network: Network,
-		outcome: Pick<CheckOutcome, 'status' | 'values'>,
+		outcome: Pick<CheckOutcome, 'status' | 'flaw' | 'isNote' | 'values'>,
 	) => readonly Caveat[];
 	readonly judge: (input: CheckInput) => CheckOutcome;
 };

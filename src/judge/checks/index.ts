@@ -91,7 +91,7 @@ import {tokenAndConsensus} from './recovery/token-and-consensus.ts';
 import {cephOsdsEven} from './storage/ceph-osds-even.ts';
 import {stretchSitesRedundant} from './storage/stretch-sites-redundant.ts';
 import {coldStartOrder} from './recovery/cold-start-order.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 export const CHECKS: readonly Check[] = [
 	importConfirmed,
@@ -193,3 +193,6 @@ const CHECKS_BY_ID = new Map<string, Check>(CHECKS.map(check => [check.id, check
 export const findCheck = (id: string): Check | undefined => CHECKS_BY_ID.get(id);
 
 export const isCheckId = (id: string): id is CheckId => CHECKS_BY_ID.has(id);
+
+/** Whether a check only reports the impact table, which already weighs measured against simulated runs. */
+export const readsTable = (check: Check | undefined): boolean => check?.costs === 'rows';

@@ -3,14 +3,13 @@ import {comesWithWatchdog, compareRow} from './failures.ts';
 import {pairTables} from './pairing.ts';
 import {intersects} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
-import {compareFindingSeverity} from '../scoring/findings/draft.ts';
-import {findingOfCheck} from '../scoring/findings/of-one-check.ts';
 import type {Finding, FindingId} from '../scoring/findings/schema.ts';
 import {
 	isOfCheck,
 	rowsOfFinding,
 	listOpenFindings,
 	type WithFindings,
+	compareFindingSeverity,
 } from '../scoring/findings/read.ts';
 import type {Compared} from '../scoring/judge.ts';
 import {blockerIdOf} from '../scoring/pipeline.ts';
@@ -18,6 +17,7 @@ import {partName} from '../../outcome/words/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import type {IdentifiedChange} from './change.types.ts';
 import {toIds, withStatus} from '../../core/named-items.ts';
+import {findingOfCheck} from '../scoring/findings/finding.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 

@@ -8,18 +8,16 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {mayMissTarget} from '../../model/network/two-ms.ts';
 import {withEquivalentFailures} from '../checks/_caveats.ts';
-import type {Caveat, Check} from '../checks/check.types.ts';
+import type {Caveat} from '../checks/check.types.ts';
 import {listJudgedDetours, combineSlowestRange} from './answers/facts.ts';
 import type {LatencyAnswer} from './answers/schema.ts';
 import {
-	DISK_TIMEOUT,
 	type Finding,
 	findingsByFailure,
 	isOpenFinding,
 	type WithFindings,
+	LINK_GAP,
 } from './findings/read.ts';
-import {timingOutFailures} from './findings/of-disk-timeout.ts';
-import {LINK_GAP} from './findings/of-gaps.ts';
 import {FINDING_STATES} from './findings/schema.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {FORMS} from '../../outcome/words/forms.ts';
@@ -29,33 +27,37 @@ import {isOfKind} from '../../model/network/failure-ids.ts';
 import {severityIn} from '../../outcome/rows.ts';
 import {CONSEQUENCES, TOPICS} from '../../outcome/states.ts';
 import {countNodesOut} from '../../outcome/weights.ts';
-import {findById, toIds} from '../../core/named-items.ts';
+import {findById, toIds, hasId} from '../../core/named-items.ts';
+import {CHECKS} from '../checks/index.ts';
+import type {FindingWithFlaws} from './findings/list.ts';
 
 type CaveatWithFinding = Caveat & {readonly finding: Finding | undefined};
 
 type Judged = WithFindings & {readonly answers: {readonly latency?: LatencyAnswer | undefined}};
 
 /** Each row gets at most one caveat: the one with the most severe finding, and of those the one that covers most cells. */
-export function withCaveats(
+export function markRows(
 	network: Network,
 	judged: Judged,
-	rules: readonly Check[],
+	findings: readonly FindingWithFlaws[],
 ): readonly Row[] {
 	const found = [
+		...findings.flatMap(({finding, flaws}) =>
+			flaws.flatMap(({caveats = []}) => caveats.map(caveat => ({...caveat, finding}))),
+		),
 		...caveatsOfFormation(judged),
-		...caveatsOfChecks(network, judged, rules),
+		...caveatsOfChecks(network, judged),
 		...caveatsOfDetours(network, judged),
-		...caveatsOfDiskTimeout(network, judged),
 	].toSorted(
 		(a, b) => rankOf(a) - rankOf(b) || Object.keys(b.cells).length - Object.keys(a.cells).length,
 	);
 	const worstByFailure = new Map(
 		found.toReversed().flatMap(caveat => caveat.failures.map(id => [id, caveat] as const)),
 	);
-	const findings = findingsByFailure(judged);
+	const byFailure = findingsByFailure(judged);
 	return judged.consequences.map(row => {
 		const caveat = worstByFailure.get(row.id);
-		const rowFinding = findings.get(row.id);
+		const rowFinding = byFailure.get(row.id);
 		// A failure that is known to do worse needs no caveat.
 		const isWorse = losesQuorum(row) || rowFinding?.state === 'blocks';
 		return caveat === undefined || isWorse ? row : withCaveat(row, caveat);
@@ -65,16 +67,12 @@ export function withCaveats(
 const rankOf = ({finding, isHarmless}: CaveatWithFinding): number =>
 	isHarmless === true ? FINDING_STATES.length : FINDING_STATES.indexOf(finding?.state ?? 'note');
 
-function caveatsOfChecks(
-	network: Network,
-	judged: Judged,
-	rules: readonly Check[],
-): readonly CaveatWithFinding[] {
+function caveatsOfChecks(network: Network, judged: Judged): readonly CaveatWithFinding[] {
 	// Nobody waits for another path to a node whose only tunnel has failed.
 	const withoutDetour = judged.consequences.flatMap(row =>
 		isOfKind(row.id, 'tunnel') && countNodesOut(row) > 0 ? row.id : [],
 	);
-	return rules.flatMap(({id, caveats}) => {
+	return CHECKS.flatMap(({id, caveats}) => {
 		const outcome = caveats && findById(judged.checks, id);
 		if (caveats === undefined || (outcome?.status !== 'pass' && outcome?.status !== 'fail')) {
 			return [];
@@ -121,40 +119,16 @@ function caveatsOfDetours(
 	);
 }
 
-function caveatsOfDiskTimeout(
-	network: Network,
-	{findings, consequences}: Judged,
-): readonly CaveatWithFinding[] {
-	const finding = findings.find(
-		candidate => candidate.id === DISK_TIMEOUT && isOpenFinding(candidate),
-	);
-	const cells = {storage: FORMS.cellWarning('disk-timeout')};
-	return finding === undefined
-		? []
-		: [{failures: timingOutFailures(network, consequences), cells, finding}];
-}
-
-/** A caveat for every row if the cluster does not form or the design lacks corosync's link, because no row may then claim that quorum holds. */
+/** No row may claim that quorum holds in a cluster that does not form, or may not. */
 function caveatsOfFormation({findings, consequences}: Judged): readonly CaveatWithFinding[] {
-	const missing = findById(findings, LINK_GAP.id);
-	const unformed = findings.find(
+	const finding = findings.find(
 		candidate => isOpenFinding(candidate) && hasCheck(candidate.checks, 'cluster-forms'),
 	);
-	const finding = missing ?? unformed;
 	const quorum =
-		missing === undefined && unformed?.unanswered !== true
-			? FORMS.cellWarning('unformed')
-			: FORMS.quorum('unknown');
-	return finding === undefined
+		finding?.unanswered === true ? FORMS.quorum('unknown') : FORMS.cellWarning('unformed');
+	return finding === undefined || hasId(findings, LINK_GAP)
 		? []
-		: [
-				{
-					failures: toIds(consequences),
-					cells: {quorum},
-					cutsOffNodes: true,
-					finding,
-				},
-			];
+		: [{failures: toIds(consequences), cells: {quorum}, cutsOffNodes: true, finding}];
 }
 
 function withCaveat(row: Row, {cells, cutsOffNodes, isHarmless, finding}: CaveatWithFinding): Row {

@@ -5,8 +5,8 @@ import {fillInOf, isFillIn} from '../../engines/interface/fill-in.ts';
 import {findDepartures} from '../../engines/readings/left-out/departures.ts';
 import {type Gap, HA_GUESTS} from '../../engines/readings/left-out/gaps.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {readOutcomeFlags} from '../checks/_flags.ts';
 import {unknown} from '../checks/_outcome.ts';
+import {readsTable} from '../checks/index.ts';
 
 type Runs = CheckInput['runs'];
 
@@ -17,13 +17,13 @@ type Runs = CheckInput['runs'];
 export function evaluateCheck(check: Check, {network, runs}: CheckInput): CheckOutcome {
 	const ask = (asked: Runs): CheckOutcome => cachedOutcomes(network)(asked)(check);
 	const {measured, simulated, eachScenarioOnce, corrected} = byEngine(network)(runs);
-	if (check.readsTable === true || simulated.length === 0 || simulated.length === runs.length) {
+	if (readsTable(check) || simulated.length === 0 || simulated.length === runs.length) {
 		return ask(runs);
 	}
 	const [live, ofSimulator] = [ask(measured), ask(simulated)];
 	const isDataAtRisk =
 		check.category === 'split-brain' && ofSimulator.status === 'fail' && live.status !== 'fail';
-	const isUnanswered = live.evidence === 'static' || readOutcomeFlags(live).simulatorOnly === true;
+	const isUnanswered = live.evidence === 'static' || live.awaits === 'simulator';
 	if (isUnanswered || isDataAtRisk) {
 		return ofSimulator;
 	}

@@ -15,6 +15,8 @@ import {requestSchema} from '../checks/_request.ts';
 import {rowSchema, subjectsSchema} from '../../outcome/row.schema.ts';
 import {evidenceSchema} from '../../outcome/outcome.schema.ts';
 import type {Requirement} from '../../model/network/network.types.ts';
+import {FLAW_KINDS} from '../checks/check.types.ts';
+import {entriesToAcceptSchema} from '../checks/_acceptance.ts';
 
 export const RESULT_SCHEMA_VERSION = 6;
 
@@ -51,11 +53,24 @@ const checkSchema = z.object({
 	remedy: z.string().nullable().describe('What to change; null where nothing has to.'),
 	request: requestSchema.optional(),
 	awaits: z
-		.enum(['run', 'confirmation'])
+		.enum(['run', 'simulator', 'confirmation', 'repair'])
 		.describe(
-			'What an unanswered check needs: only a run, or the confirmation of an import’s guess.',
+			'What a check without an answer needs: only a run, the simulator, the confirmation of an import’s guess, or the repair of another flaw.',
 		)
 		.optional(),
+	flaw: z
+		.enum(FLAW_KINDS)
+		.describe('The kind of its flaw, unless that is the check’s usual one.')
+		.optional(),
+	isNote: z
+		.literal(true)
+		.describe('Its flaw changes neither the verdict nor the score.')
+		.optional(),
+	failures: z
+		.array(z.string())
+		.describe('The ids in `consequences` in which its flaw shows.')
+		.optional(),
+	toAccept: entriesToAcceptSchema.describe('The entries that `acceptance` offers.').optional(),
 	acceptance: z
 		.string()
 		.describe('The end of the remedy: how to accept the risk instead.')
@@ -71,7 +86,7 @@ const checkSchema = z.object({
 		.optional(),
 	values: z
 		.record(z.string(), z.union([z.number(), z.string(), z.boolean(), z.null()]))
-		.describe('The figures behind the reason, names with their unit.'),
+		.describe('The figures behind the reason, names with their unit. The names may change.'),
 });
 
 const expectationSchema = z.object({

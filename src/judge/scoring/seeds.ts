@@ -4,7 +4,7 @@
  */
 import {difference} from 'es-toolkit/array';
 import type {Check, CheckInput} from '../checks/check.types.ts';
-import {CHECKS} from '../checks/index.ts';
+import {CHECKS, readsTable} from '../checks/index.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {failsGate, evaluateCheck} from './evaluate-check.ts';
 import {explainFailedGate, isRare} from './timing-risks.ts';
@@ -79,7 +79,7 @@ export function checksOfSeeds(input: CheckInput): readonly Check[] {
 	return CHECKS.filter(
 		check =>
 			(check.gate &&
-				(check.readsTable === true ||
+				(readsTable(check) ||
 					check.category === 'split-brain' ||
 					evaluateCheck(check, input).evidence !== 'static')) ||
 			failsGate(check, input),

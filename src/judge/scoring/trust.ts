@@ -9,7 +9,6 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
 import {figures} from '../checks/_figures.ts';
-import {readOutcomeFlags} from '../checks/_flags.ts';
 import {withRemedy} from '../checks/_outcome.ts';
 import {toTexts} from '../../core/named-items.ts';
 
@@ -34,15 +33,15 @@ function usesTails({tags, events}: ScenarioRun): boolean {
 	);
 }
 
-/** Turns a failure or a likely miss into `unknown`, and names the host's load, if it rests only on unreliable runs. */
-export function discountBusyHost(
+/** Returns the open outcome, which names the host's load, if a failure or a likely miss rests only on unreliable runs. */
+export function askAboutBusyHost(
 	category: Category,
 	outcome: CheckOutcome,
 	rejudging: Rejudging,
-): CheckOutcome {
+): CheckOutcome | undefined {
 	const doubt = doubtAbout(category, outcome, rejudging);
 	return doubt === null
-		? outcome
+		? undefined
 		: {
 				...withRemedy(outcome, REMEDY),
 				status: 'unknown',
@@ -52,8 +51,7 @@ export function discountBusyHost(
 			};
 }
 
-const isLikelyMissed = (outcome: CheckOutcome): boolean =>
-	readOutcomeFlags(outcome).isLikelyMissed === true;
+const isLikelyMissed = (outcome: CheckOutcome): boolean => outcome.flaw === 'likely-too-slow';
 
 function doubtAbout(
 	category: Category,

@@ -45,6 +45,5 @@ function isBehind(question: Question, judged: Answered): (finding: Finding) => b
 	}
 	const {latency = judged.storageLatency, quorum} = judged.answers;
 	const {findings = []} = {latency, quorum}[question] ?? {};
-	// An unknown answer that no finding explains gets one of its own.
-	return ({id}) => findings.includes(id) || id === `gap:${question}`;
+	return ({id}) => findings.includes(id);
 }

@@ -1,6 +1,6 @@
 /** The notes that accompany an imported design: the origin of values, assumptions and inconsistencies. */
 import type {DocumentPath} from '../../core/places.ts';
-import type {CheckId} from '../network/check-ids.ts';
+import type {CheckId} from '../network/check-id.types.ts';
 
 /** Where an imported value comes from. It is shown as `corosync.conf (pve1.txt:213)`. */
 export type Origin = {

@@ -1,18 +1,18 @@
 /** Decides which findings set two designs apart. Every format of a comparison uses this, so that none takes a renamed flaw for a gain. */
-import type {CheckId} from '../../model/network/check-ids.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
 	type Finding,
 	findingsByFailure,
 	isOfCheck,
 	isOpenFinding,
 	rowsOfFinding,
+	isFatal,
 } from '../../judge/scoring/findings/read.ts';
 import type {ComparedPair, Comparison} from './comparison.types.ts';
 import {partName} from '../../outcome/words/failure-names.ts';
 import {countGuestsWith} from '../../outcome/fates.ts';
 import type {DesignChange} from '../../judge/compare/changes.ts';
 import {isOnlyHere} from '../../judge/compare/findings.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 /** Every cluster depends on these, whether or not its design names them. So a design that leaves one out gets no credit for avoiding its loss. */
 export const EVER_PRESENT: ReadonlySet<string> = new Set([

@@ -1,6 +1,5 @@
 /** What code scanning and annotations show at the lines of files. An error is exactly what fails the pipeline. */
 import type {Place} from '../../core/errors.ts';
-import {findingOfCheck} from '../../judge/scoring/findings/of-one-check.ts';
 import {
 	type Finding,
 	listOpenFindings,
@@ -23,6 +22,7 @@ import type {ReportInput} from '../report.types.ts';
 import {nameClaim} from '../test/words.ts';
 import {type DesignCause, listCauses} from '../summary/causes.ts';
 import {harmLines, testText} from '../test/run-lines.ts';
+import {findingOfCheck} from '../../judge/scoring/findings/finding.ts';
 
 export type Alert = Pick<CheckResult, 'title' | 'reason' | 'remedy' | 'evidence'> & {
 	readonly id: string;

@@ -10,7 +10,6 @@ import {
 	withPurchase,
 } from '../../judge/scoring/findings/read.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
 import {shownScore} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks, ListItem, SectionBlock} from '../document/document.types.ts';
@@ -21,6 +20,7 @@ import {isInTable} from '../summary/risks.ts';
 import {purposeText, readyForText} from '../summary/verdict-scope.ts';
 import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {logLinks} from './logs.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 export function stateHeading(finding: Finding): string {
 	const {state, unanswered, harm} = finding;

@@ -1,13 +1,12 @@
 /** The verdict for the buyer: what it means, and why. */
 import {joined} from '../../core/text.ts';
-import {foundNoFlaw, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {foundNoFlaw, listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
 import {VERDICT_MEANINGS, VERDICT_TONES} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
 
 import {verdictText} from '../summary/findings.ts';
 import {describeFinding} from './decisions.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {leadingAnswersOf} from '../summary/answers.ts';
 
 type Brief = {

@@ -2,13 +2,12 @@
 import {difference, uniq} from 'es-toolkit/array';
 import {joined, oneOrMany} from '../../core/text.ts';
 import {intersects} from '../../core/lists.ts';
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {weightyGuesses} from '../../model/network/compile/answered.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidesVerdict} from '../../judge/scoring/deciding-guess.ts';
-import type {Finding} from '../../judge/scoring/findings/read.ts';
-import type {CheckId} from '../../model/network/check-ids.ts';
+import {type Finding, isFatal} from '../../judge/scoring/findings/read.ts';
+import type {CheckId} from '../../model/network/check-id.types.ts';
 
 type Guess = {
 	readonly name: string;

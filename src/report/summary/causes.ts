@@ -1,7 +1,6 @@
 /** The causes of a red comparison in words. Each is one entry on the screen, one line of the summary, one annotation and one JUnit failure. */
 import {partition, uniq} from 'es-toolkit/array';
 import {counted} from '../../core/text.ts';
-import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
 import {formatRemedyWithDrawback, UNTESTED} from '../../judge/scoring/findings/read.ts';
 import {
 	type Blocker,
@@ -12,6 +11,7 @@ import {
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {regressionsOf} from './regressions.ts';
 import {silentRemedyText} from './steps.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/rules/failure-table.ts';
 
 /** The titles of the blockers that are no check, by the first word of their id. */
 const TITLES: Readonly<Record<string, string>> = {

@@ -7,9 +7,9 @@ import {
 	listOpenFindings,
 	UNTESTED,
 	type WithFindings,
+	isGap,
 } from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {listLeadingStatements} from './answers.ts';
 import {shortTable} from './short-table.ts';
 import type {StoredAnswer} from '../../judge/scoring/answers/schema.ts';

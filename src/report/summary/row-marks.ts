@@ -4,8 +4,8 @@ import {
 	type Finding,
 	findingsByFailure,
 	type WithFindings,
+	compareFindingSeverity,
 } from '../../judge/scoring/findings/read.ts';
-import {compareFindingSeverity} from '../../judge/scoring/findings/draft.ts';
 import {findingTone} from './findings.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {needsRepair} from '../../outcome/severity.ts';

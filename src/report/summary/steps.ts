@@ -8,6 +8,7 @@ import {
 	listOpenFindings,
 	foundNoFlaw,
 	withDrawback,
+	isGap,
 } from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -20,7 +21,6 @@ import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isReportedAbove, listUnreportedRisks, riskText} from './risks.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import {hasUnknownAnswer} from '../../judge/scoring/answers/state-and-mark.ts';
-import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {partsText} from '../../outcome/words/failure-names.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';

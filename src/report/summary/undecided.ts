@@ -29,12 +29,14 @@ export const describeDoubts = (
 ): readonly string[] =>
 	[...groupBy(answers, ({mark}) => mark)].map(([mark, same]) => {
 		const subjects = same.map(({question}) =>
-			question === 'split-brain' ? 'the answer on split brain' : question,
+			question === 'split-brain' || question === 'guests'
+				? `the answer on ${question.replace('-', ' ')}`
+				: question,
 		);
 		return `${joined(subjects)} ${oneOrMany(same, 'is', 'are')} ${mark === 'risk' ? 'at risk' : 'unknown'}`;
 	});
 
-/** Offers the lines that accept these findings. An acceptance that comes with a warning is told in its own words. */
+/** Offers the lines that accept these findings. A way to accept that is no line to add is told in its own words. */
 export function offerToAccept(title: string, findings: readonly Finding[]): Blocks {
 	const lines = formatEntriesToAccept(findings);
 	const others = findings.filter(({toAccept}) => toAccept === undefined);
@@ -63,7 +65,9 @@ function formatEntriesToAccept(findings: readonly Finding[]): readonly string[] 
 		all.flatMap(({survive = {}}) => Object.entries(survive).map(entry => entry.join(': '))),
 	);
 	const limits = uniq(all.flatMap(({lines = []}) => lines));
+	const profiles = uniq(all.flatMap(({profile}) => profile ?? []));
 	return [
+		...profiles.map(profile => `profile: ${profile}`),
 		...(limits.length === 0 ? [] : [`lines: ${JSON.stringify(limits)}`]),
 		...(levels.length === 0 ? [] : [`survive: {${levels.join(', ')}}`]),
 		...(keys.length === 0

@@ -5,12 +5,12 @@ import {checkHasRepairs, whyNoRepair} from '../../../src/judge/advice/index.ts';
 import {changeDesign, proposalsFor} from '../../../src/app/design/changed-design.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {advise, check, init, prove} from '../../../src/app/index.ts';
-import {CHECKS} from '../../../src/judge/checks/index.ts';
+import {CHECKS, readsTable} from '../../../src/judge/checks/index.ts';
 import {editDesignData, shortenDesign} from '../../../src/model/edit/edit-design.ts';
 import {sampler} from '../../_support/long.ts';
-import {REQUIRED_FAILURES_CHECK} from '../../../src/judge/scoring/findings/of-failures.ts';
 import {CASES, drawn} from './_support/cases.ts';
 import {withFlaw} from './_support/flaws.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../../src/judge/scoring/rules/failure-table.ts';
 
 const START = readFileSync('src/studio/designs/three-servers.yaml', 'utf8');
 
@@ -140,9 +140,7 @@ test('the remedy fits the design: sixteen nodes that lack memory are not told to
 });
 
 test('no remedy of a table check is a generality', t => {
-	const tableChecks: readonly string[] = CHECKS.filter(({readsTable}) => readsTable === true).map(
-		({id}) => id,
-	);
+	const tableChecks: readonly string[] = CHECKS.filter(readsTable).map(({id}) => id);
 	for (const {id, remedy} of check(START).result.checks.filter(
 		checked => tableChecks.includes(checked.id) && checked.status === 'fail',
 	)) {

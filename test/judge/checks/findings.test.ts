@@ -8,7 +8,7 @@ import {companyDesign} from '../../_support/company-design.ts';
 import {CEPH, lanCluster, virtualFirewall} from '../../model/workload/_support/guest-designs.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
-import {isGap} from '../../../src/judge/scoring/findings/of-gaps.ts';
+import {isGap} from '../../../src/judge/scoring/findings/read.ts';
 
 const flawed = (name: string): string =>
 	readFileSync(`test/fixtures/reality/flawed/${name}.yaml`, 'utf8');

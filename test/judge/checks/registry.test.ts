@@ -5,18 +5,22 @@ import test from 'ava';
 import type {Check} from '../../../src/judge/checks/check.types.ts';
 import {CHECKS, isCheckId} from '../../../src/judge/checks/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
-import {CATEGORY_WEIGHTS} from '../../../src/judge/scoring/weights.ts';
 import type {Scope} from '../../../src/model/draft/import-notes.ts';
 import {draw} from '../../_support/drawn-network.ts';
+import {CATEGORIES} from '../../../src/judge/scoring/findings/causes.ts';
+import {listRules} from '../../../src/judge/scoring/rules/index.ts';
+import {uniq} from 'es-toolkit/array';
 
 test('every file in a room of checks is in the registry, under its own name and category', t => {
-	const files = CATEGORY_WEIGHTS.flatMap(({category}) =>
+	const files = Object.keys(CATEGORIES).flatMap(category =>
 		readdirSync(`src/judge/checks/${category}`)
 			.filter(file => !file.startsWith('_'))
 			.map(file => `${category}/${file}`),
 	);
 	t.deepEqual(CHECKS.map(({id, category}) => `${category}/${id}.ts`).sort(), files.sort());
-	const typed = readFileSync('src/model/network/check-ids.ts', 'utf8').match(/(?<=\| ')[^']+/g);
+	const typed = readFileSync('src/model/network/check-id.types.ts', 'utf8').match(
+		/(?<=\| ')[^']+/g,
+	);
 	t.deepEqual(CHECKS.map(({id}) => id).sort(), typed);
 });
 
@@ -28,11 +32,20 @@ test('a misspelt id is no check, and does not compile in the notes of an import'
 });
 
 test('every check belongs to a category that has a weight, and names its source', t => {
-	const categories = CATEGORY_WEIGHTS.map(({category}) => category);
+	const categories = Object.keys(CATEGORIES);
 	for (const {id, category, source, titles} of CHECKS) {
 		t.true(categories.includes(category), id);
 		t.true(source.length > 0 && titles.pass.length > 0 && titles.fail !== titles.pass, id);
 	}
+});
+
+test('a rule has at most ten keys, and its id is no other’s', t => {
+	t.deepEqual(
+		CHECKS.filter(check => Object.keys(check).length > 10),
+		[],
+	);
+	const ids = listRules().map(({id}) => id);
+	t.deepEqual(ids, uniq(ids));
 });
 
 test('a check that throws is unknown and leaves the others alone', t => {

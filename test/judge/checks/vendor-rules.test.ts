@@ -4,13 +4,13 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 
 import {check} from '../../../src/app/check/check.ts';
-import type {CheckId} from '../../../src/model/network/check-ids.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {listOpenFindings, UNTESTED} from '../../../src/judge/scoring/findings/read.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/schema.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {blockingChecks} from '../../_support/worse-checks.ts';
+import type {CheckId} from '../../../src/model/network/check-id.types.ts';
 
 const BY_THE_BOOK = `
 schemaVersion: 1

@@ -6,11 +6,14 @@ import {networkOf, shippedText} from '../../_support/networks.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 import {twoBonds} from './_support/two-bonds.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
-import {capScore} from '../../../src/judge/scoring/score.ts';
 import {countGuestsWith} from '../../../src/outcome/fates.ts';
 import type {Row} from '../../../src/outcome/row.schema.ts';
 import {damagesData} from '../../../src/outcome/severity.ts';
 import {quorumHarmOf} from '../../../src/outcome/weights.ts';
+import {calculateScore} from '../../../src/judge/scoring/score.ts';
+import {listFindings} from '../../../src/judge/scoring/findings/list.ts';
+import {openDesign} from '../../../src/app/design/design.ts';
+import {silentFailuresSurvived} from '../../../src/judge/scoring/rules/silent-outage.ts';
 
 const silentRowOf = ({silentFailures}: Pick<Result, 'silentFailures'>, id: string) =>
 	silentFailures.find(row => row.id === id);
@@ -71,8 +74,12 @@ test('a design that notices silent failures gets no further words', t => {
 });
 
 test('a hang that takes quorum caps the score at 95, and a note bears those points', t => {
-	const flawless = (design: string) =>
-		capScore({...withoutAdvice(design), answers: {}, verdict: 'ready', score: 100, findings: []});
+	const flawless = (design: string) => {
+		const {network} = openDesign(design);
+		const facts = {...withoutAdvice(design), network, runs: [], checks: []};
+		const findings = listFindings(facts, [silentFailuresSurvived]).map(({finding}) => finding);
+		return calculateScore({findings, checks: [], answers: {}});
+	};
 	t.like(flawless(twoBonds()), {
 		score: 95,
 		verdict: 'ready',

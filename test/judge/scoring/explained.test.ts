@@ -1,7 +1,5 @@
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
-import {withCausesFirst} from '../../../src/judge/scoring/findings/explained.ts';
-import {findingOfCheck} from '../../../src/judge/scoring/findings/of-one-check.ts';
 import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import type {CheckResult} from '../../../src/judge/scoring/result.types.ts';
@@ -9,6 +7,7 @@ import {answersOf} from '../../../src/report/summary/answers.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
 import {tells} from '../../_support/tells.ts';
+import {findingsOfChecks} from '../../_support/findings.ts';
 
 const slowLacp = networkOf(
 	realisticDesign(1, {
@@ -29,8 +28,7 @@ function withOutage(longestMs: number) {
 		}
 		return result.id === 'switching-vs-watchdog' ? [result] : [];
 	});
-	const drafts = results.map(result => ({...findingOfCheck(result), riskPoints: 1}));
-	return withCausesFirst(drafts, results, slowLacp);
+	return findingsOfChecks(slowLacp, results);
 }
 
 test('slow LACP speaks for the outage that it causes, and blocks in its place', t => {
@@ -41,7 +39,7 @@ test('slow LACP speaks for the outage that it causes, and blocks in its place', 
 		state: 'blocks',
 		evidence: 'simulated',
 		explains: ['outage-after-fault'],
-		riskPoints: 2,
+		weight: 2.05,
 	});
 });
 

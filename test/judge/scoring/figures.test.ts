@@ -2,8 +2,6 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check, prove} from '../../../src/app/index.ts';
-import {withHarm} from '../../../src/judge/scoring/findings/harm.ts';
-import {findingsByFailure} from '../../../src/judge/scoring/findings/read.ts';
 import {latencyOf} from '../../../src/judge/scoring/latency.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {contradictionsIn} from './_support/one-answer.ts';
@@ -12,6 +10,8 @@ import {judge} from '../../../src/judge/scoring/judge.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 import {findInterruption} from '../../../src/outcome/fates.ts';
 import type {DataLost} from '../../../src/outcome/outcome.types.ts';
+import {findById} from '../../../src/core/named-items.ts';
+import {harmOfRow} from '../../../src/judge/scoring/findings/row-harm.ts';
 
 test('the answer promises the longest restart, and not the shortest', async t => {
 	const {result} = await prove(shippedText('tap-overlay'));
@@ -25,20 +25,16 @@ test('the answer promises the longest restart, and not the shortest', async t =>
 
 test('a restart that can lose any amount of data puts data at risk', t => {
 	const {network, result} = check(shippedText('gallery/two-nodes-and-a-pi'));
-	const draft = findingsByFailure(result).get('server:pve1');
-	const harmWith = (loss: DataLost) => {
-		const rows = result.consequences.map(row => ({
+	const row = findById(result.consequences, 'server:pve1');
+	const harmWith = (loss: DataLost) =>
+		row &&
+		harmOfRow(network, {
 			...row,
 			outcome: {
 				...row.outcome,
 				disruptions: row.outcome.disruptions.map(entry => ({...entry, ...loss})),
 			},
-		}));
-		return withHarm(network, draft === undefined ? [] : [{...draft, riskPoints: 0}], {
-			rows,
-			results: [],
-		})[0]?.harm;
-	};
+		});
 	t.is(harmWith({}), undefined);
 	t.is(harmWith({dataLostUnbounded: true}), 'data');
 });

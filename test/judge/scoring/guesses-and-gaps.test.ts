@@ -4,10 +4,7 @@ import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
-import {DRAFT_DEFAULTS} from '../../../src/judge/scoring/findings/draft.ts';
-import {withCostOfOpenQuestions} from '../../../src/judge/scoring/findings/open-questions.ts';
 import {foundNoFlaw} from '../../../src/judge/scoring/findings/read.ts';
-import {calculateScore} from '../../../src/judge/scoring/score.ts';
 import {tells} from '../../_support/tells.ts';
 import {contradictionsIn} from './_support/one-answer.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
@@ -98,21 +95,6 @@ test('nothing blocks in the forecast of a sound design, and its verdict stays op
 	t.is(result.verdict, 'inconclusive');
 	t.true(foundNoFlaw(result));
 	t.false(foundNoFlaw(withoutAdvice(design(ONE_NAS))));
-});
-
-test('an open question costs at least one point', t => {
-	const note = {
-		...DRAFT_DEFAULTS,
-		id: 'some:note',
-		title: 'Note',
-		text: 'Note.',
-		state: 'note',
-	} as const;
-	const score = (...asked: Parameters<typeof withCostOfOpenQuestions>) =>
-		calculateScore(withCostOfOpenQuestions(...asked), []).score;
-	t.is(score([note]), 100);
-	t.is(score([{...note, unanswered: true}]), 99);
-	t.is(score([{...note, state: 'to-decide', riskPoints: 0.01}]), 99);
 });
 
 const REBOOT = "fault: node-restart, target: 'node:n3'";

@@ -15,7 +15,6 @@ test('whatever a broken check throws is reported as it is', t => {
 		category: 'quorum',
 		source: 'this test',
 		gate: false,
-		questions: [],
 		premises: [],
 		costs: 'whole',
 		judge: () => {

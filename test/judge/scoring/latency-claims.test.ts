@@ -3,7 +3,6 @@ import test from 'ava';
 import {sum} from 'es-toolkit/math';
 import {advise, prove} from '../../../src/app/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
-import {capScore} from '../../../src/judge/scoring/score.ts';
 import {explainScoreCap} from '../../../src/report/summary/score-cap.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
 import {latencyDesign} from '../../_support/latency-design.ts';
@@ -11,6 +10,7 @@ import {loadedDesign} from '../../_support/loaded-design.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 import {refuteLatencyClaims, refuteRampClaims} from './_support/latency-laws.ts';
+import {calculateScore} from '../../../src/judge/scoring/score.ts';
 
 /** Three nodes with a switch for each link. A round trip crosses four cables. */
 const twoLinks = ({first = '', second = '', priority = 1, more = ''}): string => `schemaVersion: 2
@@ -116,19 +116,18 @@ test('a ready design with unknown latency scores below 80 everywhere, and the sc
 		/Exit code 2: latency is unknown/,
 	);
 	t.regex(explainScoreCap(result) ?? '', /below 80 while latency is unknown/);
-	t.is(capScore(result), result);
-	t.true(judge({network, runs}).score >= 80, 'the search for repairs does not see the band');
+	t.is(judge({network, runs}).score, result.score);
 	t.is((await advise(text, {seed: 1})).advice.score, result.score);
 });
 
-test('only a risk or a doubt about latency or quorum caps the score (long)', async t => {
+test('only a risk or a doubt in an answer caps the score (long)', async t => {
 	const {result} = await proveWithoutAdvice(twoLinks({}), {seed: 1});
 	t.is(explainScoreCap(result), null);
 	for (const question of ['latency', 'quorum', 'guests'] as const) {
 		for (const mark of ['pass', 'accepted', 'risk', 'unknown'] as const) {
 			const answers = {...result.answers, [question]: {...result.answers[question], mark}};
-			const isCapped = question !== 'guests' && (mark === 'risk' || mark === 'unknown');
-			t.is(capScore({...result, answers}).score < 80, isCapped, `${question} ${mark}`);
+			const isCapped = mark === 'risk' || mark === 'unknown';
+			t.is(calculateScore({...result, answers}).score < 80, isCapped, `${question} ${mark}`);
 		}
 	}
 });

@@ -3,7 +3,7 @@ import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {findingsByFailure} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
-import {rowPoints} from '../../../src/judge/scoring/risk.ts';
+import {weightOfRow} from '../../../src/judge/scoring/findings/weights.ts';
 import {stateHeading} from '../../../src/report/sections/findings.ts';
 import {describeKey} from '../../../src/report/summary/key.ts';
 import {smallCluster, TWO_NODE} from '../../_support/small-clusters.ts';
@@ -65,7 +65,7 @@ test('a node that takes quorum with its guests weighs more than one that takes o
 		const rest = 'services: {vm: {server: n1, network: eth0}}';
 		const network = loadNetwork(smallCluster({nodes: 2, corosync, rest}), 'design.yaml');
 		const row = judge({network, runs: []}).consequences.find(({id}) => id === 'server:n1');
-		return row === undefined ? NaN : rowPoints(network, row);
+		return row === undefined ? NaN : weightOfRow(network, row);
 	};
 	t.true(pointsWith(TWO_NODE) > 0);
 	t.true(pointsWith('') > pointsWith(TWO_NODE));

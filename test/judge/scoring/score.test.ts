@@ -1,11 +1,11 @@
 import test from 'ava';
 import type {Category, Status} from '../../../src/judge/checks/check.types.ts';
 import type {CheckResult} from '../../../src/judge/scoring/result.types.ts';
-import {DRAFT_DEFAULTS, type FindingDraft} from '../../../src/judge/scoring/findings/draft.ts';
-import {listFindings} from '../../../src/judge/scoring/findings/list.ts';
 import {calculateScore} from '../../../src/judge/scoring/score.ts';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
-import {CATEGORY_WEIGHTS} from '../../../src/judge/scoring/weights.ts';
+import type {Finding} from '../../../src/judge/scoring/findings/schema.ts';
+import {findingsOfChecks, madeUpFinding} from '../../_support/findings.ts';
+import {sumBy} from 'es-toolkit/math';
 
 // Nothing can fail in it, so the checks are all that there is to find.
 const network = loadNetwork(
@@ -14,44 +14,45 @@ const network = loadNetwork(
 );
 
 const scoreChecks = (checks: readonly CheckResult[]) =>
-	calculateScore(
-		listFindings(
-			{network, runs: []},
-			{checks, scenarios: []},
-			{rules: [], forecastDelays: () => []},
-		),
-		checks,
-	);
+	calculateScore({findings: findingsOfChecks(network, checks), checks, answers: {}});
 
-const draft = (
-	state: FindingDraft['state'],
-	riskPoints: number,
-	more: Partial<FindingDraft> = {},
-): FindingDraft => ({
-	...DRAFT_DEFAULTS,
-	id: `some:${state}`,
-	title: state,
-	text: state,
-	state,
-	riskPoints,
-	...more,
-});
+const scoreFindings = (...findings: readonly Finding[]) =>
+	calculateScore({findings, checks: [], answers: {}});
+
+const weighing = (state: Finding['state'], weight: number, more: Partial<Finding> = {}): Finding =>
+	madeUpFinding(state, {weight, ...more});
 
 test('a better verdict always has the better score', t => {
-	const score = (finding: FindingDraft): number => calculateScore([finding], []).score;
-	t.true(score(draft('blocks', 0)) < score(draft('blocks', 1e9, {unanswered: true})));
-	t.true(score(draft('blocks', 0, {unanswered: true})) < score(draft('to-decide', 1e9)));
+	const score = (finding: Finding): number => scoreFindings(finding).score;
+	t.true(score(weighing('blocks', 0)) < score(weighing('blocks', 1e9, {unanswered: true})));
+	t.true(score(weighing('blocks', 0, {unanswered: true})) < score(weighing('to-decide', 1e9)));
 });
 
 test('what is accepted or only noted leaves a design ready, and still costs of its score', t => {
-	const scored = calculateScore([draft('accepted', 2), draft('note', 1)], []);
-	// Three points are halfway down the band from 100 to 70.
+	const scored = scoreFindings(weighing('accepted', 2), weighing('note', 1));
+	// A weight of three is halfway down the band from 100 to 70.
 	t.like(scored, {verdict: 'ready', score: 85, findings: [{scoreCost: 10}, {scoreCost: 5}]});
 });
 
 test('the finding that blocks bears the fall to its band', t => {
-	const scored = calculateScore([draft('blocks', 0), draft('to-decide', 3)], []);
+	const scored = scoreFindings(weighing('blocks', 0), weighing('to-decide', 3));
 	t.like(scored, {score: 49 / 2, findings: [{scoreCost: 100 - 49}, {scoreCost: 49 / 2}]});
+});
+
+test('an open question costs at least one point', t => {
+	t.is(scoreFindings(weighing('note', 0)).score, 100);
+	t.is(scoreFindings(weighing('note', 0, {unanswered: true})).score, 99);
+	t.is(scoreFindings(weighing('to-decide', 0)).score, 99);
+});
+
+test('a check without an answer weighs as much as its failure', t => {
+	for (const gate of [true, false]) {
+		const [failed, open] = (['fail', 'unknown'] as const).map(
+			status => findingsOfChecks(network, [check('quorum', status, {gate})])[0]?.weight,
+		);
+		t.is(failed, gate ? 2 : 0.5);
+		t.is(open, failed);
+	}
 });
 
 test('a failed gate makes the design not ready, however high the score is', t => {
@@ -110,11 +111,12 @@ test('a category in which nothing applied has no score', t => {
 });
 
 test('the weights add up to one hundred and name every category once', t => {
+	const {categories} = scoreChecks([]);
 	t.is(
-		CATEGORY_WEIGHTS.reduce((sum, entry) => sum + entry.weight, 0),
+		sumBy(categories, ({weight}) => weight),
 		100,
 	);
-	t.is(new Set(CATEGORY_WEIGHTS.map(entry => entry.category)).size, CATEGORY_WEIGHTS.length);
+	t.is(new Set(categories.map(entry => entry.category)).size, 8);
 });
 
 function check(

@@ -5,7 +5,7 @@ import {ringLatency} from '../../../src/judge/checks/latency/ring-latency.ts';
 import {ringUnderLoad} from '../../../src/judge/checks/latency/ring-under-load.ts';
 import type {RttPair} from '../../../src/engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {explainDistrust, discountBusyHost} from '../../../src/judge/scoring/trust.ts';
+import {explainDistrust, askAboutBusyHost} from '../../../src/judge/scoring/trust.ts';
 import {ran} from '../../_support/history.ts';
 import {networkOf, rentedWithDelays, shippedNetwork} from '../../_support/networks.ts';
 
@@ -29,6 +29,10 @@ const fails: CheckOutcome = {
 	values: {tookMs: 9},
 };
 const passes: CheckOutcome = {...fails, status: 'pass', remedy: null};
+
+/** The outcome, or the open one that the host's load makes of it. */
+const discountBusyHost = (...asked: Parameters<typeof askAboutBusyHost>): CheckOutcome =>
+	askAboutBusyHost(...asked) ?? asked[1];
 
 /** Asks a check that fails exactly when it is shown one of these runs. */
 function judged(

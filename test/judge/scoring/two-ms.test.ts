@@ -8,7 +8,7 @@ import {adviceDocument} from '../../../src/cli/advise/advice-text.ts';
 import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {pipelineOf} from '../../../src/judge/scoring/pipeline.ts';
-import {scoreGain} from '../../../src/judge/scoring/score.ts';
+import {compareRisks} from '../../../src/judge/scoring/score.ts';
 import {explorationDocument} from '../../../src/report/exploration/document.ts';
 import {badge} from '../../../src/report/formats/badge.ts';
 import {html} from '../../../src/report/formats/html.ts';
@@ -44,7 +44,7 @@ test('a ready design that misses 2 ms says so everywhere, scores below 80 and ex
 		t.regex(await format.render(proof), /ready, but misses 2\sms/i, format.id);
 	}
 	t.true(
-		Math.abs(scoreGain(forecast(proof.designText), result)) < 1,
+		Math.abs(compareRisks(forecast(proof.designText), result)) < 1,
 		'the lower band is no risk of its own',
 	);
 });

@@ -3,7 +3,6 @@ import type {Design} from '../../../src/app/design/design.ts';
 import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../../src/core/units.ts';
 import {findCheckFigures, readCheckFigures} from '../../../src/judge/checks/_figures.ts';
-import {readOutcomeFlags} from '../../../src/judge/checks/_flags.ts';
 import {highEndMs} from '../../../src/judge/checks/latency/_ranges.ts';
 import type {LatencyAnswer, Range} from '../../../src/judge/scoring/answers/schema.ts';
 import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
@@ -19,6 +18,7 @@ import {isHardware} from '../../../src/report/summary/line-names.ts';
 import {listWholeTable} from './whole-table.ts';
 import {losesQuorum} from '../../../src/outcome/quorum.ts';
 import {countNodesOut} from '../../../src/outcome/weights.ts';
+import {staysFull} from '../../../src/judge/checks/_outcome.ts';
 
 const breaches = (laws: Record<string, boolean>): string[] =>
 	Object.keys(laws).filter(law => laws[law] !== true);
@@ -141,8 +141,7 @@ export function stricterBreaches(usual: Result, strict: Result): string[] {
 	const isNoBetter = (question: 'quorum' | 'guests'): boolean =>
 		MARKS.indexOf(strict.answers[question]?.mark ?? '') >=
 		MARKS.indexOf(usual.answers[question]?.mark ?? '');
-	const resets = ({checks}: Result) =>
-		checks.some(check => readOutcomeFlags(check).resetsNodes === true);
+	const resets = ({checks}: Result) => checks.some(staysFull);
 	const tellsOfResets = ({checks}: Result) =>
 		checks.some(
 			({category, reason}) => category === 'latency' && reason.includes('watchdogs reset'),

@@ -11,7 +11,6 @@ import {
 import type {Check, CheckOutcome, Cost} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, counted, joined} from '../../../core/text.ts';
-import {unstableMembership} from '../_symptoms.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
 import {toIds} from '../../../core/named-items.ts';
@@ -39,7 +38,6 @@ export const bondsMeetOneSwitch: Check = {
 	source:
 		'IEEE 802.1AX-2014, 6.3.2: links are aggregated between one pair of systems; Linux, Documentation/networking/bonding.rst, 11.2 and 12.',
 	gate: false,
-	symptoms: {rank: 5, include: unstableMembership},
 	costs: listCosts,
 	caveats: network => [
 		{

@@ -1,7 +1,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {failed, forCluster, notApplicable, passed} from '../_outcome.ts';
-import {unstableMembership} from '../_symptoms.ts';
 
 export const consensusVsToken: Check = {
 	id: 'consensus-vs-token',
@@ -13,8 +12,6 @@ export const consensusVsToken: Check = {
 	source:
 		'corosync.conf(5), consensus: larger than the token for three and more nodes; exec/totemconfig.c: not below the join timeout.',
 	gate: true,
-	denies: ['quorum', 'users'],
-	symptoms: {rank: 4, include: unstableMembership},
 	costs: 'whole',
 	judge: forCluster((_, cluster) => {
 		const {consensusMs, effectiveTokenMs, joinMs} = cluster.totem;

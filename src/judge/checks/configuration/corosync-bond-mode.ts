@@ -6,8 +6,6 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {cableFailuresAt} from '../_caveats.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
-import {isOutageOrReset} from '../_symptoms.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
 import {bondsUnder, endsOfLinks} from '../_network.ts';
@@ -30,17 +28,10 @@ export const corosyncBondMode: Check = {
 	source:
 		'pve-docs, pvecm, Corosync Over Bonds: balance-rr, balance-xor, balance-tlb and balance-alb are advised against for any corosync link.',
 	gate: false,
-	symptoms: {
-		rank: 5,
-		include: (symptom, {failed}) =>
-			isOutageOrReset(symptom) &&
-			readOutcomeFlags(failed('corosync-bond-mode')).isEveryLink === true,
-	},
 	costs: network => failsFor(toNames(listDiscouragedBonds(network))),
-	shownBy: ['cable-silent'],
 	caveats(network, outcome) {
 		const failures = (
-			readOutcomeFlags(outcome).isEveryLink === true ? listDiscouragedBonds(network) : []
+			outcome.flaw === 'bond-beneath-every-link' ? listDiscouragedBonds(network) : []
 		).flatMap(({port}) => cableFailuresAt(network, port));
 		return [{failures, cells: {quorum: FORMS.cellWarning('silent-loss')}, cutsOffNodes: true}];
 	},
@@ -69,8 +60,9 @@ export const corosyncBondMode: Check = {
 				reason,
 				remedy:
 					'Give corosync a dedicated NIC, or use `mode: active-backup`, or `802.3ad` with `lacpRate: fast`.',
+				...(isEveryLink && {flaw: 'bond-beneath-every-link'}),
 			},
-			{bonds: names.length, ...outcomeFlags({isEveryLink})},
+			{bonds: names.length},
 		);
 	},
 };

@@ -19,7 +19,6 @@ export const corosyncLacpRate: Check = {
 		'pve-docs, pvecm, Corosync Over Bonds: the fast LACP rate on node and switch, whenever a bond carries corosync.',
 	gate: false,
 	costs: 'whole',
-	followsFrom: ['switching-vs-watchdog', 'switching-vs-token'],
 	judge({network}) {
 		if (!isProxmox(network)) {
 			return NOT_PROXMOX;

@@ -36,7 +36,6 @@ export const corosyncOwnNic: Check = {
 		'Migration Network: by default migration uses the cluster’s network, which it can disrupt.',
 	gate: false,
 	costs: 'whole',
-	followsFrom: ['ring-under-load', 'ring-and-storage'],
 	judge({network}) {
 		const links = workingLinks(network);
 		const link = preferredLinkOf(links);

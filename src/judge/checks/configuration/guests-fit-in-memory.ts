@@ -11,7 +11,6 @@ import {
 import {fatesWithout} from '../../../model/workload/placement.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {costOf} from '../_costs.ts';
 import {toServers} from '../../../core/named-items.ts';
 
@@ -24,18 +23,19 @@ const TEXT = {
 		guests === 0 ? '' : ` Not counted: ${counted(guests, 'guest')} without \`memory\`.`,
 };
 
+const AFTER_FAILURE = 'Guests fit in memory after a failure';
+
 export const guestsFitInMemory: Check = {
 	id: 'guests-fit-in-memory',
 	titles: {
 		pass: 'Guests fit in the memory of their own nodes',
 		fail: 'Memory is overcommitted before anything fails',
-		afterFailure: 'Guests fit in memory after a failure',
+		afterFailure: AFTER_FAILURE,
 	},
 	category: 'configuration',
 	source:
 		'pve-docs, System Requirements: 2 GB for the host; pveceph, Memory: 4 GiB for each OSD. Whether guests fit after a failure is part of that failure’s cost.',
 	gate: false,
-	questions: ['users'],
 	figures: {overcommitted: 'count'},
 	costs: network =>
 		[...serverMemory(network).keys()]
@@ -96,7 +96,7 @@ function askForMemory(network: Network): CheckOutcome | null {
 					`Guests would be restarted on ${listed(unstated)}, whose memory the design does not give.`,
 					'Add `resources: {memory: …}` to every node that may run guests.',
 				),
-				values: outcomeFlags({isAfterFailure: true}),
+				title: AFTER_FAILURE,
 			};
 }
 

@@ -43,9 +43,7 @@ export const pathMtuCheck: Check = {
 		'RFC 1191 and 4821: where nobody answers that a packet was too large, it vanishes while small ones pass. ' +
 		'Overhead of tunnels: 24 to 80 bytes (their own documentation).',
 	gate: true,
-	answersFor: ['steady-state'],
 	costs: listCosts,
-	finds: ['mtu'],
 	judge({network}) {
 		const ways = listPacketPaths(network);
 		if (ways.length === 0) {

@@ -6,7 +6,6 @@ import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Check} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
 import {failed, forCluster, passed} from '../_outcome.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 import {listWeightedNodes} from '../_network.ts';
 import {adviseOneVote, WAIT_FOR_PEER} from '../_words.ts';
@@ -35,11 +34,6 @@ export const quorumConfiguration: Check = {
 		'corosync 3.1.7, exec/votequorum.c:1337-1537: options that exclude, imply or disable each other. ' +
 		'votequorum(5): last_man_standing needs wait_for_all in a high availability cluster, and two_node turns it on.',
 	gate: false,
-	denies: ['quorum', 'users'],
-	symptoms: {
-		rank: 1,
-		include: ({id}, {network}) => id === 'split-brain-never' && mayFenceInLoop(network.cluster),
-	},
 	costs: ({cluster}) => failsFor(cluster ? listFlawedOptions(cluster) : []),
 	judge: forCluster((_, cluster) => {
 		const result = quorumConfigOf(cluster);
@@ -60,8 +54,9 @@ export const quorumConfiguration: Check = {
 					gist: 'With `wait_for_all: 0`, a fenced node that boots while cut off can fence the survivor.',
 					remedy: WAIT_FOR_PEER,
 					title: 'Two nodes can fence each other in a loop',
+					flaw: 'fence-loop',
 				},
-				{warnings: 1, ...outcomeFlags({risksQuorum: true})},
+				{warnings: 1},
 			);
 		}
 		const warnings = result.warnings.filter(({code}) => WARNED_OPTIONS[code] !== null);

@@ -20,9 +20,8 @@ import {
 } from '../_outcome.ts';
 import {listLinkProbes} from '../_probes.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
-import {readCheckFigures, figures} from '../_figures.ts';
+import {figures} from '../_figures.ts';
 import {allNodesMeet} from '../_premises.ts';
-import {isOutageOf} from '../_symptoms.ts';
 import {failsFor, pathName, about} from '../_costs.ts';
 import {corosyncLinks} from '../_network.ts';
 import {nameEnds} from '../_sentences.ts';
@@ -63,11 +62,6 @@ export const ringMtu: Check = {
 		'RFC 1191; corosync’s netmtu is 1500 for udp, kronosnet looks for the path’s MTU every 30 s: until then large packets are lost while small ones pass.',
 	gate: false,
 	premises: [allNodesMeet],
-	symptoms: {
-		rank: 3,
-		include: (symptom, facts) =>
-			isOutageOf(symptom, readCheckFigures(facts.failed('ring-mtu')).discoveryMs ?? 0, facts),
-	},
 	costs: network =>
 		failsFor(
 			ringMtus(network)

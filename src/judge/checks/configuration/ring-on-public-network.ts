@@ -27,8 +27,6 @@ export const ringOnPublicNetwork: Check = {
 		'corosync.conf(5): without secauth messages are neither encrypted nor authenticated. ' +
 		'Ceph, Gluster and iSCSI do not encrypt data by default.',
 	gate: true,
-	// Whoever listens in takes neither quorum nor guests away.
-	denies: [],
 	costs: listCosts,
 	judge({network}) {
 		const rings = ringPaths(network);

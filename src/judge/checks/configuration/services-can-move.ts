@@ -32,11 +32,8 @@ export const servicesCanMove: Check = {
 	source:
 		'pve-docs, ha-manager, Requirements: three cluster nodes, shared storage, a watchdog. pve-ha-manager arms the watchdog only where such a guest runs.',
 	gate: false,
-	questions: ['users'],
 	figures: {problems: 'count'},
 	costs: listCosts,
-	followsFrom: ['services-run-once'],
-	finds: ['votes', 'pinned', 'disk-access'],
 	judge({network}) {
 		const [failover, cpus] = [judgeFailover(network), judgeGuestCpus(network)];
 		// The worse outcome is reported, and that on the CPUs if both are equally bad.

@@ -2,7 +2,6 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {costOf} from '../_costs.ts';
 import {failed, forCluster, passed} from '../_outcome.ts';
-import {unstableMembership} from '../_symptoms.ts';
 
 /** The smallest token that any corosync release came with: 1000 ms in 2.4 and 3.0 (exec/totemconfig.c). */
 const TOKEN_MS_MIN = 1000;
@@ -17,13 +16,10 @@ export const tokenVsStalls: Check = {
 	source:
 		'corosync, exec/totemconfig.c: token 1000 ms up to 3.0, 3000 ms since 3.1.0, raised because hosts and hypervisors stall.',
 	gate: true,
-	denies: ['quorum', 'users'],
-	symptoms: {rank: 1, include: unstableMembership},
 	costs: ({cluster}) =>
 		cluster
 			? [costOf('the token’s shortfall', 'time', TOKEN_MS_MIN - cluster.totem.effectiveTokenMs)]
 			: [],
-	finds: ['unstable'],
 	judge: forCluster((_, cluster) => {
 		const {effectiveTokenMs} = cluster.totem;
 		const values = {tokenMs: effectiveTokenMs};

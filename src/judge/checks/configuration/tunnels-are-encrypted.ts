@@ -29,7 +29,6 @@ export const tunnelsAreEncrypted: Check = {
 				),
 			),
 		),
-	followsFrom: ['ring-on-public-network'],
 	judge({network}) {
 		const unencrypted = network.overlays.filter(({encrypts}) => !encrypts);
 		if (network.overlays.length === 0) {

@@ -19,7 +19,6 @@ import {
 	slowestUnderLoad,
 	slowestWithoutFailure,
 } from './_loaded.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 
 export type LoadFigures = {
@@ -70,7 +69,7 @@ export function toLoadValues({
 		...figures({rttMsMax: trip && roundedMs(trip.rttMs)}),
 		...(trip !== null && {
 			cause: describeLoadCause(trip),
-			...(trip.failure !== null && outcomeFlags({afterFailure: true})),
+			...(trip.failure !== null && figures({failure: trip.failure.title})),
 			idleMs: roundedMs(trip.idleMs),
 			bufferBytes: trip.queues[0]?.queueBytes ?? null,
 		}),

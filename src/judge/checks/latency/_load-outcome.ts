@@ -22,7 +22,6 @@ import {crossesSlowMedium} from './_slow-medium.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {capital} from '../../../core/text.ts';
 import {asNote} from '../_vendor-rules.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {findFreeLink, adviseOnLoad, trafficRemedy, unlimitedRemedy} from './_load-advice.ts';
 import {findSustainedTrip, type LoadFigures} from './_load-figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
@@ -120,7 +119,7 @@ function describePossibleLoss(trip: LoadedRoundTrip, isSlowAtRest: boolean): Che
 			title: 'Corosync’s packets get through under load',
 			gist: `Corosync may lose packets when ${describeLoadCause(trip)}.`,
 		}),
-		values: outcomeFlags({unlimited: true, ...(isSlowAtRest && {isSlowAtRest})}),
+		flaw: 'unlimited-traffic',
 	};
 }
 
@@ -166,14 +165,12 @@ function describeMiss(
 		missesUnderLoad(findSustainedTrip(network, trip), missedOnEveryLink);
 	const resets = isFull && staysFull(network, trip, missedOnEveryLink);
 	const reason = `${describeSharedLink(network, trip)}${TEXT.forecast(trip, seenMs)}${TEXT.required(limit)}${resets ? RESET_TEXT.watchdog : ''}`;
-	return failed(
-		{
-			reason,
-			remedy: adviseOnLoad(network, trip, limit),
-			gate: mandatory !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
-		},
-		outcomeFlags({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
-	);
+	return failed({
+		reason,
+		remedy: adviseOnLoad(network, trip, limit),
+		gate: mandatory !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
+		...(isFull && {flaw: resets ? 'link-stays-full' : 'short-job'}),
+	});
 }
 
 /**

@@ -36,7 +36,7 @@ import {
 import {resetsNodes} from './_loaded.ts';
 import {ringAndStorage} from './ring-and-storage.ts';
 import {ringUnderLoad} from './ring-under-load.ts';
-import {readOutcomeFlags} from '../_flags.ts';
+import {staysFull} from '../_outcome.ts';
 
 type LoadDoubt = {
 	readonly sinceMs: number;
@@ -166,9 +166,9 @@ const findWarningCheck = memoize((network: Network): string | null => {
 		return null;
 	}
 	const check = [ringAndStorage, ringUnderLoad].find(({judge}) => {
-		const found = readOutcomeFlags(judge({network, runs: []}));
+		const found = judge({network, runs: []});
 		// A job that is too short to reset nodes in the design counts too, because a test can keep it running for any time.
-		return found.resetsNodes === true || found.isShortJob === true;
+		return staysFull(found) || found.flaw === 'short-job';
 	});
 	return (check ?? (unlimitedOnEveryLink(network) && ringUnderLoad))?.id ?? null;
 });

@@ -16,7 +16,6 @@ import {
 	withoutTinyExcess,
 } from './_ranges.ts';
 import {ifNotBelowTwoMs, ifTooSlow} from './_speed-advice.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {askWithWayOut} from '../_request.ts';
 import {type PairBudget, ringBudgets} from './_round-trips.ts';
@@ -119,7 +118,7 @@ type OpenLimit = {
 function askForPing(
 	network: Network,
 	{budget, range, limit}: OpenLimit,
-	{status, evidence, values, gate, acceptance}: CheckOutcome,
+	{status, evidence, values, gate, acceptance, toAccept}: CheckOutcome,
 ): CheckOutcome {
 	const isFailed = status === 'fail';
 	const isDefault = isDefaultLimit(limit);
@@ -132,8 +131,9 @@ function askForPing(
 		evidence,
 		reason: [TEXT.range({...budget, ...range}, limit), budget.slowReplies ?? []].flat().join(' '),
 		...(isFailed ? askWithWayOut(question, wayOut(network)) : {remedy: question}),
-		values: {...values, ...(isFailed && outcomeFlags({isLikelyMissed: true}))},
-		...(isAcceptable && acceptance !== undefined && {acceptance}),
+		values,
+		...(isFailed && {flaw: 'likely-too-slow'}),
+		...(isAcceptable && acceptance !== undefined && {acceptance, toAccept}),
 		...(gate !== undefined && {gate}),
 	};
 }

@@ -13,7 +13,6 @@ import {percent, roundedMs} from '../_words.ts';
 import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {calculateTokenTiming} from './_latency.ts';
 import {isRttGate} from '../../../model/network/rtt-gate.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 import {
@@ -86,11 +85,11 @@ export const figuresAfterFailure: Check = {
 				remedy:
 					'Give the backup path the quality of the first one, or plan for a slow cluster until the repair.',
 				gate: breaks,
+				...(isLoss && {flaw: 'lossy-detour'}),
 			},
 			{
 				failure: failure.title,
 				...figures({rttMs, lossRatio}),
-				...outcomeFlags({isLoss}),
 				...ringValues(ring),
 			},
 		);

@@ -15,7 +15,6 @@ import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
 import {designedRttMsMax, ringBudgets} from './_round-trips.ts';
 import {allNodesMeet, distancesAreKnown} from '../_premises.ts';
-import {unstableMembership} from '../_symptoms.ts';
 import {maxBy} from 'es-toolkit/array';
 
 export const latencyEffects: Check = {
@@ -30,7 +29,6 @@ export const latencyEffects: Check = {
 		'an ordered write N · D / 2, and the membership breaks at D > T / N (D: one way, T: effective token).',
 	gate: false,
 	premises: [allNodesMeet, distancesAreKnown],
-	symptoms: {rank: 5, include: unstableMembership},
 	costs: 'whole',
 	judge: forCluster(input => {
 		const {network, runs} = input;

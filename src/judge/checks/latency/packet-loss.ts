@@ -10,7 +10,6 @@ import {figures} from '../_figures.ts';
 import {type PathLoss, pathLoss} from '../../../model/network/delays/path-loss.ts';
 import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {allNodesMeet} from '../_premises.ts';
-import {unstableMembership} from '../_symptoms.ts';
 import {costOf, pairName, about} from '../_costs.ts';
 import {corosyncLinks} from '../_network.ts';
 import {linkBudgets} from './_round-trips.ts';
@@ -42,12 +41,9 @@ export const packetLoss: Check = {
 		'Run in the lab with corosync 3.1.7, three nodes, token 1000: ' +
 		'0.5 % loss on each uplink makes an ordered write take 101 ms, 1 % 199 ms with membership changes, 5 % 995 ms.',
 	gate: true,
-	denies: ['quorum'],
 	premises: [allNodesMeet],
-	symptoms: {rank: 4, include: unstableMembership},
 	figures: {lossRatio: 'figure'},
 	costs: listCosts,
-	finds: ['unstable'],
 	judge: forCluster(input => {
 		const isOwn = ({source}: Loss): number => Number(source?.isOwn === true);
 		const [worst] = listLosses(input).toSorted((a, b) => b.ratio - a.ratio || isOwn(b) - isOwn(a));

@@ -22,7 +22,6 @@ import {bottleneckBeneathTunnels, cephBottleneck} from './_starved-by-ceph.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {loadMatters} from './_loaded.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {failsFor, WHOLE_CLUSTER} from '../_costs.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import {cablesOfRings, isPassiveKnet} from '../_network.ts';
@@ -59,12 +58,7 @@ export const ringAndStorage: Check = {
 	source:
 		'pve-docs, pvecm: a network of its own for corosync, storage only as a fallback of low priority; a full link delays the token and loses packets.',
 	gate: false,
-	answersFor: ['under-load', 'storage-fills-the-ring'],
-	questions: ['latency'],
-	denies: ['quorum', 'users'],
 	costs: listCosts,
-	followsFrom: ['ring-under-load'],
-	explains: ['ring-under-load'],
 	judge: forCluster(input => {
 		const outcome = judgeSharing(input);
 		return outcome.status === 'fail' && !loadMatters(input.network) ? asNote(outcome) : outcome;
@@ -166,8 +160,12 @@ function failIfOneSegment(
 ): CheckOutcome {
 	return sharesSegmentWithStorage(network, link)
 		? failed(
-				{reason: TEXT.oneSegment(link, titles), remedy: 'Give corosync and storage a VLAN each.'},
-				{...apart.values, ...outcomeFlags({isOneSegment: true})},
+				{
+					reason: TEXT.oneSegment(link, titles),
+					remedy: 'Give corosync and storage a VLAN each.',
+					flaw: 'one-segment',
+				},
+				apart.values,
 			)
 		: apart;
 }
@@ -192,11 +190,7 @@ function blockingIfSlow(
 		bottleneck.cable === null
 			? `Take Ceph or corosync off tunnel ${bottleneck.overlay}, and give it cables of its own. Faster NICs do not speed up a tunnel’s software.`
 			: TEXT.remedy;
-	return failed(
-		{reason, remedy, gate: true},
-		{...risk.values, ...outcomeFlags({resetsNodes: true})},
-		risk.evidence,
-	);
+	return failed({reason, remedy, gate: true, flaw: 'link-stays-full'}, risk.values, risk.evidence);
 }
 
 /** A storage network on the link's own interfaces does not count, because its paths show that traffic already. */

@@ -36,7 +36,6 @@ export const ringJitter: Check = {
 	category: 'latency',
 	source: 'The requirement’s own source. Jitter: how far the statistic lies above the median.',
 	gate: true,
-	answersFor: ['steady-state'],
 	premises: [allNodesMeet],
 	figures: {jitterMs: 'time'},
 	costs: network =>

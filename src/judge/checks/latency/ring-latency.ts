@@ -78,7 +78,6 @@ export const ringLatency: Check = {
 	source:
 		'The requirement’s own source; what latency costs: corosync over delayed cables in the lab.',
 	gate: true,
-	questions: ['latency'],
 	premises: [allNodesMeet, idleIsKnown],
 	figures: {p50Ms: 'time', rttMsMax: 'time'},
 	costs: network =>

@@ -11,9 +11,8 @@ import {
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {RESET_CELLS} from '../_caveats.ts';
-import {forCluster, notApplicable} from '../_outcome.ts';
+import {forCluster, notApplicable, staysFull} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
-import {readOutcomeFlags, withFlags} from '../_flags.ts';
 import type {Caveat, Check, CheckOutcome, Cost} from '../check.types.ts';
 import {findSustainedTrip, type LoadFigures, loadFiguresOf, toLoadValues} from './_load-figures.ts';
 import {type NamedTrips, judgeLoadFigures, RESET_TEXT} from './_load-outcome.ts';
@@ -28,6 +27,7 @@ import {allNodesMeet, distancesAreKnown, linkIsFast} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
 import {toIds} from '../../../core/named-items.ts';
+import {readCheckFigures} from '../_figures.ts';
 
 export const ringUnderLoad: Check = {
 	id: 'ring-under-load',
@@ -39,8 +39,6 @@ export const ringUnderLoad: Check = {
 	source:
 		'pve-docs, pvecm, Migration Network: other traffic on corosync’s network disrupts it. A full queue adds its size over the cable’s rate.',
 	gate: false,
-	answersFor: ['under-load', 'storage-fills-the-ring'],
-	questions: ['latency'],
 	premises: [allNodesMeet, distancesAreKnown, linkIsFast],
 	figures: {rttMsMax: 'time', fallbackRttMsMax: 'time'},
 	costs: listCosts,
@@ -98,26 +96,28 @@ function withResetWarning(
 	outcome: CheckOutcome,
 	reported?: NamedTrips,
 ): CheckOutcome {
-	const needsWarning = outcome.status === 'fail' && readOutcomeFlags(outcome).resetsNodes !== true;
+	const needsWarning = outcome.status === 'fail' && outcome.flaw !== 'link-stays-full';
 	if (!needsWarning || !hasRttGate(network) || !resetsNodes(network)) {
 		return outcome;
 	}
 	const ungated = withoutRttGate(network);
 	const ungatedOutcome = ringUnderLoad.judge({network: ungated, runs: []});
-	const {resetsNodes: resets, isShortJob} = readOutcomeFlags(ungatedOutcome);
-	if (resets === true && outcome.gate === true) {
+	const {flaw} = ungatedOutcome;
+	if (flaw === 'link-stays-full' && outcome.gate === true) {
 		const isSameLoad = [reported?.trip, reported?.unlimited].some(
 			trip => trip !== undefined && describeLoadCause(trip) === ungatedOutcome.values['cause'],
 		);
 		return {
-			...withFlags(outcome, {resetsNodes: true, missesRttGate: true}),
+			...outcome,
+			flaw: 'link-stays-full-beyond-limit',
 			reason: isSameLoad
 				? outcome.reason + RESET_TEXT.watchdog
 				: `${outcome.reason} ${ungatedOutcome.reason}`,
 		};
 	}
 	return {
-		...withFlags(outcome, isShortJob === true ? {isShortJob} : {}),
+		...outcome,
+		...(flaw === 'short-job' && {flaw}),
 		reason: outcome.reason + unlimitedWarning(ungated, reported),
 	};
 }
@@ -132,10 +132,10 @@ const LOAD_WARNING = FORMS.cellWarning('load');
 /** Warns of the failures that bring bulk traffic onto a corosync link which is fast enough until then. */
 function listLoadCaveats(
 	network: Network,
-	outcome: Pick<CheckOutcome, 'status' | 'values'>,
+	outcome: Pick<CheckOutcome, 'status' | 'flaw' | 'isNote' | 'values'>,
 ): readonly Caveat[] {
-	const {afterFailure, isNote, resetsNodes} = readOutcomeFlags(outcome);
-	if (outcome.status !== 'fail' || afterFailure !== true || isNote === true) {
+	const isAfterFailure = readCheckFigures(outcome).failure !== undefined;
+	if (outcome.status !== 'fail' || !isAfterFailure || outcome.isNote === true) {
 		return [];
 	}
 	const rings = linksInUse(network);
@@ -150,7 +150,7 @@ function listLoadCaveats(
 			rings.some(ring => isTooSlow(worstRoundTrip(network, {ring, loads, failure}))),
 		)
 		.flatMap(group => toIds(group));
-	return [{failures, cells: {quorum: LOAD_WARNING, ...(resetsNodes === true && RESET_CELLS)}}];
+	return [{failures, cells: {quorum: LOAD_WARNING, ...(staysFull(outcome) && RESET_CELLS)}}];
 }
 
 function listCosts(network: Network): readonly Cost[] {

@@ -6,7 +6,6 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, requirementsFor} from '../_requirements.ts';
 import {differingTrees, type Tree, type TreeFigure} from './_tree-figures.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {joinSentences} from '../_sentences.ts';
 
 const TEXT = {
@@ -54,11 +53,11 @@ export const spanningTreeRoot: Check = {
 		const values = {
 			root: assumed.root.device,
 			bestRoot: best.root.device,
-			...outcomeFlags({changesLatency: changesLatency(trees)}),
 		};
+		const kind = changesLatency(trees) && ({flaw: 'root-decides-latency'} as const);
 		return limitRestsOnGuess(network, assumed, trees)
-			? {...unknown(reason, TEXT.remedy(best)), gate: true, values}
-			: failed({reason, remedy: TEXT.remedy(best)}, values);
+			? {...unknown(reason, TEXT.remedy(best)), ...kind, gate: true, values}
+			: failed({reason, remedy: TEXT.remedy(best), ...kind}, values);
 	},
 };
 

@@ -17,7 +17,6 @@ import {
 	isStated,
 } from './_ranges.ts';
 import {asNote} from '../_vendor-rules.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 import {judgedRttMs, linkBudgets, type PairBudget} from './_round-trips.ts';
@@ -48,7 +47,6 @@ export const spareLinks: Check = {
 	source:
 		'pve-docs, pvecm, Corosync Redundancy: kronosnet moves to the next link when the preferred one fails, so the same limits apply to it.',
 	gate: false,
-	harm: 'hidden-dependency',
 	costs: listCosts,
 	judge: forCluster((input, cluster) => {
 		const {network} = input;
@@ -71,25 +69,18 @@ export const spareLinks: Check = {
 
 /** Returns the most severe flaw, with the reasons of all of them. One that blocks ranks first, then one that is no note, then one that is certain. */
 function mergeFlaws(flaws: readonly CheckOutcome[]): CheckOutcome | undefined {
-	const rankOf = ({gate, status, values}: CheckOutcome): number =>
-		4 * Number(gate === true) +
-		2 * Number(readOutcomeFlags({values}).isNote !== true) +
-		Number(status === 'fail');
+	const rankOf = ({gate, status, isNote}: CheckOutcome): number =>
+		4 * Number(gate === true) + 2 * Number(isNote !== true) + Number(status === 'fail');
 	const sorted = flaws.toSorted((a, b) => rankOf(b) - rankOf(a));
 	const [worst] = sorted;
-	const hasAny = (name: 'isDead' | 'isFallback'): boolean =>
-		flaws.some(flaw => readOutcomeFlags(flaw)[name] === true);
+	const hasDeadLink = flaws.some(({flaw}) => flaw === 'dead-spare-link');
 	return (
 		worst && {
 			...worst,
 			...(worst.status === 'fail' &&
-				!hasAny('isDead') && {title: 'A spare corosync link is slower than the limit'}),
+				!hasDeadLink && {title: 'A spare corosync link is slower than the limit'}),
 			reason: sorted.map(({reason}) => reason).join(' '),
 			remedy: sorted.map(({remedy}) => remedy).join(' '),
-			values: {
-				...worst.values,
-				...outcomeFlags({isDead: hasAny('isDead'), isFallback: hasAny('isFallback')}),
-			},
 		}
 	);
 }
@@ -115,8 +106,9 @@ function judgeDeadLink(network: Network, ring: Ring): CheckOutcome | null {
 			remedy: isExplained
 				? cause.remedy
 				: `Check the cable, the VLAN and the address of ${ring.over} on ${listed(apart)}.`,
+			flaw: 'dead-spare-link',
 		},
-		{...figures({link: ring.linkNumber}), ...outcomeFlags({isDead: true})},
+		figures({link: ring.linkNumber}),
 	);
 }
 
@@ -133,11 +125,11 @@ function judgeSlowLink(input: CheckInput, ring: Ring): CheckOutcome | null {
 	if (outcome === undefined) {
 		return null;
 	}
-	const slow = {
-		...outcome,
-		values: {...figures({link: ring.linkNumber}), ...outcomeFlags({isFallback})},
-	};
-	return outcome.gate || hasRttGate(network) ? slow : asNote(slow);
+	const slow = {...outcome, values: figures({link: ring.linkNumber})};
+	if (outcome.gate) {
+		return {...slow, flaw: 'slow-fallback'};
+	}
+	return hasRttGate(network) ? slow : asNote(slow);
 }
 
 function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOutcome | null {

@@ -9,7 +9,6 @@ import {NOTHING_REMOVED, type Removal, removalOf} from '../../../model/network/q
 import {failed, passed, withOutcomeTitle} from '../_outcome.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {listed} from '../../../core/text.ts';
-import {readCheckFigures, splitFailureIds, figures} from '../_figures.ts';
 import {failsFor} from '../_costs.ts';
 import {
 	domainsHoldingEveryNode,
@@ -34,8 +33,7 @@ export const arbiterIndependence: Check = {
 	source:
 		'corosync-qdevice(8): the device is there for the case that nodes are lost; it must not be lost with them.',
 	gate: false,
-	costs: (_, outcome) => failsFor(splitFailureIds(readCheckFigures(outcome).harmfulFailures)),
-	finds: ['votes', 'qdevice-path'],
+	costs: (_, {failures = []}) => failsFor(failures),
 	judge({network}) {
 		const {cluster} = network;
 		const arbiter = cluster?.qdevice?.device;
@@ -56,7 +54,7 @@ export const arbiterIndependence: Check = {
 				reason: TEXT.shared(arbiter, shared),
 				remedy: 'Move corosync-qnetd to a server in a failure domain of its own.',
 			};
-			return failed(risk, {...values, ...figures({harmfulFailures: idsOf(shared)})});
+			return failed({...risk, failures: toIds(shared)}, values);
 		}
 		const [place] = listTransitDomains(network, cluster);
 		if (place === undefined) {
@@ -78,11 +76,11 @@ export const arbiterIndependence: Check = {
 			{
 				reason: `The other nodes can reach the QDevice ${arbiter} only through ${place.title}.`,
 				remedy: `Give ${arbiter} a second line, to the other nodes, that does not pass through ${place.title}.`,
+				failures: toIds(listCuttingFailures(network, place)),
 			},
 			{
 				...values,
 				reachedThrough: place.id,
-				...figures({harmfulFailures: idsOf(listCuttingFailures(network, place))}),
 			},
 		);
 	},

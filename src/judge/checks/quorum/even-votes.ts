@@ -25,7 +25,6 @@ export const evenVotes: Check = {
 	gate: false,
 	premises: [allVotesCount],
 	costs: 'whole',
-	finds: ['split-brain', 'votes'],
 	judge: forCluster(({network}, cluster) => {
 		const votes = memberVotes(cluster.members);
 		const deviceVotes = cluster.qdevice?.votes ?? 0;

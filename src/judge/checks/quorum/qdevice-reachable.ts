@@ -27,8 +27,6 @@ export const qdeviceReachable: Check = {
 	source:
 		'corosync-qdevice(8), model net: each node keeps a TCP connection of its own to corosync-qnetd, and gets the vote over it.',
 	gate: false,
-	questions: ['quorum'],
-	symptoms: {rank: 1, include: ({cause}) => cause === 'qdevice-path'},
 	costs: network => failsFor(memberIds(network).filter(node => !arbiterReach(network).has(node))),
 	judge({network}) {
 		const qdevice = network.cluster?.qdevice ?? null;

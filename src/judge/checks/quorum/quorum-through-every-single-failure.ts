@@ -28,10 +28,8 @@ export const quorumThroughEverySingleFailure: Check = {
 	source:
 		'votequorum(5): quorum is more than half of the expected votes. One failure that costs it stops the whole cluster.',
 	gate: false,
-	failsWithRows: true,
 	premises: [clusterHasFormed],
-	costs: 'failures',
-	readsTable: true,
+	costs: 'rows',
 	judge: forCluster(({network, runs}) => {
 		const rows = buildImpactTable(network, runs);
 		if (rows === null) {

@@ -8,8 +8,6 @@ import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
 import {OPEN_LOOP, nameTests} from '../_words.ts';
 import {listed} from '../../../core/text.ts';
-import {unstableMembership} from '../_symptoms.ts';
-import {readCheckFigures} from '../_figures.ts';
 import {failsFor} from '../_costs.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {maxBy} from 'es-toolkit/array';
@@ -35,14 +33,6 @@ export const broadcastLoopsKeptOpen: Check = {
 	source:
 		'IEEE 802.1D-2004, 7.1: bridges need a loop-free active topology, as frames have no hop count and multiply at every round.',
 	gate: true,
-	answersFor: ['steady-state'],
-	symptoms: {
-		rank: 1,
-		include: (symptom, facts) =>
-			(symptom.id === 'cluster-forms' &&
-				readCheckFigures(facts.failed(symptom.id)).cause === 'loop') ||
-			unstableMembership(symptom, facts),
-	},
 	costs: network => failsFor(broadcastLoops(network)),
 	judge({network, runs}) {
 		const bridges = network.devices.filter(

@@ -37,10 +37,6 @@ export const clusterForms: Check = {
 	source:
 		'corosync, exec/totemsrp.c: a membership holds only nodes that all reach each other; it never relays.',
 	gate: true,
-	// It fails without any fault, so no failure can add to its points.
-	riskPoints: 100,
-	answersFor: ['steady-state'],
-	questions: ['quorum', 'users'],
 	costs: network =>
 		failsFor(unjoinedByAll(network, corosyncLinks(network)).map(pair => pairName(...pair))),
 	judge: forCluster(({network, runs}) => {

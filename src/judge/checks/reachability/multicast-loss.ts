@@ -15,7 +15,6 @@ import {percent} from '../_words.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 import {allNodesMeet, multicastLasts} from '../_premises.ts';
-import {unstableMembership} from '../_symptoms.ts';
 import {costOf, about} from '../_costs.ts';
 import {corosyncLinks, usesMulticast} from '../_network.ts';
 import {maxBy} from 'es-toolkit/array';
@@ -44,7 +43,6 @@ export const multicastLoss: Check = {
 	source: 'The requirement’s own source; omping counts the same: packets to the group, one way.',
 	gate: true,
 	premises: [allNodesMeet, multicastLasts],
-	symptoms: {rank: 4, include: unstableMembership},
 	figures: {lossRatio: 'figure'},
 	costs: network =>
 		forecastMulticastLosses(network)
@@ -52,7 +50,6 @@ export const multicastLoss: Check = {
 				requirementsFor(network, 'multicast-loss').some(line => !isMet(line, ratio)),
 			)
 			.map(({pair, subject = pair, ratio}) => costOf(subject, 'size', ratio)),
-	followsFrom: ['cluster-forms'],
 	judge(input) {
 		const {network} = input;
 		// A profile's limit applies only to a transport that uses multicast.

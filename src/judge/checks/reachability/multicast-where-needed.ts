@@ -9,7 +9,6 @@ import type {Check, CheckOutcome, Cost} from '../check.types.ts';
 import {evidenceOfReadings, failed, forCluster, notApplicable, passed} from '../_outcome.ts';
 import {listLinkProbes, type ProbeReading} from '../_probes.ts';
 import {findReachCause} from '../_reach-causes.ts';
-import {unstableMembership} from '../_symptoms.ts';
 import {failsFor, pairName} from '../_costs.ts';
 import {corosyncLinks, endsOfLinks} from '../_network.ts';
 import {bug} from '../../../core/errors.ts';
@@ -33,10 +32,7 @@ export const multicastWhereNeeded: Check = {
 	source:
 		'corosync.conf(5), transport udp: joins and messages go to a multicast group. Proxmox VE until 6 asked for multicast.',
 	gate: true,
-	answersFor: ['steady-state'],
-	symptoms: {rank: 4, include: unstableMembership},
 	costs: listCosts,
-	followsFrom: ['cluster-forms'],
 	judge: forCluster(({network, runs}, cluster) => {
 		if (cluster.transport !== 'udp') {
 			return notApplicable(`The transport ${cluster.transport} needs no multicast.`);

@@ -8,10 +8,11 @@ import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts
 import type {Check, Cost} from '../check.types.ts';
 import {listMissingPathCosts, missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 import {failsFor, about} from '../_costs.ts';
 import {toNames} from '../../../core/named-items.ts';
+import {figures} from '../_figures.ts';
+import {uniq} from 'es-toolkit/array';
 
 export const usersReachServices: Check = {
 	id: 'users-reach-services',
@@ -23,14 +24,8 @@ export const usersReachServices: Check = {
 	source:
 		'pve-docs, ha-manager: a guest is started on another node only; its bridge, VLAN and gateway have to be there as well.',
 	gate: false,
-	// It fails without any fault, so no failure can add to its points.
-	riskPoints: 10,
-	questions: ['users'],
-	denies: ['users'],
 	figures: {unreached: 'count'},
 	costs: listCosts,
-	finds: ['subnet'],
-	followsFrom: ['cluster-forms', 'storage-reachable'],
 	judge({network, runs}) {
 		const packets = probeResultsIn(runs);
 		const placements = judgePlacements(network, packets);
@@ -38,16 +33,16 @@ export const usersReachServices: Check = {
 		const missing = missingPathOutcome(network, 'users-reach-services');
 		if (missing !== null) {
 			const paths = missingPathsOf(network, 'users-reach-services');
-			const isAtHome = paths.some(({port, guests}) =>
-				guests.some(({server}) => server === port?.device),
-			);
+			const unreachedAtHome = uniq(
+				paths.flatMap(({port, guests}) => guests.filter(({server}) => server === port?.device)),
+			).length;
 			const unreached = Math.max(cutOff.length, paths.length);
 			const places = Math.max(placements.length, unreached);
 			return {
 				...missing,
-				...(!isAtHome && {title: 'A node is off its guests’ network'}),
+				...(unreachedAtHome === 0 && {title: 'A node is off its guests’ network'}),
 				evidence: cutOff[0]?.isObserved === true ? packets.evidence : 'static',
-				values: {places, unreached, ...outcomeFlags({isAtHome}), ...missing.values},
+				values: {places, unreached, ...figures({unreachedAtHome})},
 			};
 		}
 		if (placements.length === 0) {
@@ -81,7 +76,7 @@ export const usersReachServices: Check = {
 					}`,
 				remedy: `Connect the guest’s network on ${first.place} to its users or its gateway, or leave ${first.place} out of its \`group\`.`,
 			},
-			{...values, ...outcomeFlags({isAtHome: cutOff.some(({isHome}) => isHome)})},
+			{...values, ...figures({unreachedAtHome: cutOff.filter(({isHome}) => isHome).length})},
 			evidence,
 		);
 	},

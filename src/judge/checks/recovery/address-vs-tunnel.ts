@@ -37,11 +37,6 @@ export const addressVsTunnel: Check = {
 	source:
 		'tinc 1.0, net_packet.c: broadcasts follow one spanning tree. RFC 5798, 6.1: a backup waits three intervals, as CARP does.',
 	gate: false,
-	symptoms: {
-		rank: 3,
-		include: ({cause, failures}, {network}) =>
-			cause === 'address' && failures.every(id => failuresOfRelays(network).includes(id)),
-	},
 	costs: network =>
 		exposuresOf(network)
 			.filter(isTooLong)
@@ -68,6 +63,9 @@ export const addressVsTunnel: Check = {
 				reason: `${gist} The tinc mesh ${late.overlay.id} may send the advertisements through a third member until its pings time out.`,
 				gist,
 				remedy: TEXT.remedy(late),
+				failures: exposures
+					.filter(isTooLong)
+					.flatMap(({relays}) => relays.flatMap(port => silencingFailures(network, port))),
 			},
 			{overlay: late.overlay.id, silentMs: late.silentMs},
 		);
@@ -87,9 +85,3 @@ const exposuresOf = (network: Network): readonly Exposure[] =>
 
 const isTooLong = ({address, silentMs}: Exposure): boolean =>
 	silentMs > DEAD_RATIO * address.intervalMs;
-
-/** The failures after which a standby may take an address beside its holder. */
-const failuresOfRelays = (network: Network): readonly string[] =>
-	exposuresOf(network)
-		.filter(isTooLong)
-		.flatMap(({relays}) => relays.flatMap(port => silencingFailures(network, port)));

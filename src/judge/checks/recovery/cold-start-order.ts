@@ -19,9 +19,7 @@ export const coldStartOrder: Check = {
 	category: 'recovery',
 	source: 'pve-docs, pvecm, Cluster Cold Start: guests are started only once the node has quorum.',
 	gate: false,
-	harm: 'every-guest',
-	costs: 'failures',
-	finds: ['circular'],
+	costs: 'runs',
 	judge({network, runs}) {
 		const machines = guestMachines(network).map(({machine}) => machine);
 		if (machines.length === 0) {

@@ -7,7 +7,6 @@ import type {Check} from '../check.types.ts';
 import {evidenceOfReadings, failed, forCluster, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {tunnelWithGroup} from './_lost-group.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {observationsOf} from '../../../outcome/history/single-fault.ts';
 import {maxOf} from '../../../core/lists.ts';
@@ -29,8 +28,7 @@ export const comesTogetherAgain: Check = {
 		'Liveness: once every fault has ended, only the cluster’s own timers may keep its nodes apart.',
 	gate: false,
 	premises: [clusterHasFormed],
-	costs: 'failures',
-	followsFrom: ['cluster-forms'],
+	costs: 'runs',
 	judge: forCluster(({network, runs}) => {
 		const observations = observationsOf(network, runs).filter(({fault}) => fault.healed);
 		if (observations.length === 0) {
@@ -58,7 +56,8 @@ export const comesTogetherAgain: Check = {
 					'Run these scenarios with `recovery: full`, or in the simulator.',
 					evidence,
 				),
-				values: {...values, ...outcomeFlags({simulatorOnly: true})},
+				values,
+				awaits: 'simulator',
 			};
 		}
 		const watchedMs = Math.min(...apart.map(({timeline, fault}) => timeline.toMs - fault.toMs));

@@ -14,8 +14,6 @@ export const fencingRace: Check = {
 	source:
 		'Pacemaker Explained, fencing, pcmk_delay_base: a static delay keeps two nodes from fencing each other at the same time (“fence death match”).',
 	gate: false,
-	questions: ['quorum', 'users'],
-	harm: 'every-guest',
 	premises: [clusterHasFormed, noFenceLoop],
 	costs: 'whole',
 	judge({network: {cluster}}) {

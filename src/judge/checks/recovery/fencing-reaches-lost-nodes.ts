@@ -24,7 +24,6 @@ export const fencingReachesLostNodes: Check = {
 	premises: [clusterHasFormed],
 	figures: {unreached: 'count'},
 	costs: network => failsFor(findFencingGaps(network)?.unfenceable ?? []),
-	finds: ['unfenced'],
 	judge({network}) {
 		const found = findFencingGaps(network);
 		if (found === null) {

@@ -20,7 +20,6 @@ import {
 	storagePauses,
 } from '../../../model/workload/storage-pauses.ts';
 import {pausingFailures} from '../_caveats.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {timeOfCluster} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
 import {findUsedLeases} from '../_network.ts';
@@ -50,11 +49,6 @@ export const hungStorageVsWatchdog: Check = {
 		'requests wait for node.session.timeo.replacement_timeout, and no signal ends a process meanwhile. ' +
 		'sanlock, src/timeouts.h: guests are killed when the lease has run out, and the watchdog fires 50 to 60 s later.',
 	gate: false,
-	harm: 'every-guest',
-	symptoms: {
-		rank: 1,
-		include: ({cause}, {network}) => cause === 'slow' && pauseBeyondLeases(network) !== undefined,
-	},
 	costs: (network, outcome) =>
 		timeOfCluster(pauseBeyondLeases(network) ? 'pauseMs' : 'letsGoMs')(network, outcome),
 	judge({network}) {
@@ -114,13 +108,15 @@ function describeLeaseExpiry(
 		...watchdogOutcome.values,
 		pauseMs,
 		leaseMs,
-		...outcomeFlags({losesLeases: true}),
 	};
 	// If even a lease that was just renewed expires during the pause, the guests are killed every time, and not only with bad timing.
 	const gate =
 		pauseMs > renewalFailMs(leased.ioTimeoutMs) &&
 		network.requirements.survival.survive.component !== 'accept';
-	return failed({reason, remedy, title: 'Leases can expire while storage pauses', gate}, values);
+	return failed(
+		{reason, remedy, title: 'Leases can expire while storage pauses', gate, flaw: 'leases-expire'},
+		values,
+	);
 }
 
 function judgeWatchdog(leased: LeasedDisk): CheckOutcome {

@@ -32,9 +32,8 @@ export const leasesMove: Check = {
 	source:
 		'sanlock, src/timeouts.h: host_dead_seconds after the last renewal the lease of a lost owner can be taken by others.',
 	gate: false,
-	denies: ['users'],
 	figures: {longestMs: 'outage'},
-	costs: 'failures',
+	costs: 'runs',
 	judge({network, runs}) {
 		const leased = findUsedLeases(network);
 		if (leased === null) {

@@ -30,7 +30,6 @@ export const linksVsToken: Check = {
 			: listNoticeTimes(cluster)
 					.filter(({noticedMs}) => noticedMs >= cluster.totem.effectiveTokenMs)
 					.map(({linkNumber, noticedMs}) => costOf(`link ${linkNumber}`, 'estimate', noticedMs)),
-	followsFrom: ['token-vs-stalls'],
 	caveats(network, {status, values}) {
 		const {noticedMs = 0} = readCheckFigures({values});
 		const cables = status === 'fail' ? cablesOfRings(network, linksInUse(network)) : [];

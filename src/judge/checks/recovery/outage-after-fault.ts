@@ -14,7 +14,6 @@ import {
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';
 import {roundedMs, nameTests} from '../_words.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {readCheckFigures, figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {costOf} from '../_costs.ts';
@@ -44,7 +43,6 @@ export const outageAfterFault: Check = {
 	source:
 		'Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.',
 	gate: true,
-	failsWithRows: true,
 	premises: [clusterHasFormed],
 	figures: {longestMs: 'time'},
 	costs: listCosts,
@@ -110,7 +108,7 @@ function judgeOutages(
 			'Run that scenario with `recovery: full`.',
 			evidence,
 		),
-		values: outcomeFlags({simulatorOnly: evidence === 'measured'}),
+		...(evidence === 'measured' && {awaits: 'simulator'}),
 	};
 }
 

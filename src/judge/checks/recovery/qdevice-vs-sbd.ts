@@ -14,7 +14,6 @@ export const qdeviceVsSbd: Check = {
 		'sbd, src/sbd-cluster.c: quorum is distrusted while the QDevice’s sync_timeout is above the watchdog timeout. ' +
 		'crmsh sets 35 s (pull request 818); corosync-qdevice, issue 21.',
 	gate: true,
-	harm: 'every-guest',
 	costs: 'whole',
 	judge({network: {cluster}}) {
 		if (cluster?.fencing?.agent !== 'fence_watchdog' || cluster.qdevice === null) {

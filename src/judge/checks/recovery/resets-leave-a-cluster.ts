@@ -11,7 +11,6 @@ import {
 import type {Network} from '../../../model/network/network.types.ts';
 import {nodesText} from '../../../engines/readings/words.ts';
 import {listed} from '../../../core/text.ts';
-import {figures} from '../_figures.ts';
 import {describeWorstRun} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {buildImpactTable} from '../../impact/table.ts';
@@ -37,12 +36,8 @@ export const resetsLeaveACluster: Check = {
 	source:
 		'pve-docs, pvecm and ha-manager: nodes with active guests fence themselves when they lose quorum, all of them if nobody has it.',
 	gate: false,
-	failsWithRows: true,
-	harm: 'every-guest',
 	premises: [clusterHasFormed],
-	costs: 'failures',
-	followsFrom: ['cluster-forms'],
-	finds: ['split-brain', 'votes', 'partition', 'qdevice-path', 'unstable', 'unfenced'],
+	costs: 'runs',
 	judge({network, runs}) {
 		const {haFencing = false, fencing = null} = network.cluster ?? {};
 		if (movedGuests(network).length === 0 || (!haFencing && fencing === null)) {
@@ -74,8 +69,9 @@ export const resetsLeaveACluster: Check = {
 					{
 						reason: describeResets(network, {all, found: useless}, TEXT.useless),
 						remedy: remedyFor(network),
+						failures: toIds(seenIn),
 					},
-					{...values, ...figures({seenIn: toIds(seenIn).join(', ')})},
+					values,
 					evidenceOfReadings(useless),
 				);
 	},

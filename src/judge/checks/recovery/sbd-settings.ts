@@ -27,9 +27,7 @@ export const sbdSettings: Check = {
 		'sbd-cluster.c: with two_node it requires both nodes present. ' +
 		'Pacemaker exits where stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT.',
 	gate: true,
-	denies: ['users'],
 	costs: 'whole',
-	finds: ['unfenced'],
 	judge({network}) {
 		const {cluster, workload} = network;
 		if (cluster?.fencing?.agent === 'fence_sbd') {

@@ -35,11 +35,9 @@ export const serviceAwayAfterFault: Check = {
 		'The design’s own requirement `service-away`. Proxmox VE needs about 110 to 150 s, ' +
 		'or 180 to 200 s for the guests of the node that was the HA master (pve-ha-manager 5.2.0).',
 	gate: true,
-	failsWithRows: true,
-	denies: ['users'],
 	premises: [clusterHasFormed],
 	figures: {longestMs: 'outage'},
-	costs: 'failures',
+	costs: 'runs',
 	judge({network, runs}) {
 		const requirement = lowestLimit(network, 'service-away');
 		if (requirement === undefined || movedGuests(network).length === 0) {

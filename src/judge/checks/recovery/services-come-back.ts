@@ -43,12 +43,8 @@ export const servicesComeBack: Check = {
 	source:
 		'pve-ha-manager 5.2.0: a dead node’s lock runs out after 120 s, then its guests start on another node; pve-docs, ha-manager: about 2 minutes.',
 	gate: false,
-	questions: ['users'],
-	denies: ['users'],
 	premises: [clusterHasFormed],
-	costs: 'failures',
-	readsTable: true,
-	followsFrom: ['storage-reachable'],
+	costs: 'rows',
 	judge({network, runs}) {
 		if (movedGuests(network).length === 0) {
 			return NO_MOVED_GUESTS;

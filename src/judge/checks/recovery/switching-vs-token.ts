@@ -7,7 +7,6 @@ import {listFailoverMechanisms, passAsCovered} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
-import {slowFailover} from '../_symptoms.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {reformMsOf} from '../../../engines/readings/recovery.ts';
 import {maxBy} from 'es-toolkit/array';
@@ -28,13 +27,8 @@ export const switchingVsToken: Check = {
 		'IEEE 802.1D-1998, 8.6 (STP: 20 s and twice 15 s); 802.1D-2004, 17.21.23 (RSTP: three hellos of 2 s); ' +
 		'802.1AX, 6.4.4 (LACP: three times 1 s or 30 s), against corosync’s token and consensus.',
 	gate: false,
-	// With the other check of a silent cable, it counts less than a cable whose every failure resets a node.
-	riskPoints: 0.05,
-	symptoms: {rank: 3, include: slowFailover},
 	figures: {silentMs: 'estimate'},
 	costs: network => listGapCosts(listGaps(network)),
-	shownBy: ['cable-silent'],
-	followsFrom: ['switching-vs-watchdog'],
 	caveats: (network, {status}) =>
 		status === 'fail' ? listGaps(network).map(gap => gapCaveat(gap)) : [],
 	judge: forCluster(({network}, cluster) => {

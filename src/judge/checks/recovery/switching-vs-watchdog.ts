@@ -15,7 +15,6 @@ import {
 } from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
-import {resetsHealthyNodes} from '../_symptoms.ts';
 import {NO_WATCHDOG} from '../_nothing-to-check.ts';
 import {maxBy} from 'es-toolkit/array';
 
@@ -46,14 +45,8 @@ export const switchingVsWatchdog: Check = {
 		'pve-ha-manager, watchdog-mux: 60 s, less a round of 10 s, a retry after 5 s and the time to re-form; ' +
 		'pve-docs, pvecm: LACP slow needs 90 s to fail over, which is more than fencing waits for.',
 	gate: false,
-	// With the other check of a silent cable, it counts less than a cable whose every failure resets a node.
-	riskPoints: 0.05,
-	questions: ['quorum'],
-	harm: 'every-guest',
-	symptoms: {rank: 2, include: resetsHealthyNodes},
 	figures: {mendsMs: 'estimate'},
 	costs: network => listGapCosts(listGaps(network)),
-	shownBy: ['cable-silent'],
 	caveats: (network, {status}) =>
 		status === 'fail' ? listGaps(network).map(gap => gapCaveat(gap, true)) : [],
 	judge({network}) {

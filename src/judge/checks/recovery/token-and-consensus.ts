@@ -18,7 +18,6 @@ export const tokenAndConsensus: Check = {
 		'pve-docs 9.2, pvecm, Changing the Token Coefficient: token and consensus together should stay below 30 s, with or without HA.',
 	gate: false,
 	costs: 'whole',
-	followsFrom: ['token-vs-watchdog'],
 	judge({network}) {
 		const {cluster} = network;
 		if (cluster === null || !isProxmox(network)) {

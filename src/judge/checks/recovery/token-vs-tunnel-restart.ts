@@ -7,7 +7,6 @@ import {tunnelsOfLinks} from '../_reach-causes.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {listGapCosts, gapCaveat, tunnelGaps} from './_gaps.ts';
 import {figures} from '../_figures.ts';
-import {slowFailover} from '../_symptoms.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
 import {reformMsOf, recoveryMsOf} from '../../../engines/readings/recovery.ts';
 
@@ -26,13 +25,11 @@ export const tokenVsTunnelRestart: Check = {
 	source:
 		'The tunnel’s own timers against corosync’s token and consensus (totemconfig.c): a tunnel that recovers later can drop nodes.',
 	gate: false,
-	symptoms: {rank: 3, include: slowFailover},
 	figures: {tunnelMs: 'estimate'},
 	costs: network =>
 		listGapCosts(
 			tunnelGaps(network, recoveryMsOf).filter(({ms}) => ms > reformMsOf(network.cluster)),
 		),
-	followsFrom: ['switching-vs-watchdog'],
 	caveats(network) {
 		const limitMs = reformMsOf(network.cluster);
 		return tunnelGaps(network, recoveryMsOf)

@@ -4,8 +4,6 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, passed} from '../_outcome.ts';
 import {reformRemedy, describeReformTime} from './_reform.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
-import {isOutageOrReset} from '../_symptoms.ts';
 import {oneNodeCanKeepQuorum} from '../../../outcome/forecast/votes.ts';
 import {reformMsOf} from '../../../engines/readings/recovery.ts';
 import {NO_WATCHDOG} from '../_nothing-to-check.ts';
@@ -30,8 +28,6 @@ export const tokenVsWatchdog: Check = {
 		'pve-docs 9.2, pvecm, Changing the Token Coefficient: with HA, token and consensus together must stay below 45 s, with a margin. ' +
 		'pve-ha-manager, watchdog-mux: 60 s client timeout.',
 	gate: true,
-	harm: 'every-guest',
-	symptoms: {rank: 2, include: isOutageOrReset},
 	figures: {tokenAndConsensusMs: 'estimate'},
 	costs: 'whole',
 	judge({network: {cluster}}) {
@@ -46,7 +42,7 @@ export const tokenVsWatchdog: Check = {
 			tokenAndConsensusMs: reformMs,
 			watchdogMs: LIMIT_MS,
 			...figures({safeOutageMs: safeMs}),
-			...(oneNodeCanKeepQuorum(cluster) && outcomeFlags({oneNodeCanKeepQuorum: true})),
+			...(oneNodeCanKeepQuorum(cluster) && figures({quorumNodesMin: 1})),
 		};
 		const summary = `${describeReformTime(cluster)}; the watchdog allows less than ${formatDurationMs(LIMIT_MS)}`;
 		if (reformMs >= LIMIT_MS) {
@@ -66,8 +62,6 @@ export const tokenVsWatchdog: Check = {
 
 /** Says how long corosync's links may be down, from this check's outcome. It is `null` if that states no such time. */
 export function safeOutageText(outcome: Pick<CheckOutcome, 'values'>): string | null {
-	const {safeOutageMs: safeMs = 0} = readCheckFigures(outcome);
-	return safeMs <= 0
-		? null
-		: TEXT.outage(safeMs, readOutcomeFlags(outcome).oneNodeCanKeepQuorum === true);
+	const {safeOutageMs: safeMs = 0, quorumNodesMin} = readCheckFigures(outcome);
+	return safeMs <= 0 ? null : TEXT.outage(safeMs, quorumNodesMin === 1);
 }

@@ -32,7 +32,6 @@ export const diskPathsIndependent: Check = {
 	gate: false,
 	figures: {sharedParts: 'count'},
 	costs: listCosts,
-	finds: ['storage-path'],
 	judge({network}) {
 		const disks = listMultipathDisks(network);
 		if (disks.length === 0) {

@@ -12,7 +12,6 @@ import type {Check} from '../check.types.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {failed, forCluster, passed} from '../_outcome.ts';
 import {sharedParts} from '../_shared-parts.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
@@ -44,12 +43,11 @@ export const redundantRingLinks: Check = {
 	gate: false,
 	premises: [clusterHasFormed],
 	costs: network => failsFor(toIds(sharedParts(network))),
-	finds: ['partition', 'qdevice-path'],
 	judge: forCluster(({network}, cluster) => {
 		const links = cluster.rings.length;
 		const shared = sharedParts(network);
-		const sharedIds = toIds(shared).join(', ');
-		const values = {links, ...figures({shared: sharedIds})};
+		const failures = toIds(shared);
+		const values = {links, shared: failures.join(', ')};
 		if (links < LINKS_WANTED) {
 			return failed(
 				{
@@ -59,6 +57,7 @@ export const redundantRingLinks: Check = {
 							: 'Corosync’s only link has a path around each cable and switch, but none around a wrong address, VLAN or firewall rule.',
 					gist: 'Corosync has only one link, so one fault on it can cut nodes off.',
 					remedy: secondLinkAdvice(cluster),
+					failures,
 				},
 				values,
 			);
@@ -69,7 +68,7 @@ export const redundantRingLinks: Check = {
 				reason: `Only one of corosync’s ${links} links connects all nodes.`,
 				remedy: TEXT.addLink,
 			};
-			return failed(texts, {...values, ...outcomeFlags({followsFrom: 'spare-links'})});
+			return failed({...texts, flaw: 'one-working-link'}, values);
 		}
 		const samePort = sharedPort(network, working);
 		if (samePort !== null) {
@@ -79,12 +78,12 @@ export const redundantRingLinks: Check = {
 					reason: TEXT.samePort(working.length, samePort),
 					gist: TEXT.onePort(samePort),
 					remedy: 'Move one of the links to a NIC and a switch of its own.',
+					flaw: 'links-share-port',
+					failures,
 				},
 				{
 					...values,
 					...figures({sharedPort: samePort.port.name}),
-					...outcomeFlags({standsAlone: true}),
-					...figures({harmfulFailures: sharedIds}),
 				},
 			);
 			return shareOnlyTheRentedPort(network, shared) ? asNote(outcome) : outcome;
@@ -104,8 +103,10 @@ export const redundantRingLinks: Check = {
 					{
 						reason: `${allOf(links, 'corosync links')} depend on ${listed(shared.map(withoutRepeatedKind).map(inSentence))}.`,
 						remedy: 'Route one of the links around these components.',
+						flaw: 'links-share-part',
+						failures,
 					},
-					{...values, ...figures({harmfulFailures: sharedIds})},
+					values,
 				);
 	}),
 };

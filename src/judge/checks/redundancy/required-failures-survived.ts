@@ -4,13 +4,13 @@ import {CANNOT_START, failed, passed, unknown, withOutcomeTitle} from '../_outco
 import {causesValue, describeRowFindings} from '../_row-findings.ts';
 import {describeRowEvidence, RUN_AGAIN} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
-import {describeHowToAccept} from '../../../outcome/words/remedies.ts';
 import {groupRowsIntoFindings} from '../../impact/findings.ts';
 import {hasNothingToJudge} from '../../impact/nothing-to-judge.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {staysDown} from '../../../outcome/severity.ts';
 import {toIds, withStatus} from '../../../core/named-items.ts';
+import {entriesForFailures, offer} from '../_acceptance.ts';
 
 const TEXT = {
 	survived: (rows: readonly Row[], others: number) =>
@@ -28,12 +28,8 @@ export const requiredFailuresSurvived: Check = {
 	source:
 		'The design’s requirements (`purpose`, `survive`, `accept`), or the purpose that its guests suggest.',
 	gate: true,
-	failsWithRows: true,
-	// The rows of the table say which answers they deny.
-	denies: [],
 	premises: [clusterHasFormed],
-	costs: 'failures',
-	readsTable: true,
+	costs: 'rows',
 	judge({network, runs}) {
 		if (hasNothingToJudge(network)) {
 			return unknown(
@@ -60,7 +56,7 @@ export const requiredFailuresSurvived: Check = {
 			return failed(
 				{
 					reason: describeRowFindings(findings),
-					acceptance: describeHowToAccept(network, broken),
+					...offer(entriesForFailures(network, broken)),
 				},
 				{...values, causes: causesValue(findings)},
 				evidence,

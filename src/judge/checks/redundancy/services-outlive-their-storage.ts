@@ -28,9 +28,7 @@ export const servicesOutliveTheirStorage: Check = {
 	source:
 		'RFC 3720: an iSCSI session ends at one target. A disk that is neither mirrored nor reached through a second target is as available as that server.',
 	gate: false,
-	harm: 'every-guest',
 	costs: network => failsFor(listDiskUses({network, runs: []}).flatMap(({lost}) => lost)),
-	finds: ['storage-host'],
 	judge({network, runs}) {
 		const users = listDiskUses({network, runs});
 		if (users.length === 0) {

@@ -25,8 +25,7 @@ export const singlePointsOfFailure: Check = {
 	source: 'A cluster is built to survive the loss of any one node, cable, switch or tunnel.',
 	gate: false,
 	premises: [clusterHasFormed],
-	costs: 'failures',
-	readsTable: true,
+	costs: 'rows',
 	judge: forCluster(({network, runs}) => {
 		const rows = buildImpactTable(network, runs);
 		if (rows === null) {

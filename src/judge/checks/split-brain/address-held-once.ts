@@ -29,7 +29,6 @@ export const addressHeldOnce: Check = {
 	source:
 		'RFC 5798, 6.4.2: a VRRP backup that hears no advertisement takes the address, whether its master is dead or only not heard. CARP does the same.',
 	gate: true,
-	harm: 'data',
 	figures: {heldTwice: 'count'},
 	costs: network =>
 		failsFor(

@@ -21,8 +21,7 @@ export const leaseHeldOnce: Check = {
 		'sanlock, src/timeouts.h: a lease moves after eight operations and the watchdog’s 60 s, ' +
 		'because by then the watchdog has reset its owner. Without a watchdog nothing has.',
 	gate: true,
-	harm: 'data',
-	costs: 'failures',
+	costs: 'runs',
 	judge({network, runs}) {
 		const leased = findUsedLeases(network);
 		if (leased === null) {

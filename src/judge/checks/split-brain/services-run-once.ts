@@ -6,7 +6,6 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, passed} from '../_outcome.ts';
 import {findPossibleSplit} from '../_possible-split.ts';
-import {outcomeFlags} from '../_flags.ts';
 import {NO_MOVED_GUESTS} from '../_nothing-to-check.ts';
 import {joinSentences} from '../_sentences.ts';
 import {runsWithGuests} from '../_simulated-guests.ts';
@@ -31,10 +30,7 @@ export const servicesRunOnce: Check = {
 		'and others may take the lock after 120 s (pve-cluster, memdb.c). ' +
 		'Without the watchdog nothing ends the guests of a node that was cut off.',
 	gate: true,
-	harm: 'data',
-	costs: 'failures',
-	followsFrom: ['sbd-settings', 'split-brain-never'],
-	finds: ['runs-twice'],
+	costs: 'runs',
 	judge({network, runs}) {
 		if (movedGuests(network).length === 0) {
 			return NO_MOVED_GUESTS;
@@ -109,6 +105,6 @@ function describeMissingFencing(shown: CheckOutcome | null): CheckOutcome {
 		'Nothing fences an isolated node: it keeps running its guests while others start them.',
 		shown?.reason,
 	);
-	const values = {twice: 0, ...shown?.values, ...outcomeFlags({standsAlone: true})};
-	return failed({reason, remedy: TEXT.remedy}, values, shown?.evidence);
+	const values = {twice: 0, ...shown?.values};
+	return failed({reason, remedy: TEXT.remedy, flaw: 'ha-without-fencing'}, values, shown?.evidence);
 }

@@ -47,9 +47,7 @@ export const splitBrainNever: Check = {
 		'votequorum(5). Two partitions with quorum both write, and nobody can merge that later. ' +
 		'An overlap that ends by itself within one round of the HA manager (10 s) starts nothing.',
 	gate: true,
-	harm: 'data',
-	costs: 'failures',
-	finds: ['split-brain'],
+	costs: 'runs',
 	judge: forCluster((input, cluster) => {
 		// Neither side starts a guest before its fence is confirmed, so the failure table decides whether this blocks.
 		if (mayFenceInLoop(cluster)) {

@@ -22,9 +22,7 @@ export const storageSplitBrainNever: Check = {
 		'two copies that each took a write without the other; reads give EIO until somebody throws one of them away. ' +
 		'DRBD 9 User’s Guide, Configuring quorum: without it both sides of a partition may be Primary.',
 	gate: true,
-	harm: 'data',
 	costs: network => failsFor(toNames(sharedStores(network).filter(({mayDiverge}) => mayDiverge))),
-	finds: ['diverged'],
 	judge({network, runs}) {
 		const stores = sharedStores(network).flatMap(({name, mayDiverge, splitBrain}) =>
 			splitBrain === null ? [] : {name, mayDiverge, ...splitBrain},

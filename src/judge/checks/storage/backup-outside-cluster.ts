@@ -14,7 +14,6 @@ export const backupOutsideCluster: Check = {
 	source:
 		'A restore needs the backup server, and a guest starts only on a working node with quorum. A backup also freezes or stops the guest that it reads.',
 	gate: false,
-	harm: 'data',
 	costs: 'whole',
 	judge({network}) {
 		const target = backupServerOf(network);

@@ -25,7 +25,6 @@ export const cephKeepsTwoCopies: Check = {
 	source:
 		'Ceph documentation, Pools, min_size: what was written to one copy only is lost with that disk, and cannot be told from older copies when it comes back.',
 	gate: true,
-	harm: 'data',
 	costs(network, {values: {size, minSize}}) {
 		const copies = copyLayout(network)?.copies ?? Number(size);
 		return [

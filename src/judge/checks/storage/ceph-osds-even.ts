@@ -41,7 +41,6 @@ export const cephOsdsEven: Check = {
 			most / amount >= RISK_RATIO ? costOf(host, 'size', most / amount) : [],
 		);
 	},
-	followsFrom: ['stretch-sites-equal', 'capacity-with-one-node-down'],
 	judge({network}) {
 		const counts = spreadOf(osdCounts(network), osds => counted(osds, 'OSD'));
 		if (counts === null) {

@@ -17,9 +17,7 @@ export const cephWritesWithOneHostDown: Check = {
 	source:
 		'Ceph documentation, Pools: an object with fewer than min_size copies takes no I/O. CRUSH places one copy a host by default.',
 	gate: false,
-	costs: 'failures',
-	followsFrom: ['ceph-keeps-two-copies', 'stretch-sites-redundant'],
-	finds: ['monitors', 'copies'],
+	costs: 'runs',
 	judge({network, runs}) {
 		const {ceph} = network.workload;
 		const layout = copyLayout(network);

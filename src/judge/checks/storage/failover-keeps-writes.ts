@@ -22,7 +22,6 @@ export const failoverKeepsWrites: Check = {
 	source:
 		'DRBD User’s Guide, Replication modes: with protocol A a write is complete once it is in the local send buffer, and a forced failover may lose data.',
 	gate: false,
-	harm: 'data',
 	costs: ({workload}) =>
 		failsFor(
 			workload.drbd

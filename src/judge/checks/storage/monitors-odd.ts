@@ -18,7 +18,6 @@ export const monitorsOdd: Check = {
 	// With fewer than three monitors, Ceph stops with each of them.
 	costs: ({workload: {ceph}}, {values: {mayFail}}) =>
 		failsFor(ceph && mayFail === 0 ? toDevices(ceph.monitors) : []),
-	finds: ['monitors'],
 	judge({network}) {
 		const {ceph} = network.workload;
 		if (ceph === null) {

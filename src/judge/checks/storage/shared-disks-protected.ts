@@ -22,7 +22,6 @@ export const sharedDisksProtected: Check = {
 		'lvmlockd(8): without locks, commands of two hosts on one volume group corrupt it. ' +
 		'A file system that is no cluster file system, mounted twice, is destroyed.',
 	gate: true,
-	harm: 'data',
 	figures: {unprotected: 'count'},
 	costs: network =>
 		failsFor(

@@ -3,17 +3,19 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {certainMs} from '../../../model/network/delays/budget.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
-import {isRttGate} from '../../../model/network/rtt-gate.ts';
+import {isRttGate, isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
-import {roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
+import {roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {describeHowToMeasure, highEndMs, leavesOpen} from '../latency/_ranges.ts';
 import {storageBudgets, judgedRttMs, type PairBudget} from '../latency/_round-trips.ts';
 import {storageIsKnown} from '../_premises.ts';
 import {listSlowPaths} from '../_costs.ts';
 import {maxBy} from 'es-toolkit/array';
+import {limitAboveMs, offer} from '../_acceptance.ts';
+import {maxOf} from '../../../core/lists.ts';
 
 const TEXT = {
 	rtt: ({title, from, to, rttMs}: TimedPath, limit: string) =>
@@ -29,7 +31,6 @@ export const storageLatency: Check = {
 	category: 'storage',
 	source: `Ceph and Gluster answer a write when every copy has it. ${USUAL_STORAGE_LIMIT.source}`,
 	gate: true,
-	answersFor: ['steady-state'],
 	premises: [storageIsKnown],
 	figures: {rttMs: 'time'},
 	costs: network => listSlowPaths(storageBudgets(network), storageLimits(network), judgedRttMs),
@@ -65,6 +66,12 @@ function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): C
 			values,
 		};
 	}
+	const limitMs = limitAboveMs(
+		maxOf(
+			storageBudgets(network).map(({typicalMs, highMs}) => highMs ?? typicalMs),
+			rttMs,
+		),
+	);
 	return failed(
 		{
 			reason:
@@ -76,9 +83,9 @@ function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): C
 				slowReplies === null
 					? 'Keep all copies on servers in one data centre, and send only backups to distant sites.'
 					: SLOW_REPLIES_ADVICE,
-			acceptance: isRttGate(limit)
-				? `To accept this latency, raise \`${limit.source}\` to ${roundLimitMs(rttMs)}ms.`
-				: `To accept this latency, set your own limit in \`requirements.lines\`, such as "storage-rtt: max < ${roundLimitMs(rttMs)}ms".`,
+			...(isOwnersLimit(limit)
+				? {acceptance: `To accept this latency, raise your limit to ${limitMs}ms.`}
+				: offer({lines: [`storage-rtt: max < ${limitMs}ms`]})),
 		},
 		values,
 	);

@@ -29,7 +29,6 @@ export const storageLoss: Check = {
 		'Mathis and others, The Macroscopic Behavior of the TCP Congestion Avoidance Algorithm (1997): ' +
 		'the rate falls with the square root of the loss. Linux, include/net/tcp.h, TCP_RTO_MIN: 200 ms.',
 	gate: true,
-	answersFor: ['steady-state'],
 	figures: {lossRatio: 'figure'},
 	costs: network =>
 		listLosses(network)

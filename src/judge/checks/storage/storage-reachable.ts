@@ -5,7 +5,6 @@ import type {MissingPath} from '../_missing-path.types.ts';
 import {passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {figures} from '../_figures.ts';
-import {failureKind} from '../../../model/network/failure-ids.ts';
 import {NO_SHARED_STORAGE} from '../_nothing-to-check.ts';
 
 export const storageReachable: Check = {
@@ -18,16 +17,8 @@ export const storageReachable: Check = {
 	source:
 		'Ceph, Network Configuration Reference: clients talk to every monitor and OSD directly. Gluster, DRBD and shared disks need each of their paths too.',
 	gate: false,
-	questions: ['users'],
-	// If the loss of a server cuts the path to storage, the other nodes had no path except through that server.
-	symptoms: {
-		rank: 1,
-		include: ({cause, failures}) =>
-			cause === 'storage-path' && failures.some(id => failureKind({id}) === 'server'),
-	},
 	figures: {strandedGuests: 'count'},
 	costs: network => listMissingPathCosts(network, 'storage-reachable'),
-	followsFrom: ['cluster-forms'],
 	judge({network}) {
 		const outcome = missingPathOutcome(network, 'storage-reachable');
 		if (outcome === null) {

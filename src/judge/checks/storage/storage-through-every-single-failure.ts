@@ -20,9 +20,7 @@ export const storageThroughEverySingleFailure: Check = {
 		'Ceph: without a quorum of monitors no client finds its data. Gluster: ' +
 		'without client quorum no file is written. iSCSI (RFC 3720): a disk is there while a session to its target is.',
 	gate: false,
-	failsWithRows: true,
-	costs: 'failures',
-	readsTable: true,
+	costs: 'rows',
 	judge(input) {
 		if (sharedStoresOf(input.network).length === 0) {
 			return NO_SHARED_STORAGE;

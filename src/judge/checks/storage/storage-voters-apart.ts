@@ -19,8 +19,7 @@ export const storageVotersApart: Check = {
 	source:
 		'Ceph: a quorum is more than half of the monitors. Gluster documentation, Arbiter volumes: the arbiter must not be lost together with a brick.',
 	gate: false,
-	costs: 'failures',
-	readsTable: true,
+	costs: 'rows',
 	judge(input) {
 		const {network} = input;
 		const groups = sharedStores(network)

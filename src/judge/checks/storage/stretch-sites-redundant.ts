@@ -2,7 +2,6 @@ import {counted, joined} from '../../../core/text.ts';
 import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
 import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
-import {failureKind} from '../../../model/network/failure-ids.ts';
 import {failsFor, about} from '../_costs.ts';
 import {NOT_STRETCHED} from '../_nothing-to-check.ts';
 
@@ -24,12 +23,6 @@ export const stretchSitesRedundant: Check = {
 	source:
 		'Ceph documentation, Stretch Clusters, Limitations of Stretch Mode: two monitors and two copies in each data center.',
 	gate: false,
-	symptoms: {
-		rank: 1,
-		include: ({cause, failures}) =>
-			['monitors', 'copies', 'storage-path'].includes(cause ?? '') &&
-			failures.some(id => ['server', 'daemon'].includes(failureKind({id}))),
-	},
 	costs: network =>
 		failsFor(
 			(copyLayout(network)?.places ?? []).flatMap(place =>

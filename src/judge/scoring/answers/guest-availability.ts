@@ -1,7 +1,5 @@
 /** Decides the third answer of a result: do the guests stay available to their users, and which failures stop them? */
-import {readOutcomeFlags} from '../../checks/_flags.ts';
-import {isFatal} from '../findings/draft.ts';
-import {type Finding, isOfCheck, isOpenFinding} from '../findings/read.ts';
+import {type Finding, isOfCheck, isOpenFinding, isFatal} from '../findings/read.ts';
 import type {CheckResult, Result} from '../result.types.ts';
 import type {AnswerInput, Unworded} from './answers.types.ts';
 import {findFailedSplitBrainCheck} from './quorum.ts';
@@ -22,6 +20,7 @@ import {countLostGuests, isWithoutHa, takesGuests} from '../../../outcome/rows.t
 import {countSilentlyLostGuests} from '../../../outcome/weights.ts';
 import {findInterruption, type Interruption, isLowerBound} from '../../../outcome/fates.ts';
 import {toIds} from '../../../core/named-items.ts';
+import {readCheckFigures} from '../../checks/_figures.ts';
 
 type Users = NonNullable<Result['users']>;
 
@@ -80,7 +79,6 @@ function findingsBehind(judged: AnswerInput, stopping: readonly Row[]): readonly
 	);
 	return judged.findings.filter(
 		finding =>
-			finding.id === 'gap:guests' ||
 			finding.failures.some(id => exceptions.has(id)) ||
 			(finding.questions.includes('users') &&
 				(isOpenFinding(finding) || finding.failures.length === 0)),
@@ -109,7 +107,7 @@ export const findUnreachedCheck = ({checks}: AnswerInput): CheckResult | undefin
 		check =>
 			check.id === 'users-reach-services' &&
 			check.status === 'fail' &&
-			readOutcomeFlags(check).isAtHome !== false,
+			readCheckFigures(check).unreachedAtHome !== 0,
 	);
 
 /** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
@@ -123,12 +121,9 @@ function stateOf(judged: AnswerInput, facts: GuestFacts): AnswerState {
 }
 
 function stateFromFailures(judged: AnswerInput, facts: GuestFacts): AnswerState {
-	const {users, behind, withoutHa} = facts;
+	const {withoutHa} = facts;
 	if (findFailedSplitBrainCheck(judged.checks)?.gate === true || costsMoreThanNode(judged, facts)) {
 		return 'partly';
-	}
-	if (users.basis === 'unknown' && !behind.some(isOpenFinding)) {
-		return 'unknown';
 	}
 	return withoutHa === 0 ? 'yes' : 'partly';
 }

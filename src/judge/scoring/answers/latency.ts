@@ -2,14 +2,19 @@
  * Is the round trip on the link that corosync uses below 2 ms: idle, under load, and idle on the path that each single failure
  * leaves? A yes holds up to the high end of every range.
  */
-import {type CheckId, hasCheck} from '../../../model/network/check-ids.ts';
-import {isFatal} from '../findings/draft.ts';
-import {findCheckWith, type Finding, UNTESTED} from '../findings/read.ts';
+import {hasCheck} from '../../../model/network/check-ids.ts';
+import {
+	findCheckWith,
+	type Finding,
+	UNTESTED,
+	isFatal,
+	isGap,
+	isOpenFinding,
+} from '../findings/read.ts';
 import type {CheckResult, Result} from '../result.types.ts';
 import type {AnswerInput, AnswerRoundTrips, Unworded} from './answers.types.ts';
 import type {LatencyAnswer, Range} from './schema.ts';
-import {isOpenForAnswers, decideStateAndMark, type AnswerState} from './state-and-mark.ts';
-import {readOutcomeFlags} from '../../checks/_flags.ts';
+import {decideStateAndMark, type AnswerState} from './state-and-mark.ts';
 import {
 	isBelowTarget,
 	missesTarget,
@@ -22,6 +27,7 @@ import {isAllowedByOwner} from '../../../model/network/rtt-gate.ts';
 import {allRttLimitsIn, rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 import {minBy} from 'es-toolkit/array';
 import {findById, hasId} from '../../../core/named-items.ts';
+import type {CheckId} from '../../../model/network/check-id.types.ts';
 
 /**
  * The situation that keeps the answer from a yes: round trips when idle, under load, after a failure, on the fallback link, or on the fallback link
@@ -66,23 +72,14 @@ export function decideLatencyAnswer(
 		};
 	}
 	const about = finding?.id ?? null;
-	const answer = {...decideStateAndMark(state, behind), about, belowTarget, limitMs, ...trips};
-	return assumesBestCase(judged) ? withoutPass(answer, behind) : answer;
+	const answer = decideStateAndMark(state, behind);
+	// Figures that assume the best case can show a flaw, but not that there is none.
+	const isOpen = answer.mark === 'unknown' && belowTarget !== 'no' && assumesBestCase(judged);
+	return {...answer, about, belowTarget: isOpen ? 'unknown' : belowTarget, limitMs, ...trips};
 }
 
 const assumesBestCase = ({latency}: AnswerInput): boolean =>
 	latency?.assumesOneSite === true || latency?.assumesDirectPath === true;
-
-/** Figures that assume the best case can show a flaw, but not that there is none. */
-function withoutPass(
-	answer: Unworded<LatencyAnswer>,
-	behind: readonly Finding[],
-): Unworded<LatencyAnswer> {
-	const belowTarget = answer.belowTarget === 'no' ? 'no' : 'unknown';
-	return answer.mark === 'pass' || answer.mark === 'accepted'
-		? {...answer, ...decideStateAndMark('unknown', behind), belowTarget}
-		: answer;
-}
 
 export const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
 	minBy(limits, ({value}) => value);
@@ -91,9 +88,7 @@ export const strictest = (limits: readonly Requirement[]): Requirement | undefin
 const sharesWithStorage = ({checks}: Pick<AnswerInput, 'checks'>): boolean =>
 	checks.some(
 		check =>
-			check.id === 'ring-and-storage' &&
-			check.status === 'fail' &&
-			readOutcomeFlags(check).isOneSegment !== true,
+			check.id === 'ring-and-storage' && check.status === 'fail' && check.flaw !== 'one-segment',
 	);
 
 export const hasUnreachablePair = ({checks}: AnswerInput): boolean =>
@@ -127,7 +122,7 @@ function findingsBehind(judged: AnswerInput): readonly Finding[] {
 function isAboutCorosync(detours: CheckResult): boolean {
 	const {rttMs, ringRttMsMax} = readCheckFigures(detours);
 	const isSlowest = rttMs !== undefined && (ringRttMsMax ?? 0) >= rttMs;
-	return readOutcomeFlags(detours).isLoss !== true && (detours.status === 'unknown' || isSlowest);
+	return detours.flaw !== 'lossy-detour' && (detours.status === 'unknown' || isSlowest);
 }
 
 const mayMiss = (range: Range | null): boolean => range !== null && mayMissTarget(range);
@@ -165,7 +160,7 @@ function belowTargetOf(trips: AnswerRoundTrips): LatencyAnswer['belowTarget'] {
 export function chooseLatencySubject(judged: AnswerInput, trips: AnswerRoundTrips): LatencySubject {
 	const behind = findingsBehind(judged);
 	const subjects = behind
-		.filter(isOpenForAnswers)
+		.filter(finding => isOpenFinding(finding) && !isGap(finding))
 		.map(finding => ({finding, situation: situationOfFinding(judged, finding)}));
 	// Among findings that weigh the same, one that has a figure says more.
 	const gravest = subjects.filter(({finding}) => finding.state === subjects[0]?.finding.state);

@@ -1,8 +1,7 @@
 /** Decides the second answer of a result: does quorum hold in every single failure, and is split brain possible? */
 import {intersects} from '../../../core/lists.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
-import {isFatal} from '../findings/draft.ts';
-import type {Finding} from '../findings/read.ts';
+import {type Finding, isFatal, isOpenFinding} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {AnswerInput, Unworded} from './answers.types.ts';
 import type {QuorumAnswer} from './schema.ts';
@@ -10,7 +9,6 @@ import {
 	type AnswerState,
 	decideStateAndMark,
 	findLeadingQuestion,
-	isOpenForAnswers,
 	isUnformed,
 	qualifyYes,
 } from './state-and-mark.ts';
@@ -71,7 +69,7 @@ function withSplitBrain(
 	if (findFailedSplitBrainCheck(judged.checks) !== undefined) {
 		return state === 'no' ? state : 'partly';
 	}
-	return splitBrain === 'not-tested' && !behind.some(isOpenForAnswers) ? 'unknown' : state;
+	return splitBrain === 'not-tested' && !behind.some(isOpenFinding) ? 'unknown' : state;
 }
 
 /** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
@@ -98,7 +96,7 @@ const isDenied = ({consequences}: AnswerInput, behind: readonly Finding[]): bool
 	(!consequences.some(losesQuorum) &&
 		behind.some(
 			finding =>
-				isOpenForAnswers(finding) &&
+				isOpenFinding(finding) &&
 				finding.unanswered !== true &&
 				finding.questions.includes('quorum'),
 		));

@@ -2,8 +2,6 @@
  * Derives an answer's state (yes, partly, unknown, no) and its mark (what it does to the verdict) from the findings that bear on it. Those findings
  * are called `behind` throughout, and come with the most severe first.
  */
-import {isFatal} from '../findings/draft.ts';
-import {isGap} from '../findings/of-gaps.ts';
 import {
 	findCheckWith,
 	type Finding,
@@ -11,6 +9,9 @@ import {
 	isOfCheck,
 	isOpenFinding,
 	type WithFindings,
+	isFatal,
+	isGap,
+	isBlocker,
 } from '../findings/read.ts';
 import {FINDING_STATES} from '../findings/schema.ts';
 import type {Result} from '../result.types.ts';
@@ -48,28 +49,30 @@ export const hasUnknownAnswer = ({
 	) || answers.guests?.isAccessUnchecked === true;
 
 /**
- * Decides an answer by the first line that applies. `state` is what its figures and failures give by themselves.
+ * An answer has the mark of its worst finding, by the first line that applies. `state` is what its figures and failures give by themselves.
  *
- *   a finding blocks                                 no        ✕
- *   a mandatory check or the answer itself is open   unknown   ?   (a certain no stays a no)
- *   a finding is to decide                                     !
- *   there is an exception                                      ○
- *   there is none                                    yes       ✓
+ *   a finding blocks                                        no        ✕
+ *   an open finding blocks, or the answer itself is open    unknown   ?   (a certain no stays a no)
+ *   only gaps in the design are to decide                   unknown   ?
+ *   a finding is to decide                                            !
+ *   there is an exception                                             ○
+ *   there is none                                           yes       ✓
  */
 export function decideStateAndMark(state: AnswerState, behind: readonly Finding[]): UnwordedAnswer {
 	const findings = toIds(behind);
+	const open = behind.filter(isOpenFinding);
 	if (behind.some(isFatal)) {
 		return {state: 'no', mark: 'fail', findings};
 	}
-	if (state === 'unknown' || behind.some(finding => finding.state === 'blocks')) {
+	if (state === 'unknown' || behind.some(isBlocker) || (open.length > 0 && open.every(isGap))) {
 		return {state: state === 'no' ? state : 'unknown', mark: 'unknown', findings};
 	}
-	if (state === 'yes' && !behind.some(isOpenForAnswers)) {
+	if (state === 'yes' && open.length === 0) {
 		return {state, mark: 'pass', findings: []};
 	}
 	return {
 		state: state === 'no' ? state : 'partly',
-		mark: behind.some(isOpenForAnswers) ? 'risk' : 'accepted',
+		mark: open.length > 0 ? 'risk' : 'accepted',
 		findings,
 	};
 }
@@ -77,10 +80,6 @@ export function decideStateAndMark(state: AnswerState, behind: readonly Finding[
 /** Turns a yes into `partly` if a part that fails with its links up refutes it. The mark stays, because the verdict is not affected. */
 export const qualifyYes = (answer: UnwordedAnswer, isRefuted: boolean): UnwordedAnswer =>
 	answer.state === 'yes' && isRefuted ? {...answer, state: 'partly'} : answer;
-
-/** Whether a finding is open when the answers are decided. A gap in the design is only raised to a risk afterwards, so that known flaws come first. */
-export const isOpenForAnswers = (finding: Finding): boolean =>
-	isOpenFinding(finding) && (finding.state === 'blocks' || !isGap(finding));
 
 /** Finds the most severe open finding in which a failed check denies an answer, whatever the impact table shows. */
 export const findDenyingFinding = (behind: readonly Finding[]): Finding | undefined =>
@@ -98,6 +97,6 @@ export function keepWorstRows(judged: WithFindings, rows: readonly Row[]): reado
 
 /** The unanswered finding that an answer begins with. Returns `undefined` if a known flaw is at least as severe. */
 export function findLeadingQuestion(behind: readonly Finding[]): Finding | undefined {
-	const [worst] = behind.filter(isOpenForAnswers);
+	const [worst] = behind.filter(isOpenFinding);
 	return worst?.unanswered === true && !behind.some(isFatal) ? worst : undefined;
 }

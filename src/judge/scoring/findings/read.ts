@@ -2,9 +2,8 @@
 
 import type {CheckResult, Result} from '../result.types.ts';
 
-import type {Finding} from './schema.ts';
+import {type Finding, FINDING_STATES} from './schema.ts';
 import {groupRowsIntoFindings} from '../../impact/findings.ts';
-import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {joined} from '../../../core/text.ts';
 
 export type {Finding} from './schema.ts';
@@ -55,14 +54,12 @@ export function foundNoFlaw(result: WithFindings): boolean {
  * Whether a check that did not pass is only a note: it depends on a guess that nobody is asked about, or finds a breach of a vendor's rule that does
  * little harm.
  */
-export const isNoted = ({status, gate, values}: CheckResult): boolean =>
-	(status === 'unknown' || status === 'fail') &&
-	!gate &&
-	readOutcomeFlags({values}).isNote === true;
+export const isNoted = ({status, gate, isNote}: CheckResult): boolean =>
+	(status === 'unknown' || status === 'fail') && !gate && isNote === true;
 
 /** Whether only a run can answer the check. */
-export const awaitsRun = ({awaits, values}: CheckResult): boolean =>
-	awaits === 'run' || readOutcomeFlags({values}).simulatorOnly === true;
+export const awaitsRun = ({awaits}: CheckResult): boolean =>
+	awaits === 'run' || awaits === 'simulator';
 
 /** Whether a finding has the words of a check, and not those of failures. */
 export const isOfCheck = ({id, checks}: Pick<Finding, 'id' | 'checks'>): boolean =>
@@ -121,3 +118,34 @@ export const findCheckWith = (
 	wantedStatus: CheckResult['status'],
 ): CheckResult | undefined =>
 	checks.find(({id, status}) => id === wanted && status === wantedStatus);
+
+/** The id of the finding that the design lacks the link that corosync uses. */
+export const LINK_GAP = 'gap:corosync-link';
+
+/** The id of the note that a part can take quorum or every guest if it fails with its links up. */
+export const SILENT_OUTAGE = 'silent:outage';
+
+/** Whether a finding is about something that the design leaves out. */
+export const isGap = ({id}: Pick<Finding, 'id'>): boolean => id.startsWith('gap:');
+
+type Ranked = Pick<Finding, 'state' | 'unanswered'>;
+
+/** Sorts findings by state, the most severe first. Within a state, a known flaw comes before an unanswered question. */
+export const compareFindingSeverity = (a: Ranked, b: Ranked): number =>
+	FINDING_STATES.indexOf(a.state) - FINDING_STATES.indexOf(b.state) ||
+	Number(a.unanswered === true) - Number(b.unanswered === true);
+
+/** Whether a finding makes the design not ready: it blocks, and is not merely unanswered. */
+export const isFatal = ({state, unanswered}: Ranked): boolean =>
+	state === 'blocks' && unanswered !== true;
+
+/** Lists the findings that keep a verdict from being ready: those that block, and the note on mandatory checks without an answer. */
+export const listObstacles = ({
+	findings,
+	checks,
+}: Pick<Result, 'findings' | 'checks'>): readonly Finding[] =>
+	findings.filter(
+		finding =>
+			isBlocker(finding) ||
+			(finding.id === UNTESTED && checks.some(({id, gate}) => gate && finding.checks.includes(id))),
+	);

@@ -1,10 +1,11 @@
 /** The schema of a finding in a stored result. */
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
-import type {CheckId} from '../../../model/network/check-ids.ts';
 import {requestSchema} from '../../checks/_request.ts';
 import {ROOT_CAUSES} from '../../../outcome/causes.ts';
 import {evidenceSchema} from '../../../outcome/outcome.schema.ts';
+import {entriesToAcceptSchema} from '../../checks/_acceptance.ts';
+import type {CheckId} from '../../../model/network/check-id.types.ts';
 
 /** The states of a finding, the most serious first. */
 export const FINDING_STATES = ['blocks', 'to-decide', 'accepted', 'note'] as const;
@@ -41,16 +42,6 @@ export const findingSchema = z.object({
 		.describe(
 			'Idle round trips are not below 2 ms, and the owner has set no limit. The score is then below 80.',
 		)
-		.optional(),
-	probablyMissesTwoMs: z
-		.literal(true)
-		.describe(
-			'The same by the typical estimate, which no ping has confirmed. The score is below 80 too.',
-		)
-		.optional(),
-	capsScore: z
-		.literal(true)
-		.describe('It leaves latency or quorum at risk or unknown, so the score is below 80.')
 		.optional(),
 	title: z.string().describe('The parts that fail, or what a check found.'),
 	text: z.string(),
@@ -91,14 +82,8 @@ export const findingSchema = z.object({
 		.describe('The id of a finding whose advice replaces the design. Buy nothing for this one yet.')
 		.optional(),
 	acceptance: z.string().describe('How to accept the risk instead.').optional(),
-	toAccept: z
-		.object({
-			accept: z.array(z.string()).describe('Each of these keys needs a reason.'),
-			survive: z.record(z.string(), z.string()),
-			lines: z.array(z.string()),
-		})
-		.partial()
-		.describe('What to add under `requirements` to accept a risk that is to decide.')
+	toAccept: entriesToAcceptSchema
+		.describe('What to add under `requirements` to accept it.')
 		.optional(),
 	accepted: z
 		.object({by: z.enum(['design', 'purpose']), because: z.string().nullable()})
@@ -125,6 +110,11 @@ export const findingSchema = z.object({
 		)
 		.optional(),
 	evidence: evidenceSchema,
+	weight: z
+		.number()
+		.nonnegative()
+		.describe('What it weighs in the score. 1 is a server whose failure stops every guest.')
+		.optional(),
 	scoreCost: z
 		.number()
 		.nonnegative()

@@ -12,17 +12,13 @@ import {
 	spansTarget,
 	TARGET_RTT_MS,
 } from '../../../model/network/two-ms.ts';
-import {listUsedAssumptions} from '../../assumptions/index.ts';
-import {readOutcomeFlags} from '../../checks/_flags.ts';
-import type {Check, CheckInput} from '../../checks/check.types.ts';
-import {CHECKS, findCheck} from '../../checks/index.ts';
+import type {CheckInput} from '../../checks/check.types.ts';
+import {CHECKS, readsTable} from '../../checks/index.ts';
 import {idlePairs} from '../../checks/latency/_latency.ts';
 import {loadDoubts} from '../../checks/latency/_resetting-load.ts';
 import {latencyEffects} from '../../checks/latency/latency-effects.ts';
 import {ringLatency} from '../../checks/latency/ring-latency.ts';
 import {storageLatency} from '../../checks/storage/storage-latency.ts';
-import {evaluateCheck} from '../evaluate-check.ts';
-import {withGuesses} from '../assumed.ts';
 import {latencyOf} from '../latency.ts';
 import {rampText} from '../ramp-text.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -40,7 +36,8 @@ import {describeRunStory} from '../../../outcome/words/story.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {TestHarm} from './harm.types.ts';
 import {failUnlessBusy} from './busy-host.ts';
-import {resultOfCheck} from '../check-result.ts';
+import {answerCheck} from '../check-result.ts';
+import type {CheckId} from '../../../model/network/check-id.types.ts';
 
 type RowAnswer = Pick<ClaimRow, 'found'> & {readonly status: 'pass' | 'fail' | 'unknown'};
 
@@ -117,18 +114,35 @@ function failureAnswer({network, run}: Input, row: Row): RowAnswer {
 	return failUnlessBusy(found, stallOf(network, run));
 }
 
+const UNDER_LOAD: readonly CheckId[] = ['ring-and-storage', 'ring-under-load'];
+
+/** The checks that answer a shipped scenario's question from the design, where a run cannot or need not show it. */
+const ANSWERED_BY_DESIGN: Readonly<Record<string, readonly CheckId[]>> = {
+	'steady-state': [
+		'cluster-forms',
+		'multicast-where-needed',
+		'broadcast-loops',
+		'ring-jitter',
+		'path-mtu',
+		'storage-latency',
+		'storage-loss',
+	],
+	'under-load': UNDER_LOAD,
+	'storage-fills-the-ring': UNDER_LOAD,
+};
+
 /** The mandatory checks that this run fails or leaves open. What else they find belongs to the design's verdict. */
 function gateAnswers(input: Input): readonly RowAnswer[] {
 	const {scenario, test} = input.run;
 	const usesBothEngines = test?.fromSimulator !== undefined;
-	return CHECKS.filter(check => check.readsTable !== true && check !== ringLatency)
-		.map(check => resultOf(check, input))
+	return CHECKS.filter(check => !readsTable(check) && check !== ringLatency)
+		.map(check => answerCheck(check, input))
 		.filter(
 			({id, evidence, status}) =>
 				evidence !== 'static' ||
-				(status === 'fail' && findCheck(id)?.answersFor?.includes(scenario) === true),
+				(status === 'fail' && ANSWERED_BY_DESIGN[scenario]?.includes(id) === true),
 		)
-		.filter(result => !(usesBothEngines && readOutcomeFlags(result).simulatorOnly === true))
+		.filter(result => !(usesBothEngines && result.awaits === 'simulator'))
 		.flatMap(result => answerIfBlocking(result) ?? []);
 }
 
@@ -138,18 +152,12 @@ const loadAnswers = ({network, run}: Input): readonly RowAnswer[] =>
 		.filter(({affects}) => affects('quorate'))
 		.map(({found}) => ({status: 'unknown', found}));
 
-const resultOf = (check: Check, input: CheckInput): CheckResult =>
-	resultOfCheck(check, input, asked => evaluateCheck(check, asked));
-
 const answerIfBlocking = ({gate, status, reason}: CheckResult): RowAnswer | null =>
 	gate && (status === 'fail' || status === 'unknown') ? {status, found: reason} : null;
 
 /** Evaluates the check of round trips. One that is within its limit only by a guess is unknown, as in a complete proof. */
 const roundTripCheck = (input: CheckInput): CheckResult =>
-	withGuesses(
-		resultOf(input.network.cluster === null ? storageLatency : ringLatency, input),
-		listUsedAssumptions(input.network),
-	);
+	answerCheck(input.network.cluster === null ? storageLatency : ringLatency, input);
 
 /**
  * Compares the idle round trip with 2 ms, if the run timed it or it misses a mandatory limit. Only the design's limits fail the row: missing 2 ms is
@@ -188,7 +196,7 @@ function askedLatency(input: Input, limitCheck: CheckResult) {
 	const isAsked =
 		idlePairs(input).length > 0 || (hasRttGate(network) && limitCheck.status === 'fail');
 	return isAsked && network.cluster !== null
-		? latencyOf(network, [limitCheck, resultOf(latencyEffects, input)])
+		? latencyOf(network, [limitCheck, answerCheck(latencyEffects, input)])
 		: undefined;
 }
 

@@ -1,7 +1,6 @@
 /** Asks for the speed of cables where a finding rests on it. Only ethtool shows it, and the design's default is a guess. */
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
-import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
@@ -9,6 +8,7 @@ import {listLongestJobs} from '../../../model/workload/traffic/jobs.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import {ask} from '../notes.ts';
 import type {Valid} from '../valid.ts';
+import type {CheckId} from '../../../model/network/check-id.types.ts';
 
 export function askAboutSpeeds({spec, network}: Valid, notes: Notes): void {
 	const lines = {...spec.cables, ...spec.uplinks};

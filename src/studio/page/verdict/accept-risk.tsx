@@ -1,40 +1,36 @@
-/** Writes failures or a check under `requirements.accept` with the owner's reason, and takes them out again. */
+/** Writes the entries that accept a finding under `requirements`, with the owner's reason, and takes them out again. */
 import {useState} from 'preact/hooks';
 import type {Network} from '../../../model/network/network.types.ts';
-import {entryOfCheck} from '../../../judge/scoring/findings/accepted-checks.ts';
 import {setTo} from '../properties/fields.tsx';
 import {Paragraph} from '../prose.tsx';
 import {edit} from '../work/editing.ts';
 import {keep, recall} from '../work/saved.ts';
 import type {Finding} from '../../../judge/scoring/findings/read.ts';
 import {coveringFailureId} from '../../../model/network/failure-ids.ts';
-import {acceptableIds} from '../../../outcome/words/remedies.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {Button} from '../button.tsx';
+import {entryOfCheck} from '../../../judge/checks/_acceptance.ts';
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 
 export function AcceptRisk({network, finding, rows}: Props) {
-	const {id, state, accepted, acceptance} = finding;
-	// `rows` are the finding's failures, so one without any is about a check. `acceptance` is the text on how to accept it.
-	const isOfCheck = rows.length === 0;
+	const {id, accepted, acceptance, toAccept, missesTwoMs} = finding;
 	if (accepted === undefined) {
-		if (acceptance === undefined) {
-			return null;
+		if (toAccept === undefined) {
+			// A mandatory limit is changed, and not waived.
+			return acceptance === undefined ? null : <Paragraph class="hint" text={acceptance} />;
 		}
-		const ofCheck = state === 'to-decide' ? [entryOfCheck(id)] : [];
-		const ids = isOfCheck ? ofCheck : acceptableIds(network, rows);
-		if (ids.length > 0) {
-			return <ReasonForm key={ids.join()} ids={ids} />;
-		}
-		// A mandatory limit is changed, and not waived.
-		return isOfCheck || rows.some(row => row.class !== 'cold-start') ? (
-			<Paragraph class="hint" text={acceptance} />
+		return toAccept.accept === undefined ? (
+			<>
+				<Paragraph class="hint" text={acceptance ?? ''} />
+				<Button onClick={() => void writeEntries(network, toAccept)}>Accept this risk</Button>
+			</>
 		) : (
-			<Button onClick={() => void acceptColdStarts()}>Accept this risk</Button>
+			<ReasonForm key={toAccept.accept.join()} network={network} entries={toAccept} />
 		);
 	}
-	const ids = (isOfCheck ? [entryOfCheck(id)] : rows.map(row => coveringFailureId(row.id))).filter(
+	const ofCheck = entryOfCheck(missesTwoMs === true ? 'ring-latency' : id);
+	const ids = (rows.length === 0 ? [ofCheck] : rows.map(row => coveringFailureId(row.id))).filter(
 		entry => Object.hasOwn(network.requirements.survival.accepted, entry),
 	);
 	return ids.length === 0 ? (
@@ -44,16 +40,22 @@ export function AcceptRisk({network, finding, rows}: Props) {
 	) : (
 		<p class="accept">
 			<span>Accepted: {accepted.because}</span>
-			<Button onClick={() => void writeReason(ids, undefined)}>Withdraw</Button>
+			<Button onClick={() => void withdraw(ids)}>Withdraw</Button>
 		</p>
 	);
 }
 
 const focus = (input: HTMLInputElement | null): void => input?.focus();
 
-function ReasonForm({ids}: {readonly ids: readonly string[]}) {
+function ReasonForm({
+	network,
+	entries,
+}: {
+	readonly network: Network;
+	readonly entries: EntriesToAccept;
+}) {
 	// The form is drawn anew with each tab and each result, so the browser's tab keeps a reason that is half written.
-	const name = `reason.${ids.join()}`;
+	const name = `reason.${entries.accept?.join() ?? ''}`;
 	const [kept] = useState(() => recall(name) ?? '');
 	const [reason, showReason] = useState(kept === '' ? null : kept);
 	const setReason = (text: string | null): void => {
@@ -65,7 +67,7 @@ function ReasonForm({ids}: {readonly ids: readonly string[]}) {
 	}
 	const submit = async (event: Event): Promise<void> => {
 		event.preventDefault();
-		if (await writeReason(ids, reason.trim())) {
+		if (await writeEntries(network, entries, reason.trim())) {
 			setReason(null);
 		}
 	};
@@ -87,8 +89,28 @@ function ReasonForm({ids}: {readonly ids: readonly string[]}) {
 	);
 }
 
-const writeReason = (ids: readonly string[], value: string | undefined): Promise<boolean> =>
-	edit({kind: 'set', settings: ids.map(id => ({path: ['requirements', 'accept', id], value}))});
+function writeEntries(
+	network: Network,
+	{accept = [], survive = {}, lines, profile}: EntriesToAccept,
+	reason = '',
+): Promise<boolean> {
+	const written = toTexts(
+		network.requirements.lines.filter(({origin}) => origin === 'design-line'),
+	);
+	const settings = [
+		...accept.map(id => ({path: ['accept', id], value: reason})),
+		...Object.entries(survive).map(([kind, value]) => ({path: ['survive', kind], value})),
+		...(lines === undefined ? [] : [{path: ['lines'], value: [...written, ...lines]}]),
+		...(profile === undefined ? [] : [{path: ['profile'], value: profile}]),
+	];
+	return edit({
+		kind: 'set',
+		settings: settings.map(({path, value}) => ({path: ['requirements', ...path], value})),
+	});
+}
 
-const acceptColdStarts = (): Promise<boolean> =>
-	edit(setTo(['requirements', 'survive', 'cold-start'], 'accept'));
+const withdraw = (ids: readonly string[]): Promise<boolean> =>
+	edit({
+		kind: 'set',
+		settings: ids.map(id => ({path: ['requirements', 'accept', id], value: undefined})),
+	});

@@ -4,7 +4,7 @@ import {check, prove} from '../../../../src/app/index.ts';
 import {createPrng} from '../../../../src/core/prng.ts';
 import {type Finding, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
-import {scoreGain} from '../../../../src/judge/scoring/score.ts';
+import {compareRisks} from '../../../../src/judge/scoring/score.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
 import {arrayDesign, drawArrayShape} from '../../../_support/realistic/arrays.ts';
 import {realisticDesign} from '../../../_support/realistic/design.ts';
@@ -68,7 +68,7 @@ export async function tryRemedies(text: string, engine: 'forecast' | 'simulator'
 		const wrong = [
 			...findings.filter(finding => isStillThere(finding, after)).map(({id}) => `leaves ${id}`),
 			...newlyBlocking(before, after).map(id => `makes ${id} block`),
-			...(scoreGain(before, after) < 0
+			...(compareRisks(before, after) < 0
 				? [`lowers the score from ${before.score} to ${after.score}`]
 				: []),
 			...(guests?.every(guest => kept?.includes(guest) === true) === true

@@ -3,9 +3,9 @@ import test from 'ava';
 import {NO_PROBLEM} from '../../../../src/judge/advice/_problems.ts';
 import {shoppingList} from '../../../../src/judge/advice/_purchase.ts';
 import {repairsFor} from '../../../../src/judge/advice/index.ts';
-import type {CheckId} from '../../../../src/model/network/check-ids.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {networkOf} from '../../../_support/networks.ts';
+import type {CheckId} from '../../../../src/model/network/check-id.types.ts';
 
 function proposalOf(text: string, cause: CheckId, start: string) {
 	const design = {spec: specOf(text), network: networkOf(text)};

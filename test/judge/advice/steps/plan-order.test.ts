@@ -11,12 +11,12 @@ import {findRepairsByFinding} from '../../../../src/app/advise/remedies.ts';
 import {searchFrom, type Variant} from '../../../../src/app/advise/search.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {check, init} from '../../../../src/app/index.ts';
-import {isFatal, DRAFT_DEFAULTS} from '../../../../src/judge/scoring/findings/draft.ts';
-import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings, isFatal} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shippedText} from '../../../_support/networks.ts';
 import {withoutChange} from '../../../../src/app/advise/trim.ts';
+import {madeUpFinding} from '../../../_support/findings.ts';
 
 function searchOf(text: string) {
 	const {network} = openDesign(text);
@@ -51,13 +51,7 @@ test('nothing is bought against a risk while a blocker has no repair', t => {
 	const {text} = init({nodes: 3, ports: '1x10G', storage: 'ceph', purpose: 'home-ha'});
 	const {judgement, search, plan} = planOf(text);
 	t.false(plan.recommended.every(isFree));
-	const ofRun = {
-		...DRAFT_DEFAULTS,
-		id: 'run:failed',
-		state: 'blocks',
-		title: 'A',
-		text: 'B.',
-	} as const;
+	const ofRun = madeUpFinding('blocks', {id: 'run:failed'});
 	const proof = {...judgement, findings: [ofRun, ...judgement.findings]};
 	t.true(planRepairs(proof, search).recommended.every(isFree));
 });

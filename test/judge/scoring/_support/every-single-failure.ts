@@ -5,8 +5,7 @@ import {
 	findShippedScenario,
 	FURTHER_SCENARIOS,
 } from '../../../../src/engines/scenario/suite.ts';
-import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
-import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings, isFatal} from '../../../../src/judge/scoring/findings/read.ts';
 
 const SINGLE_FAILURES = [...DEFAULT_SUITE, ...FURTHER_SCENARIOS]
 	.map(findShippedScenario)

@@ -1,11 +1,11 @@
 /** What has to hold of any result, so that its parts give one answer. */
 import {sum} from 'es-toolkit/math';
 import {groupBy} from '../../../../src/core/group-by.ts';
-import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
 import {
 	type Finding,
 	foundNoFlaw,
 	listOpenFindings,
+	isFatal,
 } from '../../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 

@@ -2,11 +2,11 @@
 import {maxOf} from '../../../../core/lists.ts';
 import {hasCheck} from '../../../../model/network/check-ids.ts';
 import {failureKind} from '../../../../model/network/failure-ids.ts';
-import {type Finding, isOfCheck} from '../../findings/read.ts';
+import {type Finding, isOfCheck, isGap, isOpenFinding} from '../../findings/read.ts';
 import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
 import {findRecovery, withoutQuorumBlockers} from '../guest-availability.ts';
 import {findFailedSplitBrainCheck} from '../quorum.ts';
-import {isOpenForAnswers, keepWorstRows} from '../state-and-mark.ts';
+import {keepWorstRows} from '../state-and-mark.ts';
 import {findTolerance, listRowsWithMark, nameCulprit, withSurvivedFirst} from './culprit.ts';
 import {explainUnknown, quoteFlaw} from './reasons.ts';
 import {listBehind, type Mark, markOf, type StatementOn} from './statement.ts';
@@ -48,7 +48,7 @@ export function stateGuests(
 	if (judged.users.guests === 0) {
 		return {question, mark, word: 'unknown', cause: FORMS.reason('no-guests')};
 	}
-	if (isAccessUnchecked && mark === 'unknown' && !behind.some(isOpenForAnswers)) {
+	if (isAccessUnchecked && mark === 'unknown' && behind.filter(isOpenFinding).every(isGap)) {
 		return {question, mark, word: 'unknown', cause: FORMS.reason('no-guest-network')};
 	}
 	const {remarks = [], ...said} = chooseWords(withoutQuorumBlockers(judged), {
@@ -76,7 +76,7 @@ function chooseWords(judged: AnswerInput, facts: Facts): Said {
 		return stateRecovery(judged);
 	}
 	if (mark === 'unknown') {
-		return {word: 'unknown', ...explainUnknown(judged, behind.filter(isOpenForAnswers))};
+		return {word: 'unknown', ...explainUnknown(judged, behind.filter(isOpenFinding))};
 	}
 	const stopping = listOutages(judged);
 	const rows = listRowsWithMark(judged, stopping, mark);

@@ -18,7 +18,7 @@ import {
 	listSlowerFigures,
 } from './slower-figures.ts';
 import {type StatementOn} from './statement.ts';
-import {findDecidingTraffic, quoteFlaw, readFlagsOf} from './reasons.ts';
+import {findDecidingTraffic, quoteFlaw, flawKindOf} from './reasons.ts';
 import type {Reason} from '../../../../outcome/words/form-values.ts';
 import {type Basis, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
@@ -217,7 +217,7 @@ const hasSlowerSpare = ({links}: LatencyCase['answer'], bound: Range): boolean =
 
 function findLoad({judged, answer, finding}: LatencyCase): Slower | undefined {
 	const range = findLeadingLoad(answer);
-	if (range === undefined || readFlagsOf(judged, finding).isOneSegment === true) {
+	if (range === undefined || flawKindOf(judged, finding) === 'one-segment') {
 		return undefined;
 	}
 	const form: Slower['form'] = facts => FORMS.underLoad({...facts, ...describeLoad(range)});

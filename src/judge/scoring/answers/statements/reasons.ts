@@ -1,13 +1,20 @@
 /** Chooses the form for a cause that is no failure: a flaw that a check has found, or an open question. */
 import {hasCheck} from '../../../../model/network/check-ids.ts';
-import {readOutcomeFlags} from '../../../checks/_flags.ts';
-import {isGap, LINK_GAP} from '../../findings/of-gaps.ts';
-import {doubtTitle, type Finding, isOfCheck, titleAsClause, UNTESTED} from '../../findings/read.ts';
+import {
+	doubtTitle,
+	type Finding,
+	isOfCheck,
+	titleAsClause,
+	UNTESTED,
+	isGap,
+	LINK_GAP,
+} from '../../findings/read.ts';
 import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
 import type {Statement} from './statement.ts';
 import type {Traffic} from '../../../../outcome/words/form-values.ts';
 import {FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {findById} from '../../../../core/named-items.ts';
+import {staysFull} from '../../../checks/_outcome.ts';
 
 type Latency = UnwordedAnswers['latency'];
 
@@ -17,7 +24,7 @@ export function explainUnknown(
 	behind: readonly Finding[],
 ): Pick<Statement, 'cause' | 'finding'> {
 	const finding = behind.find(({unanswered}) => unanswered === true);
-	if (finding?.id === LINK_GAP.id) {
+	if (finding?.id === LINK_GAP) {
 		return {cause: FORMS.reason('no-link'), finding};
 	}
 	if (consequences.length === 0) {
@@ -32,23 +39,23 @@ export function explainUnknown(
 		: {cause: quoteFinding(finding), finding};
 }
 
-export function readFlagsOf({checks}: AnswerInput, finding: Finding | undefined) {
-	return readOutcomeFlags(findById(checks, finding?.id) ?? {values: {}});
-}
+/** The kind of flaw that a finding's check has found. */
+export const flawKindOf = ({checks}: AnswerInput, finding: Finding | undefined) =>
+	findById(checks, finding?.id)?.flaw;
 
 /** A finding as the cause of an answer. Load that can reset nodes is named by its traffic. */
 export function quoteFlaw(judged: AnswerInput, finding: Finding, latency?: Latency): FormText {
 	if (judged.checks.some(({id, awaits}) => id === finding.id && awaits === 'confirmation')) {
 		return quoteFinding(finding);
 	}
-	const {isOneSegment, resetsNodes} = readFlagsOf(judged, finding);
-	if (isOneSegment === true) {
+	const flaw = flawKindOf(judged, finding);
+	if (flaw === 'one-segment') {
 		return FORMS.reason('one-segment');
 	}
 	const isOfLoad =
 		finding.id === 'ring-and-storage'
 			? finding.state === 'blocks'
-			: finding.id === 'ring-under-load' && resetsNodes === true;
+			: finding.id === 'ring-under-load' && staysFull({flaw});
 	return isOfLoad
 		? FORMS.fullLink({traffic: findDecidingTraffic(latency, finding)})
 		: quoteFinding(finding);
@@ -61,8 +68,11 @@ export function quoteFinding(finding: Finding): FormText {
 		const culprit = FORMS.culprit({name: title, isColdStart: false});
 		return unanswered === true ? FORMS.unsettled({question: `what happens ${culprit}`}) : culprit;
 	}
-	if (unanswered === true && (isGap(finding) || isOfCheck(finding))) {
-		const question = isGap(finding) ? title : doubtTitle(title).replace('Unknown ', '');
+	if (
+		unanswered === true &&
+		(title.startsWith('whether ') || isGap(finding) || isOfCheck(finding))
+	) {
+		const question = !isOfCheck(finding) ? title : doubtTitle(title).replace('Unknown ', '');
 		return FORMS.unsettled({question});
 	}
 	return FORMS.quoted({text: titleAsClause(finding)});

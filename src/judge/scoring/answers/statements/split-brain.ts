@@ -1,7 +1,6 @@
 /** States whether split brain is possible: in quorum, or in storage, guests and addresses, which can split with or without corosync. */
 import {hasCheck} from '../../../../model/network/check-ids.ts';
 import {isOfKind} from '../../../../model/network/failure-ids.ts';
-import {findingOfCheck} from '../../findings/of-one-check.ts';
 import {isNoted, titleAsClause} from '../../findings/read.ts';
 import type {CheckResult} from '../../result.types.ts';
 import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
@@ -15,6 +14,7 @@ import {splitsQuorum} from '../../../../outcome/quorum.ts';
 import type {Row} from '../../../../outcome/row.schema.ts';
 import {countParts, splitsGateway} from '../../../../outcome/rows.ts';
 import {damagesData} from '../../../../outcome/severity.ts';
+import {findingOfCheck} from '../../findings/finding.ts';
 
 type Said = Omit<StatementOn<'split-brain'>, 'question'>;
 

@@ -1,14 +1,24 @@
 /** Reports paths to a SAN that Linux gives up, unless the hosts are set up as the runbook says. */
+import type {Facts, Rule} from './rule.types.ts';
+import {type Flaw, flaw} from '../findings/flaw.ts';
 import {formatCommand} from '../../../core/design-commands.ts';
-import {joined} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import type {Network} from '../../../model/network/network.types.ts';
-import {tryingMsOf} from '../../../model/network/queries/disk-paths.ts';
 import {isStandIn} from '../unconfirmed.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {joined} from '../../../core/text.ts';
+import {tryingMsOf} from '../../../model/network/queries/disk-paths.ts';
 
-export function diskPathDrafts(network: Network): readonly FindingDraft[] {
-	return network.workload.sharedDisks.flatMap((disk): readonly FindingDraft[] => {
+export const diskPathsReturn: Rule = {
+	id: 'disk-paths-return',
+	titles: {pass: 'Paths to a SAN come back by themselves'},
+	category: 'storage',
+	source:
+		'open-iscsi, `initial_login_retry_max`; nvme-cli, nvmf-autoconnect.service and `ctrl-loss-tmo`.',
+	gate: false,
+	find: findGivenUp,
+};
+
+function findGivenUp({network}: Facts): readonly Flaw[] {
+	return network.workload.sharedDisks.flatMap((disk): readonly Flaw[] => {
 		const {first, again} = tryingMsOf(network, disk);
 		const isMadeUp = disk.keepsTrying === undefined && isStandIn(network, disk.target.device);
 		if (first === null || isMadeUp) {
@@ -19,18 +29,17 @@ export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 			...(again === null ? [] : [`deletes a path that is down for ${formatDurationMs(again)}`]),
 		]);
 		return [
-			{
-				...DRAFT_DEFAULTS,
+			flaw({
 				id: `disk-paths-return:${disk.store}`,
+				cause: 'disk-paths-given-up',
 				state: 'to-decide',
 				// If the design is silent, only the owner knows how the hosts are set up.
 				...(disk.keepsTrying === undefined
-					? {unanswered: true, title: `whether paths to ${disk.name} come back by themselves`}
+					? {isOpen: true, title: `whether paths to ${disk.name} come back by themselves`}
 					: {title: `Paths to ${disk.name} do not come back by themselves`}),
-				text: `On ${disk.name}, Linux by default ${harm}.`,
+				reason: `On ${disk.name}, Linux by default ${harm}.`,
 				remedy: `Write \`keepsTrying: true\` on the disk, then follow the runbook from \`${formatCommand('export', network)}\` on the nodes.`,
-				riskPoints: 1,
-			},
+			}),
 		];
 	});
 }

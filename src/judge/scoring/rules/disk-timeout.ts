@@ -1,30 +1,42 @@
 /** Compares the longest pause of the guests' storage with their disk timeout, whether the design implies that pause or a run saw it. */
-import {formatDurationMs} from '../../../core/units.ts';
-import type {Network} from '../../../model/network/network.types.ts';
-import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {timeMs} from '../../../model/network/times.ts';
+import {DISK_TIMEOUT} from '../findings/read.ts';
+import {FORMS} from '../../../outcome/words/forms.ts';
+import type {Facts, Rule} from './rule.types.ts';
+import {type Flaw, flaw} from '../findings/flaw.ts';
 import type {GlusterVolume, Guest} from '../../../model/network/workload.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {Row} from '../../../outcome/row.schema.ts';
+import {durationMs, isLasting} from '../../../outcome/disruptions.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {guestsOn} from '../../../model/workload/storage/kind.ts';
+import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';
+import {pausingFailures} from '../../checks/_caveats.ts';
 import {
 	shorterPingTimeout,
 	shortestDiskTimeoutMs,
 	storagePauses,
 } from '../../../model/workload/storage-pauses.ts';
-import {guestsOn} from '../../../model/workload/storage/kind.ts';
-import {pausingFailures} from '../../checks/_caveats.ts';
-import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';
-import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
-import {DISK_TIMEOUT} from './read.ts';
-import type {Row} from '../../../outcome/row.schema.ts';
-import {durationMs, isLasting} from '../../../outcome/disruptions.ts';
+import {timeMs} from '../../../model/network/times.ts';
 
-type Pause = Pick<FindingDraft, 'title' | 'failures' | 'evidence'> & {
+type Pause = Pick<Flaw, 'title' | 'evidence'> & {
+	readonly failures: readonly string[];
 	readonly pauseMs: number;
 	/** What pauses I/O, in the words that come before the time. */
 	readonly cause: string;
 	readonly volume: GlusterVolume | null;
 };
 
-export function diskTimeoutDrafts(network: Network, rows: readonly Row[]): readonly FindingDraft[] {
+export const pausesWithinTimeout: Rule = {
+	id: 'time:guest-disk-timeout',
+	titles: {pass: 'Storage pauses for less than the guests’ disk timeout'},
+	category: 'storage',
+	source: 'The range of `times.guestDiskTimeout`.',
+	gate: false,
+	find: findLongPause,
+};
+
+function findLongPause({network, consequences: rows}: Facts): readonly Flaw[] {
 	const [shortestMs, timeoutMs] = [
 		shortestDiskTimeoutMs(network),
 		timeMs(network, 'guest-disk-timeout'),
@@ -40,32 +52,29 @@ export function diskTimeoutDrafts(network: Network, rows: readonly Row[]): reado
 		? formatDurationMs(timeoutMs)
 		: `often ${formatDurationMs(shortestMs)} or ${formatDurationMs(timeoutMs)}`;
 	const longestMs = Math.max(...all.map(pause => pause.pauseMs));
+	const failures = all.filter(pause => pause.pauseMs > timeoutMs).flatMap(pause => pause.failures);
+	const caveats = [{failures, cells: {storage: FORMS.cellWarning('disk-timeout')}}];
 	const longer = `the disk timeout in the guests above ${formatDurationMs(longestMs)}, and write it as \`times.guestDiskTimeout\`.`;
 	return [
-		{
-			...DRAFT_DEFAULTS,
+		flaw({
 			id: DISK_TIMEOUT,
-			...(pauseMs > timeoutMs ? {state: 'to-decide', questions: ['users']} : {state: 'note'}),
-			...(!isStated && {unanswered: true}),
+			...(pauseMs > timeoutMs
+				? {cause: 'disk-timeout', state: 'to-decide', caveats}
+				: {cause: 'remark', state: 'note'}),
+			isOpen: !isStated,
 			title,
 			evidence,
 			// Linux restarts the timer of a request on virtio-scsi (virtio_scsi.c, virtscsi_eh_timed_out), and virtio-blk has none.
-			text:
+			reason:
 				`${cause} ${formatDurationMs(pauseMs)}. Linux on virtio keeps waiting, but Windows and guests with emulated disks ` +
 				`can get I/O errors after their disk timeout, which is ${timeout}.`,
 			remedy:
 				volume === null
 					? `Set ${longer}`
 					: `${shorterPingTimeout(volume, shortestMs)} Or set ${longer}`,
-		},
+		}),
 	];
 }
-
-/** The failures in which the guests' disks may time out. */
-export const timingOutFailures = (network: Network, rows: readonly Row[]): readonly string[] =>
-	pausesOf(network, rows)
-		.filter(({pauseMs}) => pauseMs > timeMs(network, 'guest-disk-timeout'))
-		.flatMap(({failures}) => failures);
 
 /** A container has no disk timeout of its own. */
 const isVm = (guest: Guest | undefined): boolean => guest?.kind === 'vm';

@@ -1,15 +1,15 @@
 /** Reports each limit of the owner's that no check has used. Like a limit whose answer is unknown, it keeps the verdict open. */
+import type {CheckResult} from '../result.types.ts';
+import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/combinations.ts';
+import type {Facts, Rule} from './rule.types.ts';
+import {type Flaw, question} from '../findings/flaw.ts';
+import type {Network, Requirement} from '../../../model/network/network.types.ts';
+import {findById} from '../../../core/named-items.ts';
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {joined, oneOrMany} from '../../../core/text.ts';
-import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
-import type {CheckId} from '../../../model/network/check-ids.ts';
-import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, QUESTION_DEFAULTS} from './draft.ts';
-import {readOutcomeFlags} from '../../checks/_flags.ts';
-import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/combinations.ts';
-import {findById} from '../../../core/named-items.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
+import type {CheckId} from '../../../model/network/check-id.types.ts';
 
 /** Why a limit was not used, and what to do instead of removing it. */
 type Obstacle = {readonly why: string; readonly instead: string};
@@ -45,10 +45,16 @@ const GATE_WITHOUT_COROSYNC = {
 	instead: DESCRIBE_STORAGE,
 } as const;
 
-export function unjudgedLimitDrafts(
-	network: Network,
-	results: readonly CheckResult[],
-): readonly FindingDraft[] {
+export const limitsJudged: Rule = {
+	id: 'unjudged',
+	titles: {pass: 'Each limit of the owner’s is judged'},
+	category: 'configuration',
+	source: 'The design’s `requirements.lines` and `maxRtt`, and `--max-rtt`.',
+	gate: true,
+	find: findUnjudged,
+};
+
+function findUnjudged({network, checks: results}: Facts): readonly Flaw[] {
 	const unjudged = network.requirements.lines.filter(isOwnersLimit).flatMap(limit => {
 		const obstacle = findObstacle(limit, network, results);
 		return obstacle === null ? [] : {limit, ...obstacle};
@@ -56,14 +62,14 @@ export function unjudgedLimitDrafts(
 	return [...groupBy(unjudged, ({why}) => why).values()].map(group => {
 		const [{limit, why, instead}] = group;
 		const names = group.map(entry => `\`${asWritten(entry.limit)}\``);
-		return {
-			...QUESTION_DEFAULTS,
+		return question({
 			id: `unjudged:${isRttGate(limit) ? 'max-rtt' : limit.metric}`,
+			cause: 'unjudged-limit',
 			state: 'blocks',
 			title: 'A limit of yours was not judged',
-			text: `No check could use ${joined(names)}: ${why}.`,
+			reason: `No check could use ${joined(names)}: ${why}.`,
 			remedy: `${instead}, or remove ${oneOrMany(names.length, 'the limit', 'the limits')}.`,
-		};
+		});
 	});
 }
 
@@ -78,9 +84,7 @@ function findObstacle(
 	const judge =
 		isRttGate(limit) && network.cluster === null ? GATE_WITHOUT_COROSYNC : JUDGES[limit.metric];
 	const check = findById(results, judge.check);
-	return check?.status === 'not-applicable' && readOutcomeFlags(check).isUntested !== true
-		? judge
-		: null;
+	return check?.status === 'not-applicable' && check.awaits !== 'repair' ? judge : null;
 }
 
 function findObstacleToFailureCount(count: number, {requirements, file}: Network): Obstacle | null {
