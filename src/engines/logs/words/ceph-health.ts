@@ -81,17 +81,20 @@ const ADVICE =
 	/^(?:AUTH_INSECURE_|POOL_(?:APP_|NO_REDUNDANCY|TOO_|PG_NUM_|TARGET_)|TOO_(?:FEW|MANY)_(?:PGS|OSDS)|MANY_OBJECTS_|PG_NOT_|MON_MSGR2_|OLD_CRUSH_|TELEMETRY_|CEPHADM_STRAY_|BLUESTORE_(?:NO_PER_|LEGACY_)|OSD_UPGRADE_|DAEMON_OLD_)/;
 
 export const CEPH_HEALTH: readonly Rule[] = [
-	[
-		/Health check (?:failed|update): (.{1,300}) \(([A-Z_]+)\)/,
-		([detail = '', code = '']) => (ADVICE.test(code) ? null : checkSigns(code, detail)),
-	],
-	[
-		/(?:overall|Health detail:) HEALTH_(?:WARN|ERR) (.+)/,
-		([summary = '']) => reminderSigns(summary.trim().split('; ').map(checkIn)),
-	],
-	[
-		/\[(?:WRN|ERR)\] [A-Z]+_[A-Z_]+: (.{1,300})/,
-		([detail = '']) => reminderSigns([checkIn(detail)]),
-	],
-	[/Health check cleared: ([A-Z_]+)|Cluster is now healthy|overall HEALTH_OK/, 'ceph-cleared'],
+	{
+		pattern: /Health check (?:failed|update): (.{1,300}) \(([A-Z_]+)\)/,
+		read: ([detail = '', code = '']) => (ADVICE.test(code) ? null : checkSigns(code, detail)),
+	},
+	{
+		pattern: /(?:overall|Health detail:) HEALTH_(?:WARN|ERR) (.+)/,
+		read: ([summary = '']) => reminderSigns(summary.trim().split('; ').map(checkIn)),
+	},
+	{
+		pattern: /\[(?:WRN|ERR)\] [A-Z]+_[A-Z_]+: (.{1,300})/,
+		read: ([detail = '']) => reminderSigns([checkIn(detail)]),
+	},
+	{
+		pattern: /Health check cleared: ([A-Z_]+)|Cluster is now healthy|overall HEALTH_OK/,
+		kind: 'ceph-cleared',
+	},
 ];

@@ -42,7 +42,7 @@ function writerOf(message: string): string {
 
 const aboutWritingOsd = (kind: LogEvent['kind'], message: string, detail = ''): LogEvent => {
 	const osd = writerOf(message);
-	return captured(kind, 'daemon', 'what', 'detail')([osd, osd, detail]);
+	return captured(kind, {daemon: 1, what: 2, detail: 3})([osd, osd, detail]);
 };
 
 const fromOsd =
@@ -67,11 +67,11 @@ function silentNetwork(back: string, front: string): string {
 const TIME = String.raw`(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d)\S*`;
 
 export const CEPH: readonly Rule[] = [
-	[
-		new RegExp(
+	{
+		pattern: new RegExp(
 			String.raw`heartbeat_check: no reply from (?:\S+ )?(osd\.\d+) (?:since back ${TIME} front ${TIME}|(ever on either))?`,
 		),
-		([what = '', back = '', front = '', never], message) => ({
+		read: ([what = '', back = '', front = '', never], message) => ({
 			...aboutWritingOsd(
 				'osd-no-reply',
 				message,
@@ -79,98 +79,110 @@ export const CEPH: readonly Rule[] = [
 			),
 			what,
 		}),
-	],
-	[
-		/(osd\.\d+) (?:\S+ )?failed (?:\((?:[^)]*host=([^,)]+))?[^)]*\) )?\((connection refused|\d+ report)/,
-		groups =>
-			captured(
-				groups[2] === 'connection refused' ? 'osd-refused' : 'osd-marked-down',
-				'what',
-				'name',
-			)(groups),
-	],
-	[/(osd\.\d+) marked down after no (?:beacon|pg stats)/, 'osd-marked-down', {detail: 'beacon'}],
-	[
-		/Monitor daemon marked (osd\.\d+) down, but it is still running/,
-		([what = ''], message) => ({
+	},
+	{
+		pattern:
+			/(osd\.\d+) (?:\S+ )?failed (?:\((?:[^)]*host=([^,)]+))?[^)]*\) )?\((connection refused|\d+ report)/,
+		read: groups =>
+			captured(groups[2] === 'connection refused' ? 'osd-refused' : 'osd-marked-down', {
+				what: 1,
+				name: 2,
+			})(groups),
+	},
+	{
+		pattern: /(osd\.\d+) marked down after no (?:beacon|pg stats)/,
+		kind: 'osd-marked-down',
+		fields: {detail: 'beacon'},
+	},
+	{
+		pattern: /Monitor daemon marked (osd\.\d+) down, but it is still running/,
+		read: ([what = ''], message) => ({
 			kind: 'osd-still-running',
 			what,
 			...(message.includes('log_channel') && {daemon: what}),
 		}),
-	],
-	[/marked down \d+ > osd_max_markdown_count/, fromOsd('osd-flapped')],
-	[/state: booting -> active/, fromOsd('osd-up')],
-	[/(osd\.\d+) \S+ boot$/, 'osd-up'],
-	[
-		/((?:osd|mon)\.[\w-]+).* \*\*\* Got [Ss]ignal Terminated|(osd\.\d+) marked itself down/,
-		'ceph-stopped',
-	],
-	[
-		/(?:bdev|bluestore|bluefs|filestore).*(Input\/output error|_verify_csum bad)|(Unexpected IO error)/,
-		(errors, message) =>
+	},
+	{pattern: /marked down \d+ > osd_max_markdown_count/, read: fromOsd('osd-flapped')},
+	{pattern: /state: booting -> active/, read: fromOsd('osd-up')},
+	{pattern: /(osd\.\d+) \S+ boot$/, kind: 'osd-up'},
+	{
+		pattern:
+			/((?:osd|mon)\.[\w-]+).* \*\*\* Got [Ss]ignal Terminated|(osd\.\d+) marked itself down/,
+		kind: 'ceph-stopped',
+	},
+	{
+		pattern:
+			/(?:bdev|bluestore|bluefs|filestore).*(Input\/output error|_verify_csum bad)|(Unexpected IO error)/,
+		read: (errors, message) =>
 			aboutWritingOsd(
 				'osd-disk-error',
 				message,
 				errors[0] === '_verify_csum bad' ? 'a checksum error' : 'an I/O error',
 			),
-	],
-	[
-		/heartbeat_map is_healthy 'OSD\S* .* had (?:suicide )?timed out|slow operation observed for/,
-		(_, message) =>
+	},
+	{
+		pattern:
+			/heartbeat_map is_healthy 'OSD\S* .* had (?:suicide )?timed out|slow operation observed for/,
+		read: (_, message) =>
 			aboutWritingOsd(
 				'osd-disk-slow',
 				message,
 				message.includes('heartbeat_map') ? 'thread' : undefined,
 			),
-	],
+	},
 	// This rule comes before the one for an abort, which may have been pasted onto the same line.
-	[
-		/full status failsafe engaged|(?:bluefs|bluestore).*(?:enospc|ENOSPC|No space left)|bluefs _allocate allocation failed/,
-		fromOsd('osd-full'),
-	],
-	[
-		/(FAILED (?:ceph_)?assert\(.{1,120}|ceph_abort_msg\(.{1,120})|\*\*\* Caught signal \(([\w ]+)\)/,
-		captured('ceph-died', 'detail', 'detail'),
-	],
-	[
-		/ERROR: ((?:osd init failed|unable to open OSD superblock|error (?:opening mon data|creating empty)).{0,120})/,
-		([detail], message) => aboutWritingOsd('ceph-start-failed', message, detail),
-	],
-	[
-		/(mon\.[\w.-]+)@.* reached critical levels of available space/,
-		([what = '']) => [
+	{
+		pattern:
+			/full status failsafe engaged|(?:bluefs|bluestore).*(?:enospc|ENOSPC|No space left)|bluefs _allocate allocation failed/,
+		read: fromOsd('osd-full'),
+	},
+	{
+		pattern:
+			/(FAILED (?:ceph_)?assert\(.{1,120}|ceph_abort_msg\(.{1,120})|\*\*\* Caught signal \(([\w ]+)\)/,
+		read: captured('ceph-died', {detail: [1, 2]}),
+	},
+	{
+		pattern:
+			/ERROR: ((?:osd init failed|unable to open OSD superblock|error (?:opening mon data|creating empty)).{0,120})/,
+		read: ([detail], message) => aboutWritingOsd('ceph-start-failed', message, detail),
+	},
+	{
+		pattern: /(mon\.[\w.-]+)@.* reached critical levels of available space/,
+		read: ([what = '']) => [
 			{kind: 'disk-full', what: `${what} had too little space for its database`},
 			{kind: 'ceph-died', what, isExit: true},
 		],
-	],
-	[
-		/monitor data filesystem reached concerning levels/,
-		() => [
+	},
+	{
+		pattern: /monitor data filesystem reached concerning levels/,
+		read: () => [
 			{kind: 'disk-full', what: 'a monitor had too little space for its database'},
 			{kind: 'ceph-died', isExit: true},
 		],
-	],
+	},
 	...CEPH_HEALTH,
 	...DAMAGE_IN_CEPH,
-	[
-		/(mon\.[\w.-]+) \(rank \d+\) addr \S+ is down \(out of quorum\)/,
-		([what = '']) => ({kind: 'monitor-out', what, names: [what.slice('mon.'.length)]}),
-	],
+	{
+		pattern: /(mon\.[\w.-]+) \(rank \d+\) addr \S+ is down \(out of quorum\)/,
+		read: ([what = '']) => ({kind: 'monitor-out', what, names: [what.slice('mon.'.length)]}),
+	},
 	// Requests pile up in a monitor that is outside a quorum.
-	[
-		/(mon\.[\w.-]+)@\S*\((probing|electing)\) e\d+ (?:get_health_metrics reporting|handle_auth_request failed)/,
-		captured('monitor-without-quorum', 'what', 'detail'),
-	],
-	[/is new leader, mons (\S+) in quorum/, 'monitors-quorum'],
-	[
-		/clock skew detected on (mon\.[\w., -]*\w)|(mon\.\S+) \S+ clock skew [\d.]+s > max/,
-		'clock-skew',
-	],
-	[
-		/osd\.\d+ \d+ get_health_metrics reporting \d+ slow ops|\d+ slow requests?\b|slow request (?:osd_op|[\d.]+ seconds old)/,
-		fromOsd('osd-slow-requests'),
-	],
-	[/calling (?:new )?(?:monitor )?election/, 'monitors-vote'],
+	{
+		pattern:
+			/(mon\.[\w.-]+)@\S*\((probing|electing)\) e\d+ (?:get_health_metrics reporting|handle_auth_request failed)/,
+		read: captured('monitor-without-quorum', {what: 1, detail: 2}),
+	},
+	{pattern: /is new leader, mons (\S+) in quorum/, kind: 'monitors-quorum'},
+	{
+		pattern: /clock skew detected on (mon\.[\w., -]*\w)|(mon\.\S+) \S+ clock skew [\d.]+s > max/,
+		kind: 'clock-skew',
+	},
+	{
+		pattern:
+			/osd\.\d+ \d+ get_health_metrics reporting \d+ slow ops|\d+ slow requests?\b|slow request (?:osd_op|[\d.]+ seconds old)/,
+		read: fromOsd('osd-slow-requests'),
+	},
+	{pattern: /calling (?:new )?(?:monitor )?election/, kind: 'monitors-vote'},
 ];
 
 /** Matches `ceph-osd@1.service`, or cephadm's `ceph-FSID@osd.1.service`. */
@@ -185,12 +197,18 @@ const ofUnit =
 
 /** What systemd logs about Ceph's daemons. */
 export const CEPH_UNITS: readonly Rule[] = [
-	[new RegExp(`${UNIT}: [Mm]ain process exited, code=(?:killed|dumped)`), ofUnit('ceph-died')],
-	[
-		new RegExp(`${UNIT}: [Mm]ain process exited, code=exited, status=[1-9]`),
-		groups => ({...ofUnit('ceph-died')(groups), isExit: true}),
-	],
-	[new RegExp(`${UNIT}: Start request repeated too quickly`), ofUnit('ceph-start-failed')],
-	[new RegExp(`Failed to start ${UNIT}`), ofUnit('ceph-start-failed')],
-	[new RegExp(`Stopping ${UNIT}`), ofUnit('ceph-stopped')],
+	{
+		pattern: new RegExp(`${UNIT}: [Mm]ain process exited, code=(?:killed|dumped)`),
+		read: ofUnit('ceph-died'),
+	},
+	{
+		pattern: new RegExp(`${UNIT}: [Mm]ain process exited, code=exited, status=[1-9]`),
+		read: groups => ({...ofUnit('ceph-died')(groups), isExit: true}),
+	},
+	{
+		pattern: new RegExp(`${UNIT}: Start request repeated too quickly`),
+		read: ofUnit('ceph-start-failed'),
+	},
+	{pattern: new RegExp(`Failed to start ${UNIT}`), read: ofUnit('ceph-start-failed')},
+	{pattern: new RegExp(`Stopping ${UNIT}`), read: ofUnit('ceph-stopped')},
 ];

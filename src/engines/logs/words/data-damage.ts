@@ -27,10 +27,10 @@ export const damageSign = (detail: Damage, what = ''): LogEvent => ({
 });
 
 /** The one group of the pattern that matches names what is damaged. */
-const rule = (detail: Damage, ...patterns: readonly RegExp[]): Rule => [
-	anyOfPatterns(...patterns),
-	groups => damageSign(detail, groups.join('')),
-];
+const rule = (detail: Damage, ...patterns: readonly RegExp[]): Rule => ({
+	pattern: anyOfPatterns(...patterns),
+	read: groups => damageSign(detail, groups.join('')),
+});
 
 const ofDrbd = (message: RegExp): RegExp =>
 	new RegExp(String.raw`(?:drbd |(?=drbd\d))([\w.-]+).{0,80}(?:${message.source})`);
@@ -58,7 +58,7 @@ export const DAMAGE_IN_KERNEL: readonly Rule[] = [
 export const ZED: readonly Rule[] = [
 	rule('zfs', /class=data pool(?:_guid)?='?([^'\s]+)/),
 	// ZFS repairs such a block from another copy, and logs `class=data` if there is none.
-	[/class=checksum .*?\bvdev(?:_path)?=(\S+)/, 'disk-error'],
+	{pattern: /class=checksum .*?\bvdev(?:_path)?=(\S+)/, kind: 'disk-error'},
 ];
 
 export const GLUSTER: readonly Rule[] = [

@@ -46,7 +46,7 @@ const readers = (
 	source: Source,
 	[rules, harmless]: readonly [rules: readonly Rule[], harmless?: RegExp],
 ): readonly (readonly [string, Reader])[] => {
-	const any = new RegExp(rules.map(([pattern]) => pattern.source).join('|'), 'i');
+	const any = new RegExp(rules.map(({pattern}) => pattern.source).join('|'), 'i');
 	return programs.split(' ').map(program => [program, {source, rules, any, harmless}]);
 };
 
@@ -107,7 +107,9 @@ export const knownWordings = (): readonly string[] => [
 	...[...new Set(READERS.values())].flatMap(({rules, any, harmless}) => [
 		any.source,
 		harmless?.source ?? '',
-		...rules.map(([, , fields]) => `${fields?.what ?? ''} ${fields?.detail ?? ''}`),
+		...rules.map(rule =>
+			'kind' in rule ? `${rule.fields?.what ?? ''} ${rule.fields?.detail ?? ''}` : '',
+		),
 	]),
 ];
 
@@ -155,16 +157,16 @@ export function signsOf(program: string, message: string): readonly LogEvent[] {
 }
 
 function firstFitting(rules: readonly Rule[], message: string): readonly LogEvent[] {
-	for (const [pattern, sign, fields] of rules) {
-		const groups = pattern
+	for (const rule of rules) {
+		const groups = rule.pattern
 			.exec(message)
 			?.slice(1)
 			.map((group: string | undefined) => group ?? '');
 		if (groups !== undefined) {
 			const what = groups.join('');
-			return typeof sign === 'string'
-				? [{kind: sign, ...(what !== '' && {what}), ...fields}]
-				: [sign(groups, message) ?? NONE].flat();
+			return 'kind' in rule
+				? [{kind: rule.kind, ...(what !== '' && {what}), ...rule.fields}]
+				: [rule.read(groups, message) ?? NONE].flat();
 		}
 	}
 	return NONE;

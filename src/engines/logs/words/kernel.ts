@@ -59,96 +59,118 @@ function withSpeed(sign: LogEvent | null, message: string): LogEvent | null {
 }
 
 /** journald and ext4 report at a boot that their files were not closed (journal-file-util.c, fs/ext4/super.c). */
-export const UNCLEAN_BOOT: Rule = [
-	/system\.journal corrupted or uncleanly shut down|INFO: recovery required on readonly filesystem/,
-	'unclean-boot',
-];
+export const UNCLEAN_BOOT: Rule = {
+	pattern:
+		/system\.journal corrupted or uncleanly shut down|INFO: recovery required on readonly filesystem/,
+	kind: 'unclean-boot',
+};
 
 export const KERNEL: readonly Rule[] = [
 	UNCLEAN_BOOT,
-	[/^Kernel logging \(proc\) stopped/, 'log-closed'],
+	{pattern: /^Kernel logging \(proc\) stopped/, kind: 'log-closed'},
 	...STORAGE_KERNEL,
 	...DAMAGE_IN_KERNEL,
 	...GUESTS_IN_KERNEL,
-	[/^(?:Linux version \d|Command line: .*(?:BOOT_IMAGE|root)=)/, 'boot'],
+	{pattern: /^(?:Linux version \d|Command line: .*(?:BOOT_IMAGE|root)=)/, kind: 'boot'},
 	// Since Linux 6.4 the line says how long the queue was stuck. 6.8 moved the interface to the front.
-	[
-		/NETDEV WATCHDOG: .*transmit (?:queue \d+ )?timed out(?: (\d+) ms)?/,
-		([ms = ''], message) => {
+	{
+		pattern: /NETDEV WATCHDOG: .*transmit (?:queue \d+ )?timed out(?: (\d+) ms)?/,
+		read: ([ms = ''], message) => {
 			const sign = nicSign('card-hangs', message);
 			return sign === null || ms === '' ? sign : {...sign, ms: Number(ms)};
 		},
-	],
+	},
 	// The messages of NIC drivers from Intel, Broadcom, Mellanox, Realtek, Aquantia, VMware and virtio.
-	[
-		/Detected (?:Hardware|Tx) Unit Hang|Reset adapter|tx[ _]timeout|transmit timed out, resetting|tx hang|PCIe link lost|Fatal firmware error|Firmware fatal reset|health compromised|Malicious Driver Detection|TX driver issue detected|rtl_\w+_cond == |Tx status -71|\[bnx2x_panic_dump/i,
-		(_, message) => {
+	{
+		pattern:
+			/Detected (?:Hardware|Tx) Unit Hang|Reset adapter|tx[ _]timeout|transmit timed out, resetting|tx hang|PCIe link lost|Fatal firmware error|Firmware fatal reset|health compromised|Malicious Driver Detection|TX driver issue detected|rtl_\w+_cond == |Tx status -71|\[bnx2x_panic_dump/i,
+		read: (_, message) => {
 			const sign = nicSign('card-hangs', message);
 			const detail = NIC_FAULTS.find(([, words]) => words.test(message))?.[0];
 			return sign === null || detail === undefined ? sign : {...sign, detail};
 		},
-	],
-	[/(?<!\S)(\S+): now running without any active interface/, 'port-down'],
-	[/(?<!\S)(\S+): (?:first )?active interface up/, 'port-up'],
-	[/(?:\(slave (\S+)\): )?making interface (?:(\S+) )?the new active one/, 'bond-failover'],
-	[/No 802\.3ad response from the link partner/, (_, message) => nicSign('lacp-lost', message)],
+	},
+	{pattern: /(?<!\S)(\S+): now running without any active interface/, kind: 'port-down'},
+	{pattern: /(?<!\S)(\S+): (?:first )?active interface up/, kind: 'port-up'},
+	{
+		pattern: /(?:\(slave (\S+)\): )?making interface (?:(\S+) )?the new active one/,
+		kind: 'bond-failover',
+	},
+	{
+		pattern: /No 802\.3ad response from the link partner/,
+		read: (_, message) => nicSign('lacp-lost', message),
+	},
 	// The bonding driver has two wordings (drivers/net/bonding/bond_main.c).
-	[
-		/\(slave (\S+)\): link status definitely (down|up)/,
-		([port = '', state], message) => withSpeed(portSign(upOrDown(state), port), message),
-	],
-	[
-		/link status definitely (down|up) for interface ([^\s,]+)/,
-		([state, port = '']) => portSign(upOrDown(state), port),
-	],
-	[
-		/(?::|NIC|Copper|SerDes|\d) [Ll]ink (?:is )?([Dd]own|DOWN|[Uu]p|UP)\b|: carrier (?:off|(on))$/,
-		([state, on], message) =>
+	{
+		pattern: /\(slave (\S+)\): link status definitely (down|up)/,
+		read: ([port = '', state], message) => withSpeed(portSign(upOrDown(state), port), message),
+	},
+	{
+		pattern: /link status definitely (down|up) for interface ([^\s,]+)/,
+		read: ([state, port = '']) => portSign(upOrDown(state), port),
+	},
+	{
+		pattern:
+			/(?::|NIC|Copper|SerDes|\d) [Ll]ink (?:is )?([Dd]own|DOWN|[Uu]p|UP)\b|: carrier (?:off|(on))$/,
+		read: ([state, on], message) =>
 			withSpeed(nicSign(on === 'on' ? 'port-up' : upOrDown(state), message), message),
-	],
-	[
-		/: port \d+\((\S+)\) enter(?:ed|ing) (disabled|forwarding) state/,
-		([port = '', state]) => portSign(upOrDown(state), port),
-	],
-	[/received packet on (\S+) with own address as source address/, aboutPort('network-loop')],
-	[/(nf_conntrack): table full|(neighbou?r) table overflow/i, 'table-full'],
+	},
+	{
+		pattern: /: port \d+\((\S+)\) enter(?:ed|ing) (disabled|forwarding) state/,
+		read: ([port = '', state]) => portSign(upOrDown(state), port),
+	},
+	{
+		pattern: /received packet on (\S+) with own address as source address/,
+		read: aboutPort('network-loop'),
+	},
+	{pattern: /(nf_conntrack): table full|(neighbou?r) table overflow/i, kind: 'table-full'},
 	// This is also logged during an orderly restart, where systemd leaves the device armed.
-	[/watchdog\d: watchdog did not stop/, 'watchdog-left'],
-	[/softdog: Initiating system reboot/, 'watchdog-expired'],
-	[/critical temperature reached|HARDWARE PROTECTION shutdown/i, 'overheated'],
-	[/PM: (?:suspend|hibernation) entry/, 'suspended'],
-	[/(corosync|pmxcfs|pve-ha-\w+)\[\d+\]:? (?:segfault|general protection|trap )/, 'daemon-died'],
-	[
-		/Kernel panic - not syncing|BUG: (?:kernel NULL pointer|unable to handle)|kernel BUG at |^(?:Oops: )?general protection fault[,:]/,
-		(_, message) => ({
+	{pattern: /watchdog\d: watchdog did not stop/, kind: 'watchdog-left'},
+	{pattern: /softdog: Initiating system reboot/, kind: 'watchdog-expired'},
+	{pattern: /critical temperature reached|HARDWARE PROTECTION shutdown/i, kind: 'overheated'},
+	{pattern: /PM: (?:suspend|hibernation) entry/, kind: 'suspended'},
+	{
+		pattern: /(corosync|pmxcfs|pve-ha-\w+)\[\d+\]:? (?:segfault|general protection|trap )/,
+		kind: 'daemon-died',
+	},
+	{
+		pattern:
+			/Kernel panic - not syncing|BUG: (?:kernel NULL pointer|unable to handle)|kernel BUG at |^(?:Oops: )?general protection fault[,:]/,
+		read: (_, message) => ({
 			kind: 'panic',
 			...(!message.includes('Kernel panic') && {detail: 'oops'}),
 		}),
-	],
-	[
-		/BUG: soft lockup - CPU#\d+ stuck for (\d+)s|rcu_\w+ (?:self-)?detected stall|Watchdog detected hard LOCKUP/,
-		captured('lockup', 'seconds'),
-	],
+	},
+	{
+		pattern:
+			/BUG: soft lockup - CPU#\d+ stuck for (\d+)s|rcu_\w+ (?:self-)?detected stall|Watchdog detected hard LOCKUP/,
+		read: captured('lockup', {seconds: 1}),
+	},
 	// A container that hits its own limit logs `Memory cgroup out of memory`.
-	[
-		/Out of memory: Kill(?:ed)? process \d+ \(([^)]+)\)/,
-		([victim = '']) => [
+	{
+		pattern: /Out of memory: Kill(?:ed)? process \d+ \(([^)]+)\)/,
+		read: ([victim = '']) => [
 			{kind: 'out-of-memory', what: victim},
 			...(isClusterDaemon(victim) ? [{kind: 'daemon-died', what: victim} as const] : []),
 			...(new RegExp(`^(?:${QEMU_NAMES})$`).test(victim) ? [guestKilled('memory')] : []),
 		],
-	],
-	[/task (\S+):\d+ blocked for more than (\d+) seconds/, captured('task-hangs', 'what', 'seconds')],
-	[
-		/(?:I\/O|medium) error, dev (?!sr|fd|loop)([\w-]+)|Buffer I\/O error on dev(?:ice)? (?!sr|fd|loop)([\w-]+)|(nvme\d+): (?:controller is down|I\/O .*timeout)/,
-		(disks, message) => ({
+	},
+	{
+		pattern: /task (\S+):\d+ blocked for more than (\d+) seconds/,
+		read: captured('task-hangs', {what: 1, seconds: 2}),
+	},
+	{
+		pattern:
+			/(?:I\/O|medium) error, dev (?!sr|fd|loop)([\w-]+)|Buffer I\/O error on dev(?:ice)? (?!sr|fd|loop)([\w-]+)|(nvme\d+): (?:controller is down|I\/O .*timeout)/,
+		read: (disks, message) => ({
 			kind: 'disk-error',
 			what: disks.join(''),
 			...(message.includes('medium error') && {detail: 'medium'}),
 		}),
-	],
-	[
-		/\[Hardware Error\]: (?:Machine check|CPU \d+: Machine Check|event severity: fatal)|BERT: Error records from previous boot/i,
-		'hardware-error',
-	],
+	},
+	{
+		pattern:
+			/\[Hardware Error\]: (?:Machine check|CPU \d+: Machine Check|event severity: fatal)|BERT: Error records from previous boot/i,
+		kind: 'hardware-error',
+	},
 ];

@@ -20,30 +20,37 @@ const vmEnded: ReadSigns = ([id = '']) => ({kind: 'guest-ended', what: `VM ${id}
 const vmKilled: ReadSigns = ([id = '']) => guestKilled('memory', `VM ${id}`);
 
 export const GUESTS_IN_KERNEL: readonly Rule[] = [
-	[new RegExp(String.raw`task_memcg=/qemu\.slice/(\d+)\.scope, ?task=(?:${QEMU_NAMES})`), vmKilled],
+	{
+		pattern: new RegExp(String.raw`task_memcg=/qemu\.slice/(\d+)\.scope, ?task=(?:${QEMU_NAMES})`),
+		read: vmKilled,
+	},
 	// A container survives the loss of any process but its first.
-	[
-		/task_memcg=\/lxc\/(\d+)\/ns(?:\/init\.scope)?, ?task=(?:systemd|init),/,
-		([id = '']) => guestKilled('memory', `container ${id}`),
-	],
-	[
-		new RegExp(
+	{
+		pattern: /task_memcg=\/lxc\/(\d+)\/ns(?:\/init\.scope)?, ?task=(?:systemd|init),/,
+		read: ([id = '']) => guestKilled('memory', `container ${id}`),
+	},
+	{
+		pattern: new RegExp(
 			String.raw`(?:^|\s)(?:${QEMU_NAMES})\[\d+\]:? (?:segfault at|general protection|trap (?:invalid opcode|divide error|stack segment))|: segfault at .* in qemu-system-`,
 		),
-		() => guestKilled('crash'),
-	],
+		read: () => guestKilled('crash'),
+	},
 ];
 
 export const GUEST_UNITS: readonly Rule[] = [
-	[
-		/^(\d+)\.scope: (?:A process of this unit has been killed by the OOM killer|Failed with result 'oom-kill')/,
-		vmKilled,
-	],
-	[/^(\d+)\.scope: (?:Deactivated successfully|Succeeded)/, vmEnded],
+	{
+		pattern:
+			/^(\d+)\.scope: (?:A process of this unit has been killed by the OOM killer|Failed with result 'oom-kill')/,
+		read: vmKilled,
+	},
+	{pattern: /^(\d+)\.scope: (?:Deactivated successfully|Succeeded)/, read: vmEnded},
 ];
 
-export const QMEVENTD: readonly Rule[] = [[/^Starting cleanup for (\d+)/, vmEnded]];
+export const QMEVENTD: readonly Rule[] = [{pattern: /^Starting cleanup for (\d+)/, read: vmEnded}];
 
 export const QEMU: readonly Rule[] = [
-	[/Assertion .* failed|^KVM(?:: entry failed| internal error)/, () => guestKilled('crash')],
+	{
+		pattern: /Assertion .* failed|^KVM(?:: entry failed| internal error)/,
+		read: () => guestKilled('crash'),
+	},
 ];

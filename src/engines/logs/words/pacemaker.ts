@@ -38,144 +38,158 @@ const errorOfAgent: ReadSigns = ([agent = '', error = '']) => ({
 	what: `${agent}: ${error}`,
 });
 
-const peerName = captured('peer-name', 'nodes', 'name');
+const peerName = captured('peer-name', {nodes: 1, name: 2});
 
 export const PACEMAKER: readonly Rule[] = [
-	[
-		/(fence_\w+)(?:_\w+)?\[\d+\] (?:stderr:|error output) \[ (?:[\d:, -]+)?(?:ERROR: |(?=Failed|Unable|Connection))(.{1,200}?) ?\]/,
-		errorOfAgent,
-	],
+	{
+		pattern:
+			/(fence_\w+)(?:_\w+)?\[\d+\] (?:stderr:|error output) \[ (?:[\d:, -]+)?(?:ERROR: |(?=Failed|Unable|Connection))(.{1,200}?) ?\]/,
+		read: errorOfAgent,
+	},
 	// What a resource agent wrote to its standard error.
-	[
-		/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] error output|:\d+:stderr) \[ (?:ocf-exit-reason:|[Ee]rror: |ERROR: )?(.{1,200}?) ?\]/,
-		errorOfAgent,
-	],
+	{
+		pattern:
+			/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] error output|:\d+:stderr) \[ (?:ocf-exit-reason:|[Ee]rror: |ERROR: )?(.{1,200}?) ?\]/,
+		read: errorOfAgent,
+	},
 	// The controller repeats why the agent gave up.
-	[/([\w.:-]+)_[a-z]+_\d+\S* .{0,20}ocf-exit-reason:(.{1,200}?)(?:\\n| ?\]|$)/, errorOfAgent],
-	[
-		/Too many failures (?:\(\d+\) )?to fence ([\w.-]+)/,
-		([node = '']) => ({
+	{
+		pattern: /([\w.:-]+)_[a-z]+_\d+\S* .{0,20}ocf-exit-reason:(.{1,200}?)(?:\\n| ?\]|$)/,
+		read: errorOfAgent,
+	},
+	{
+		pattern: /Too many failures (?:\(\d+\) )?to fence ([\w.-]+)/,
+		read: ([node = '']) => ({
 			kind: 'fence-failed',
 			names: [node],
 			what: 'too many failures',
 			detail: 'gave-up',
 		}),
-	],
-	[
-		/Shutting down (?:and staying down after fatal error|cluster because \S+ had fatal failure)|can no longer be respawned/,
-		'daemon-died',
-		{what: 'Pacemaker', detail: 'a fatal error'},
-	],
-	[/[Nn]ode (\S+) will be fenced(?::| because| to)? ?(.*)/, fencing],
-	[/\* Fence \(\w+\) (\S+)(?: '(.*)')?/, fencing],
-	[/Scheduling [Nn]ode (\S+) for (?:STONITH|fencing)/, fencing],
-	[
-		/Requesting (?:peer )?fencing \(\w+\) (?:of|targeting)(?: node)? ([\w.-]+)|Executing \w+ fencing operation \(\d+\) on ([\w.-]+)/,
-		names => fencing([names.join('')]),
-	],
-	[
-		/Client (stonith_admin)\S* wants to fence \(\w+\) '?([\w.-]+)/,
-		([client, node = '']) => fencing([node, `${client} requested it`]),
-	],
-	[
-		/Peer (\S+) was terminated \(\w+\) by |Operation '\w+' .*(?:targeting|for host) '?([^\s']+)'? .*returned:? 0 \(OK\)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) \S+ for \S+: OK/,
-		aboutName('fenced'),
-	],
-	[
-		/Peer (\S+) was not terminated \(\w+\) by [^:]*: ([^|(]*)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) .*?: (?:Error occurred \((?=\w))?(No such device|No fence device|No route to host|Timer expired|Generic Pacemaker error|Error)/,
-		groups =>
-			captured('fence-failed', 'name', 'what', 'name', 'what')(groups.map(text => text.trim())),
-	],
-	[
-		/Unexpected result \(.*\) was recorded for (?:stop|monitor|start|probe|promote|demote) of (\S+) on (\S+)|Result of (?:stop|monitor|start) operation for (\S+) on (\S+): (?:Timed Out|[Ee]rror|[Nn]ot (?:installed|configured)|[Ii]nvalid param|[1-6] \()|Preventing (\S+) from re-?starting on ([^\s:]+)|Processing failed (?:op )?(?:stop|monitor|start|probe|promote|demote) (?:of|for) (\S+) on ([^\s:]+)/,
-		(groups, message) => {
+	},
+	{
+		pattern:
+			/Shutting down (?:and staying down after fatal error|cluster because \S+ had fatal failure)|can no longer be respawned/,
+		kind: 'daemon-died',
+		fields: {what: 'Pacemaker', detail: 'a fatal error'},
+	},
+	{pattern: /[Nn]ode (\S+) will be fenced(?::| because| to)? ?(.*)/, read: fencing},
+	{pattern: /\* Fence \(\w+\) (\S+)(?: '(.*)')?/, read: fencing},
+	{pattern: /Scheduling [Nn]ode (\S+) for (?:STONITH|fencing)/, read: fencing},
+	{
+		pattern:
+			/Requesting (?:peer )?fencing \(\w+\) (?:of|targeting)(?: node)? ([\w.-]+)|Executing \w+ fencing operation \(\d+\) on ([\w.-]+)/,
+		read: names => fencing([names.join('')]),
+	},
+	{
+		pattern: /Client (stonith_admin)\S* wants to fence \(\w+\) '?([\w.-]+)/,
+		read: ([client, node = '']) => fencing([node, `${client} requested it`]),
+	},
+	{
+		pattern:
+			/Peer (\S+) was terminated \(\w+\) by |Operation '\w+' .*(?:targeting|for host) '?([^\s']+)'? .*returned:? 0 \(OK\)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) \S+ for \S+: OK/,
+		read: aboutName('fenced'),
+	},
+	{
+		pattern:
+			/Peer (\S+) was not terminated \(\w+\) by [^:]*: ([^|(]*)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) .*?: (?:Error occurred \((?=\w))?(No such device|No fence device|No route to host|Timer expired|Generic Pacemaker error|Error)/,
+		read: groups =>
+			captured('fence-failed', {name: [1, 3], what: [2, 4]})(groups.map(text => text.trim())),
+	},
+	{
+		pattern:
+			/Unexpected result \(.*\) was recorded for (?:stop|monitor|start|probe|promote|demote) of (\S+) on (\S+)|Result of (?:stop|monitor|start) operation for (\S+) on (\S+): (?:Timed Out|[Ee]rror|[Nn]ot (?:installed|configured)|[Ii]nvalid param|[1-6] \()|Preventing (\S+) from re-?starting on ([^\s:]+)|Processing failed (?:op )?(?:stop|monitor|start|probe|promote|demote) (?:of|for) (\S+) on ([^\s:]+)/,
+		read: (groups, message) => {
 			const [what = '', node = ''] = groups.filter(Boolean);
 			return {kind: 'resource-failed', names: [node], what, ...operationIn(message)};
 		},
-	],
+	},
 	// This is logged on the node that ran the resource. A probe (`monitor_0`) fails wherever it is not installed.
-	[
-		/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] timed out|:\d+ - timed out| process \(PID \d+\) timed out|: Timed Out|(?: \(|: .*)call=\d+, rc=[1-6],)/,
-		([what = ''], message) => ({kind: 'resource-failed', what, ...operationIn(message)}),
-	],
+	{
+		pattern:
+			/(?<!\S)(\S+)_(?:stop|start|monitor(?!_0\b)|promote|demote)_\d+(?:\[\d+\] timed out|:\d+ - timed out| process \(PID \d+\) timed out|: Timed Out|(?: \(|: .*)call=\d+, rc=[1-6],)/,
+		read: ([what = ''], message) => ({kind: 'resource-failed', what, ...operationIn(message)}),
+	},
 	// The scheduler logs these even without any resource, so every new cluster does (unpack_resources).
-	[
-		anyOfPatterns(
+	{
+		pattern: anyOfPatterns(
 			/Resource start-up disabled since no STONITH resources/,
 			/Either configure some or disable STONITH/,
 			/Clusters with shared data need STONITH/,
 		),
-		'no-fence-device',
-	],
-	[/Purged \d+ peers? with id=(\d+) and\/or uname=([\w.-]+)/, peerName],
-	[/Node (\d+)\/([\w.-]+) was not seen/, peerName],
-	[
-		/Node ([\w.-]+)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
-		([name = '', early = '', state, late = '']) => [
+		kind: 'no-fence-device',
+	},
+	{pattern: /Purged \d+ peers? with id=(\d+) and\/or uname=([\w.-]+)/, read: peerName},
+	{pattern: /Node (\d+)\/([\w.-]+) was not seen/, read: peerName},
+	{
+		pattern: /Node ([\w.-]+)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
+		read: ([name = '', early = '', state, late = '']) => [
 			peerName([early || late, name]),
 			{kind: state === 'lost' ? 'peer-lost' : 'peer-back', names: [name]},
 		],
-	],
+	},
 	// Just after its start, Pacemaker knows its peers only by their ids.
-	[
-		/Node \(null\)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
-		([early = '', state, late = '']) => ({
+	{
+		pattern: /Node \(null\)(?:\[(\d+)\] -)? state is now (lost|member)(?:.*nodeid=(\d+))?/,
+		read: ([early = '', state, late = '']) => ({
 			kind: state === 'lost' ? 'peer-lost' : 'peer-back',
 			nodes: ids(early || late),
 		}),
-	],
-	[/Shutting down Pacemaker|(?<!\w )Shutdown complete/, 'pacemaker-stopped'],
-	[
-		anyOfPatterns(
+	},
+	{pattern: /Shutting down Pacemaker|(?<!\w )Shutdown complete/, kind: 'pacemaker-stopped'},
+	{
+		pattern: anyOfPatterns(
 			/Creating shutdown request for ([\w.-]+)/,
 			/Setting shutdown\[([\w.-]+)\][^:]*: \S+ -> [1-9]/,
 			/Scheduling [Nn]ode ([\w.-]+) for shutdown/,
 			/Scheduling shutdown of node ([\w.-]+)/,
 			/do_shutdown of (?:peer )?([\w.-]+) (?:\(op \d+\) )?is (?:complete|in progress)/,
 		),
-		aboutName('peer-stopped'),
-	],
-	[
-		/Starting Pacemaker|Connecting to (?:\w+ )?cluster (?:infrastructure|layer)/,
-		'pacemaker-started',
-	],
-	[/[Ww]e were (?:allegedly |alegedly )?just fenced/, 'was-fenced'],
-	[/[Qq]uorum (?:still )?lost/, 'quorum-lost'],
-	[/[Qq]uorum (?:re)?(?:acquired|gained)/, 'quorum'],
-	[/High CPU load detected: \d/, 'high-load'],
-	[
-		/Connection to (?:the )?CPG API failed|Lost connection to (?:cluster layer|Corosync)/,
-		'daemon-away',
-		ABOUT_COROSYNC,
-	],
-	[
-		/(pacemaker-\w+)\[\d+\] terminated with signal|[Cc]hild process (\w+) terminated with signal/,
-		'daemon-died',
-	],
+		read: aboutName('peer-stopped'),
+	},
+	{
+		pattern: /Starting Pacemaker|Connecting to (?:\w+ )?cluster (?:infrastructure|layer)/,
+		kind: 'pacemaker-started',
+	},
+	{pattern: /[Ww]e were (?:allegedly |alegedly )?just fenced/, kind: 'was-fenced'},
+	{pattern: /[Qq]uorum (?:still )?lost/, kind: 'quorum-lost'},
+	{pattern: /[Qq]uorum (?:re)?(?:acquired|gained)/, kind: 'quorum'},
+	{pattern: /High CPU load detected: \d/, kind: 'high-load'},
+	{
+		pattern: /Connection to (?:the )?CPG API failed|Lost connection to (?:cluster layer|Corosync)/,
+		kind: 'daemon-away',
+		fields: ABOUT_COROSYNC,
+	},
+	{
+		pattern:
+			/(pacemaker-\w+)\[\d+\] terminated with signal|[Cc]hild process (\w+) terminated with signal/,
+		kind: 'daemon-died',
+	},
 	NO_SPACE,
 ];
 
 /** The errors of resource agents, which follow the resource's name. Each agent words the reason for a failure differently. */
-export const AGENTS: readonly Rule[] = [[/^(\S+) ERROR: (.{1,200})/, errorOfAgent]];
+export const AGENTS: readonly Rule[] = [{pattern: /^(\S+) ERROR: (.{1,200})/, read: errorOfAgent}];
 
 export const SBD: readonly Rule[] = [
-	[/(Cannot open watchdog device.*)/, failedStart('sbd')],
-	[
-		/Servant (cluster|pcmk) is outdated|(cluster|pcmk) health check: UNHEALTHY/,
-		watchers => ({
+	{pattern: /(Cannot open watchdog device.*)/, read: failedStart('sbd')},
+	{
+		pattern: /Servant (cluster|pcmk) is outdated|(cluster|pcmk) health check: UNHEALTHY/,
+		read: watchers => ({
 			kind: 'sbd-unhealthy',
 			what: watchers.includes('pcmk') ? 'Pacemaker' : 'corosync',
 		}),
-	],
-	[/No liveness for (\d+) ?s exceeds/, captured('watchdog-warns', 'seconds')],
-	[
-		/Majority of devices lost|Servant (\/\S+) is outdated|Latency: \d+ ?s? exceeded .* on disk (\S+)|Opening device (\S+) failed|Failed to open (\/dev\/\S*\w)|(?:mbox|header) read failed/,
-		'fence-disk-lost',
-	],
-	[
-		/Received command (?:reset|off|crashdump) from|requested a (?:reset|shutoff|crashdump)/,
-		'was-fenced',
-	],
-	[/Lost connection to corosync/, 'daemon-away', ABOUT_COROSYNC],
-	[/(?:Rebooting|resetting) system|sbd is self-fencing/, 'watchdog-expired'],
+	},
+	{pattern: /No liveness for (\d+) ?s exceeds/, read: captured('watchdog-warns', {seconds: 1})},
+	{
+		pattern:
+			/Majority of devices lost|Servant (\/\S+) is outdated|Latency: \d+ ?s? exceeded .* on disk (\S+)|Opening device (\S+) failed|Failed to open (\/dev\/\S*\w)|(?:mbox|header) read failed/,
+		kind: 'fence-disk-lost',
+	},
+	{
+		pattern:
+			/Received command (?:reset|off|crashdump) from|requested a (?:reset|shutoff|crashdump)/,
+		kind: 'was-fenced',
+	},
+	{pattern: /Lost connection to corosync/, kind: 'daemon-away', fields: ABOUT_COROSYNC},
+	{pattern: /(?:Rebooting|resetting) system|sbd is self-fencing/, kind: 'watchdog-expired'},
 ];

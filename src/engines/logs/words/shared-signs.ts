@@ -19,14 +19,20 @@ const FIELDS = {
 	consensusMs: (ms: string) => ({consensusMs: Number(ms)}),
 };
 
-/** An event whose fields the pattern captures in this order. A group that did not match gives none. */
+/** The number of the group that captures each field, counted from 1. Of several, the last that matched counts. */
+type GroupsOfFields = Readonly<Partial<Record<keyof typeof FIELDS, number | readonly number[]>>>;
+
+/** An event whose fields the pattern captures. A field is left out if its group did not match. */
 export const captured =
-	(kind: LogEventKind, ...fields: readonly (keyof typeof FIELDS)[]) =>
+	(kind: LogEventKind, fields: GroupsOfFields) =>
 	(groups: readonly string[]): LogEvent =>
-		fields.reduce<LogEvent>(
-			(event, field, index) => {
-				const text = groups[index] ?? '';
-				return text === '' ? event : {...event, ...FIELDS[field](text)};
+		(Object.keys(fields) as (keyof typeof FIELDS)[]).reduce<LogEvent>(
+			(event, field) => {
+				const text = [fields[field] ?? []]
+					.flat()
+					.map(number => groups[number - 1])
+					.findLast(Boolean);
+				return text === undefined ? event : {...event, ...FIELDS[field](text)};
 			},
 			{kind},
 		);
@@ -36,6 +42,6 @@ export const failedStart =
 	(daemon: string): ReadSigns =>
 	([reason = '']) => ({kind: 'start-failed', what: `${daemon}: ${reason}`});
 
-export const NO_SPACE: Rule = [/(No space left on device)/, 'disk-full'];
+export const NO_SPACE: Rule = {pattern: /(No space left on device)/, kind: 'disk-full'};
 
 export const ABOUT_COROSYNC = {what: 'corosync'};

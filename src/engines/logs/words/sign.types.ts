@@ -194,8 +194,12 @@ export type ReadSigns = (
  * these fields, and whatever the pattern captures is that event's `what`.
  */
 export type Rule =
-	| readonly [pattern: RegExp, kind: LogEventKind, fields?: Omit<LogEvent, 'kind'>]
-	| readonly [pattern: RegExp, read: ReadSigns];
+	| {
+			readonly pattern: RegExp;
+			readonly kind: LogEventKind;
+			readonly fields?: Omit<LogEvent, 'kind'>;
+	  }
+	| {readonly pattern: RegExp; readonly read: ReadSigns};
 
 export const ids = (list = ''): readonly number[] => list.split(/\D+/).filter(Boolean).map(Number);
 

@@ -49,57 +49,67 @@ const failedConnect = (what: string, detail: string): LogEvent => ({
 
 const ISCSI_KERNEL: readonly Rule[] = [
 	// Only a session that is logged in is pinged.
-	[
-		/\bconnection(\d+):\d+: ping timeout of \d+ secs expired/,
-		'path-down',
-		{detail: 'iscsi', isOnset: true},
-	],
-	[/\bconnection(\d+):\d+: detected conn error/, about('path-down', 'iscsi')],
-	[
-		/\bsession(\d+): session recovery timed out after (\d+) secs/,
-		groups => ({...captured('path-given-up', 'what', 'seconds')(groups), detail: 'iscsi'}),
-	],
+	{
+		pattern: /\bconnection(\d+):\d+: ping timeout of \d+ secs expired/,
+		kind: 'path-down',
+		fields: {detail: 'iscsi', isOnset: true},
+	},
+	{pattern: /\bconnection(\d+):\d+: detected conn error/, read: about('path-down', 'iscsi')},
+	{
+		pattern: /\bsession(\d+): session recovery timed out after (\d+) secs/,
+		read: groups => ({
+			...captured('path-given-up', {what: 1, seconds: 2})(groups),
+			detail: 'iscsi',
+		}),
+	},
 ];
 
 const NVME_KERNEL: readonly Rule[] = [
 	// A local drive's timeout goes on with what the driver does about it, such as `, aborting`.
-	[
-		anyOfPatterns(
+	{
+		pattern: anyOfPatterns(
 			/\bnvme (nvme\d+): (?:queue \d+: timeout |I\/O .*QID \d+ timeout\s*$|starting error recovery)/,
 			/\bnvme (nvme\d+): (?:Reconnecting in \d+ seconds|Failed reconnect attempt|failed nvme_keep_alive_end_io)/,
 			/\bnvme (nvme\d+): NVME-FC\{\d+\}: (?:controller connectivity lost|transport association event|Reconnect attempt in|reset: Reconnect attempt failed)/,
 		),
-		about('path-down', 'nvme'),
-	],
-	[
-		/\bnvme (nvme\d+): (?:Removing controller|NVME-FC\{\d+\}: (?:Max reconnect attempts|dev_loss_tmo))/,
-		about('path-given-up', 'nvme'),
-	],
-	[
-		/\bnvme (nvme\d+): (?:Successfully reconnected|new ctrl: NQN "(?![^"]*discovery)|NVME-FC\{\d+\}: controller connect complete)/,
-		about('path-up', 'nvme'),
-	],
-	[
-		/\bnvme (nvme\d+): failed to connect socket: (-\d+)/,
-		([, error = '']) => failedConnect('an NVMe target', `error ${error}`),
-	],
-	[/\b(nvme\d+n\d+): no usable path - requeuing I\/O/, about('storage-away', 'nvme')],
-	[/\b(nvme\d+n\d+): no available path - failing I\/O/, failingIo('nvme')],
+		read: about('path-down', 'nvme'),
+	},
+	{
+		pattern:
+			/\bnvme (nvme\d+): (?:Removing controller|NVME-FC\{\d+\}: (?:Max reconnect attempts|dev_loss_tmo))/,
+		read: about('path-given-up', 'nvme'),
+	},
+	{
+		pattern:
+			/\bnvme (nvme\d+): (?:Successfully reconnected|new ctrl: NQN "(?![^"]*discovery)|NVME-FC\{\d+\}: controller connect complete)/,
+		read: about('path-up', 'nvme'),
+	},
+	{
+		pattern: /\bnvme (nvme\d+): failed to connect socket: (-\d+)/,
+		read: ([, error = '']) => failedConnect('an NVMe target', `error ${error}`),
+	},
+	{
+		pattern: /\b(nvme\d+n\d+): no usable path - requeuing I\/O/,
+		read: about('storage-away', 'nvme'),
+	},
+	{pattern: /\b(nvme\d+n\d+): no available path - failing I\/O/, read: failingIo('nvme')},
 ];
 
 /** DRBD 9 logs each change of state behind the name of its resource (drbd_state.c, print_state_change). */
 const DRBD_KERNEL: readonly Rule[] = [
 	// A peer that disconnects on purpose leads to `TearDown` instead. DRBD 8 has only one peer, and does not name it.
-	[
-		/\b(?:drbd ([\w.-]+)(?:(?:\/\d+ drbd\d+)? ([\w.-]+)(?=:))?|(drbd\d+):).{0,120}(?:conn\( (?:Connected|Sync\w+) -> (?:NetworkFailure|Timeout|BrokenPipe) \)|PingAck did not arrive in time)/,
-		captured('replica-lost', 'what', 'name', 'what'),
-	],
-	[
-		/\bdrbd ([\w.-]+).{0,100}(?:conn\( Connected -> Disconnecting|disk\( \w+ -> Detaching) \)/,
-		about('path-closed', 'drbd'),
-	],
-	[/\bdrbd ([\w.-]+).{0,100}quorum\( yes -> no \)/, about('storage-away', 'drbd')],
-	[/\bdrbd ([\w.-]+).{0,100}quorum\( no -> yes \)/, about('storage-back', 'drbd')],
+	{
+		pattern:
+			/\b(?:drbd ([\w.-]+)(?:(?:\/\d+ drbd\d+)? ([\w.-]+)(?=:))?|(drbd\d+):).{0,120}(?:conn\( (?:Connected|Sync\w+) -> (?:NetworkFailure|Timeout|BrokenPipe) \)|PingAck did not arrive in time)/,
+		read: captured('replica-lost', {what: [1, 3], name: 2}),
+	},
+	{
+		pattern:
+			/\bdrbd ([\w.-]+).{0,100}(?:conn\( Connected -> Disconnecting|disk\( \w+ -> Detaching) \)/,
+		read: about('path-closed', 'drbd'),
+	},
+	{pattern: /\bdrbd ([\w.-]+).{0,100}quorum\( yes -> no \)/, read: about('storage-away', 'drbd')},
+	{pattern: /\bdrbd ([\w.-]+).{0,100}quorum\( no -> yes \)/, read: about('storage-back', 'drbd')},
 ];
 
 const FILE_SYSTEM_STOPPED =
@@ -109,74 +119,103 @@ export const STORAGE_KERNEL: readonly Rule[] = [
 	...ISCSI_KERNEL,
 	...NVME_KERNEL,
 	...DRBD_KERNEL,
-	[/device-mapper: thin: (\S+): switching pool to out-of-data-space/, 'thin-pool-full'],
+	{
+		pattern: /device-mapper: thin: (\S+): switching pool to out-of-data-space/,
+		kind: 'thin-pool-full',
+	},
 	// The host byte tells a lost connection from an error of the device itself (scsi_status.h).
-	[
-		/\[(sd[a-z]+)\] .{0,40}hostbyte=DID_TRANSPORT_|recoverable transport error, dev ([\w-]+)/,
-		'transport-failed',
-	],
-	[/\[(sd[a-z]+)\] .{0,20}Sense Key : Medium Error/, 'disk-error', {detail: 'medium'}],
+	{
+		pattern:
+			/\[(sd[a-z]+)\] .{0,40}hostbyte=DID_TRANSPORT_|recoverable transport error, dev ([\w-]+)/,
+		kind: 'transport-failed',
+	},
+	{
+		pattern: /\[(sd[a-z]+)\] .{0,20}Sense Key : Medium Error/,
+		kind: 'disk-error',
+		fields: {detail: 'medium'},
+	},
 	// The command fails at once, and is not tried again (scsi_error.c, scsi_decide_disposition).
-	[
-		/\bsd (\d+:\d+:\d+:\d+): (?:\[\w+\] )?reservation conflict|(?:reservation conflict|critical nexus) error, dev ([\w-]+)/,
-		'reservation-conflict',
-	],
-	[/\b(rport-[\d:-]+): blocked FC remote port time out/, about('path-given-up', 'fc')],
-	[/multipath: (?:\S+ )?Failing path (\d+:\d+)/, about('path-down', 'device-mapper')],
-	[/multipath: (?:\S+ )?Reinstating path (\d+:\d+)/, about('path-up', 'device-mapper')],
-	[/queue_if_no_path timeout on (\S+), failing queued IO/, about('io-failed', 'multipath')],
-	[
-		/\bsd (\d+:\d+:\d+:\d+): (?:\[\w+\] )?(?:rejecting I\/O to (?:offline|dead) device|Device offlined - not ready)/,
-		'disk-error',
-	],
+	{
+		pattern:
+			/\bsd (\d+:\d+:\d+:\d+): (?:\[\w+\] )?reservation conflict|(?:reservation conflict|critical nexus) error, dev ([\w-]+)/,
+		kind: 'reservation-conflict',
+	},
+	{
+		pattern: /\b(rport-[\d:-]+): blocked FC remote port time out/,
+		read: about('path-given-up', 'fc'),
+	},
+	{
+		pattern: /multipath: (?:\S+ )?Failing path (\d+:\d+)/,
+		read: about('path-down', 'device-mapper'),
+	},
+	{
+		pattern: /multipath: (?:\S+ )?Reinstating path (\d+:\d+)/,
+		read: about('path-up', 'device-mapper'),
+	},
+	{
+		pattern: /queue_if_no_path timeout on (\S+), failing queued IO/,
+		read: about('io-failed', 'multipath'),
+	},
+	{
+		pattern:
+			/\bsd (\d+:\d+:\d+:\d+): (?:\[\w+\] )?(?:rejecting I\/O to (?:offline|dead) device|Device offlined - not ready)/,
+		kind: 'disk-error',
+	},
 	// The client gives a request up only on a soft mount, or while it renews its lease. It then logs no `OK`.
-	[
-		/\bnfs: server (\S+) not responding(, timed out)?/,
-		([server = '', timedOut]) =>
+	{
+		pattern: /\bnfs: server (\S+) not responding(, timed out)?/,
+		read: ([server = '', timedOut]) =>
 			about('storage-away', timedOut === '' ? 'nfs' : 'nfs-timeout')([server]),
-	],
-	[/\bnfs: server (\S+) OK/, about('storage-back', 'nfs')],
-	[
-		/CIFS:? VFS: (?:Server |\\+)(\S+) has not responded in \d+ seconds/,
-		about('storage-away', 'smb'),
-	],
-	[/\bceph: .*?\b(mds\d+) (?:hung|caps stale)/, about('storage-away', 'cephfs')],
-	[
-		/\bceph: .*?\b(mds\d+) (?:came back|caps renewed|reconnect success|recovery completed)/,
-		about('storage-back', 'cephfs'),
-	],
+	},
+	{pattern: /\bnfs: server (\S+) OK/, read: about('storage-back', 'nfs')},
+	{
+		pattern: /CIFS:? VFS: (?:Server |\\+)(\S+) has not responded in \d+ seconds/,
+		read: about('storage-away', 'smb'),
+	},
+	{pattern: /\bceph: .*?\b(mds\d+) (?:hung|caps stale)/, read: about('storage-away', 'cephfs')},
+	{
+		pattern:
+			/\bceph: .*?\b(mds\d+) (?:came back|caps renewed|reconnect success|recovery completed)/,
+		read: about('storage-back', 'cephfs'),
+	},
 	// A loop device holds the disk of a container, or an image.
-	[
-		FILE_SYSTEM_STOPPED,
-		devices => {
+	{
+		pattern: FILE_SYSTEM_STOPPED,
+		read: devices => {
 			const what = devices.join('');
 			const error: LogEvent = {kind: 'disk-error', what};
 			return what.startsWith('loop')
 				? error
 				: [error, about('storage-away', 'file-system')(devices)];
 		},
-	],
-	[
-		/Pool '(\S+)' has encountered an uncorrectable I\/O/,
-		([what = '']) => [{kind: 'disk-error', what}, about('storage-away', 'pool')([what])],
-	],
+	},
+	{
+		pattern: /Pool '(\S+)' has encountered an uncorrectable I\/O/,
+		read: ([what = '']) => [{kind: 'disk-error', what}, about('storage-away', 'pool')([what])],
+	},
 ];
 
 export const ISCSID: readonly Rule[] = [
-	[
-		/Kernel reported iSCSI connection (\d+):\d+ error|Nop-out timedout after \d+ seconds on connection (\d+):/,
-		about('path-down', 'iscsi'),
-	],
-	[/[Cc]onnection(\d+):\d+ (?:to \[.*\] )?is operational/, about('path-up', 'iscsi')],
-	[/Connection(\d+):\d+ to \[.*\] is shutdown/, about('path-closed', 'iscsi')],
-	[
-		/(?:connect|cannot make (?:a )?connection) to (\S+?):? (?:failed \(([^)]+)\)|(timed out)|\((-?\d+,\d+)\))/,
-		([portal = '', ...reasons]) => failedConnect(`the iSCSI portal ${portal}`, reasons.join('')),
-	],
-	[
-		/login rejected: (.{1,100})/,
-		([reason = '']) => failedConnect('an iSCSI target', `login rejected: ${reason}`),
-	],
+	{
+		pattern:
+			/Kernel reported iSCSI connection (\d+):\d+ error|Nop-out timedout after \d+ seconds on connection (\d+):/,
+		read: about('path-down', 'iscsi'),
+	},
+	{
+		pattern: /[Cc]onnection(\d+):\d+ (?:to \[.*\] )?is operational/,
+		read: about('path-up', 'iscsi'),
+	},
+	{pattern: /Connection(\d+):\d+ to \[.*\] is shutdown/, read: about('path-closed', 'iscsi')},
+	{
+		pattern:
+			/(?:connect|cannot make (?:a )?connection) to (\S+?):? (?:failed \(([^)]+)\)|(timed out)|\((-?\d+,\d+)\))/,
+		read: ([portal = '', ...reasons]) =>
+			failedConnect(`the iSCSI portal ${portal}`, reasons.join('')),
+	},
+	{
+		pattern: /login rejected: (.{1,100})/,
+		read: ([reason = '']) => failedConnect('an iSCSI target', `login rejected: ${reason}`),
+	},
 ];
 
 const multipathSign =
@@ -185,40 +224,47 @@ const multipathSign =
 		about(kind, groups.join('').includes(':') ? 'device-mapper' : 'multipath')(groups);
 
 export const MULTIPATHD: readonly Rule[] = [
-	[
-		/(?<!\S)(\S+): remaining active paths: (\d+)/,
-		([map = '', count]) =>
+	{
+		pattern: /(?<!\S)(\S+): remaining active paths: (\d+)/,
+		read: ([map = '', count]) =>
 			about(count === '0' ? 'storage-away' : 'storage-back', 'multipath')([map]),
-	],
-	[/(?<!\S)(\S+): Entering recovery mode: max_retries/, about('storage-away', 'multipath')],
-	[/(?<!\S)(\S+): Recovered to normal mode/, about('storage-back', 'multipath')],
-	[/(?<!\S)(\S+): Disable queueing/, failingIo('multipath')],
-	[
-		/checker failed path (\S+) in map|(?<!\S)(\S+): mark as failed|\b(sd[a-z]+)(?: -|:) (?:path offline|\w+ checker (?:reports path is down|timed out))/,
-		multipathSign('path-down'),
-	],
-	[
-		/(?<!\S)(\S+): reinstated|\b(sd[a-z]+)(?: -|:) \w+ checker reports path is up/,
-		multipathSign('path-up'),
-	],
+	},
+	{
+		pattern: /(?<!\S)(\S+): Entering recovery mode: max_retries/,
+		read: about('storage-away', 'multipath'),
+	},
+	{pattern: /(?<!\S)(\S+): Recovered to normal mode/, read: about('storage-back', 'multipath')},
+	{pattern: /(?<!\S)(\S+): Disable queueing/, read: failingIo('multipath')},
+	{
+		pattern:
+			/checker failed path (\S+) in map|(?<!\S)(\S+): mark as failed|\b(sd[a-z]+)(?: -|:) (?:path offline|\w+ checker (?:reports path is down|timed out))/,
+		read: multipathSign('path-down'),
+	},
+	{
+		pattern: /(?<!\S)(\S+): reinstated|\b(sd[a-z]+)(?: -|:) \w+ checker reports path is up/,
+		read: multipathSign('path-up'),
+	},
 ];
 
 /** pvestatd probes every storage each ten seconds, and a task probes the storage that it needs. Neither logs a return. */
 export const PROXMOX_STORAGE: readonly Rule[] = [
-	[
-		/(?<!\S)(\S+): error fetching datastores - 500 |Can't connect to (\S+:8007) \(/,
-		about('storage-away', 'backup'),
-	],
-	[
-		anyOfPatterns(
+	{
+		pattern: /(?<!\S)(\S+): error fetching datastores - 500 |Can't connect to (\S+:8007) \(/,
+		read: about('storage-away', 'backup'),
+	},
+	{
+		pattern: anyOfPatterns(
 			/storage '([^']+)' is not online/,
 			/(?:unable to|could not) activate storage '([^']+)'/,
 			/connection check for storage '([^']+)' failed/,
 			/no such volume group '([^']+)'/,
 		),
-		about('storage-away', 'proxmox'),
-	],
-	[/\bmount error: (.{1,160})/, ([reason = '']) => failedConnect('a file server', reason.trim())],
+		read: about('storage-away', 'proxmox'),
+	},
+	{
+		pattern: /\bmount error: (.{1,160})/,
+		read: ([reason = '']) => failedConnect('a file server', reason.trim()),
+	},
 ];
 
 /** Matches the drivers that serve the guests' disks. Their lines count as harmless only if they are known to be harmless. */
