@@ -52,7 +52,7 @@ for (const folder of [PROGRAM, LIBRARY]) await rm(folder, {recursive: true, forc
 const built = await Promise.all([
 	withSharedLayers({
 		...FOR_NODE,
-		entryPoints: ['cli/program', 'judge/explore/run/worker'].map(name => ({
+		entryPoints: ['cli/program', 'workers/worker'].map(name => ({
 			in: `src/${name}.ts`,
 			out: name.replaceAll('/', '-'),
 		})),

@@ -16,7 +16,7 @@ const LAYERS = [
 	{module: 'src/cli/check/check-all.ts', shareMin: 0.1, within: 'src/'},
 ];
 
-const WORKER = 'src/judge/explore/run/worker.ts';
+const WORKER = 'src/workers/worker.ts';
 
 /** A quick pass that finds out which of the project's own files import which. */
 const ONLY_THE_IMPORTS = {write: false, metafile: true, splitting: false, packages: 'external'};

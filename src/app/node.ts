@@ -1,7 +1,7 @@
 /** The parts of the library that need Node.js: the live lab and worker threads. The lab's code is loaded at its first use. */
 import {contextVariables} from '../core/files/docker-context.ts';
-import type {StartWorkers} from '../judge/explore/run/worker-pool.types.ts';
-import {startWorkers} from '../judge/explore/run/worker-pool.ts';
+import type {StartWorkers} from '../judge/explore/run/jobs.types.ts';
+import {startWorkers} from '../workers/worker-pool.ts';
 import type {DesignSource} from './design/design.ts';
 import type {RunningLab} from './lab/running-lab.types.ts';
 import type {StartLabOptions} from './lab/start-lab.ts';

@@ -1,4 +1,4 @@
-import type {StartWorkers} from '../judge/explore/run/worker-pool.types.ts';
+import type {StartWorkers} from '../judge/explore/run/jobs.types.ts';
 import type {OnProgress} from './progress.types.ts';
 
 /** The options that `prove`, `explore` and `advise` have in common. */

@@ -113,7 +113,7 @@ export async function workersFor({devices}: Network): Promise<Pick<ProveOptions,
 	if (devices.filter(({kind}) => kind === 'server').length < SERVERS_FOR_THREADS) {
 		return {};
 	}
-	const {startWorkers} = await import('../judge/explore/run/worker-pool.ts');
+	const {startWorkers} = await import('../workers/worker-pool.ts');
 	return {workers: setting => startWorkers(setting, Math.min(THREADS_MAX, availableParallelism()))};
 }
 

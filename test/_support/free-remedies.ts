@@ -1,4 +1,4 @@
-import {isRepaired} from '../../src/app/advise/repair-outcome.ts';
+import {isRepaired} from '../../src/app/advise/effects/repair-outcome.ts';
 import type {Proposal} from '../../src/judge/advice/_change.ts';
 import {listProblemsOfFinding} from '../../src/judge/advice/_problems.ts';
 import {COST_TIERS, costTierOf} from '../../src/judge/advice/_purchase.ts';

@@ -11,7 +11,7 @@ import {availableParallelism} from 'node:os';
 import {basename} from 'node:path';
 import {sum} from 'es-toolkit/math';
 import {forecastAllFailureSets} from '../../src/judge/explore/exhaustive.ts';
-import {startWorkers} from '../../src/judge/explore/run/worker-pool.ts';
+import {startWorkers} from '../../src/workers/worker-pool.ts';
 import {planSearch, type SearchOptions} from '../../src/judge/explore/run/search-plan.ts';
 import {runSearch} from '../../src/judge/explore/run/search.ts';
 import {SINGLE_SHARD} from '../../src/judge/explore/run/shard.ts';

@@ -38,7 +38,7 @@ const PARTS = {
 };
 
 /** Everything that the use cases in src/app put together. */
-const BELOW_APP = [...Object.values(PARTS).flat(), 'outcome', 'report'];
+const BELOW_APP = [...Object.values(PARTS).flat(), 'outcome', 'report', 'workers'];
 
 /** What each part may import besides itself and `core`. */
 const MAY_IMPORT = {
@@ -85,6 +85,8 @@ const MAY_IMPORT = {
 	plan: 'design network edit cluster workload draft interface simulator readings faults scenario outcome words impact scoring report import procedures',
 	explain: 'network cluster interface simulator scenario readings faults logs',
 
+	workers: 'files explore',
+
 	stored: 'design network interface readings scenario outcome expectations checks scoring',
 
 	report:
@@ -111,7 +113,7 @@ const PURE = [
 	'core/(?!files/)',
 	'(model|outcome|operations|report|stored)/',
 	'engines/(?!docker/)',
-	'judge/(?!explore/run/(worker-pool|worker|search-journal)\\.)',
+	'judge/(?!explore/run/search-journal\\.)',
 	'app/(?!node\\.)',
 	'studio/(edit|page|play|story)/',
 ].join('|');

@@ -8,17 +8,22 @@ import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 import {type Advice, ADVICE_SCHEMA_VERSION, type ShownAnswer} from './advice.types.ts';
-import {judgeAsPullRequest} from './as-pull-request.ts';
-import {orderByDowntime} from './benefit.ts';
-import {byEffort, harmlessFirst, includesChanges, unbeatenFirst} from './effort.ts';
-import {lineDiff} from './line-diff.ts';
+import {judgeAsPullRequest} from './suggestions/as-pull-request.ts';
+import {orderByDowntime} from './search/benefit.ts';
+import {byEffort, harmlessFirst, includesChanges, unbeatenFirst} from './search/effort.ts';
+import {lineDiff} from './suggestions/line-diff.ts';
 import {shellLine} from '../shell-line.ts';
-import {risksLeftIn, describeTriedSet, listUnrepaired} from './tried-set.ts';
-import {isVariantReady} from './proofs.ts';
-import {type Candidate, type ProvenRepairs, proveRepairs, makesReady} from './prove-repairs.ts';
+import {risksLeftIn, describeTriedSet, listUnrepaired} from './suggestions/tried-set.ts';
+import {isVariantReady} from './proofs/proofs.ts';
+import {
+	type Candidate,
+	type ProvenRepairs,
+	proveRepairs,
+	makesReady,
+} from './suggestions/prove-repairs.ts';
 import {type Design, type DesignSource, openDesign} from '../design/design.ts';
-import {listSpoiledAnswers} from './repair-outcome.ts';
-import {hasToSplit} from './needed-steps.ts';
+import {listSpoiledAnswers} from './effects/repair-outcome.ts';
+import {hasToSplit} from './plan/needed-steps.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 import {describeScope} from '../../judge/scoring/scope.ts';
 import {describeLimits, describeOutagesLeft} from '../../report/summary/limits.ts';

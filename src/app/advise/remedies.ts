@@ -24,15 +24,15 @@ import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {CHECKS, readsTable} from '../../judge/checks/index.ts';
 import {parseDesignDraft, specOf} from '../../model/design/load-design.ts';
-import {tryAcceptingLatency} from './accepted-latency.ts';
-import {withRemediesForSplit, planAroundSplit} from './after-split.ts';
-import {findRepairs} from './find-repair.ts';
-import {needlessHaAdvice} from './needless-ha.ts';
-import {buildNextSteps} from './next-steps.ts';
-import type {RepairPlan} from './plan-repairs.ts';
-import {findPlannedRepair, listChangesMadeFor} from './planned-repair.ts';
-import {proverFor, type Simulate} from './proofs.ts';
-import {provePlan} from './prove-plan.ts';
+import {tryAcceptingLatency} from './steps/accepted-latency.ts';
+import {withRemediesForSplit, planAroundSplit} from './plan/after-split.ts';
+import {findRepairs} from './search/find-repair.ts';
+import {needlessHaAdvice} from './steps/needless-ha.ts';
+import {buildNextSteps} from './steps/next-steps.ts';
+import type {RepairPlan} from './plan/plan-repairs.ts';
+import {findPlannedRepair, listChangesMadeFor} from './plan/planned-repair.ts';
+import {proverFor, type Simulate} from './proofs/proofs.ts';
+import {provePlan} from './proofs/prove-plan.ts';
 import {
 	acceptedIn,
 	findCounterpartFinding,
@@ -40,17 +40,17 @@ import {
 	listRemainingFindings,
 	needsManualStep,
 	wantsRepair,
-} from './repair-outcome.ts';
-import {type RepairSearch, searchFrom, type Variant} from './search.ts';
+} from './effects/repair-outcome.ts';
+import {type RepairSearch, searchFrom, type Variant} from './search/search.ts';
 import type {Design} from '../design/design.ts';
-import {describeRepairDrawback, withStepsDrawback} from './drawbacks.ts';
-import {trySilentRemedy, wantsSilentRemedy} from './silent-remedy.ts';
-import {isOfOnlySite} from './still-lost.ts';
+import {describeRepairDrawback, withStepsDrawback} from './steps/drawbacks.ts';
+import {trySilentRemedy, wantsSilentRemedy} from './steps/silent-remedy.ts';
+import {isOfOnlySite} from './effects/still-lost.ts';
 import {remedyText} from '../../outcome/words/remedies.ts';
 import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
-import {findChangesByFailure, withOwnChanges} from './own-changes.ts';
+import {findChangesByFailure, withOwnChanges} from './search/own-changes.ts';
 import {findById, hasId, toIds, toTitles} from '../../core/named-items.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 

@@ -7,7 +7,7 @@ import {
 import {deriveExplorationFindings} from '../../judge/explore/conclude/findings.ts';
 import {PROPERTY_TITLES} from '../../judge/explore/random/properties.ts';
 import {formatScheduleAsScenario} from '../../judge/explore/random/scenario-text.ts';
-import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
+import type {StartWorkers} from '../../judge/explore/run/jobs.types.ts';
 import type {SearchOptions} from '../../judge/explore/run/search-plan.ts';
 import {
 	EXPLORATION_SCHEMA_VERSION,

@@ -1,7 +1,7 @@
 /** Runs an exploration's search, or one shard of it. */
 import {formatCommand} from '../../core/design-commands.ts';
 import {invalid} from '../../core/errors.ts';
-import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
+import type {StartWorkers} from '../../judge/explore/run/jobs.types.ts';
 import {
 	planSearch,
 	type SearchOptions,

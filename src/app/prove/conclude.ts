@@ -11,7 +11,7 @@ import {hardwareOf} from '../../report/summary/hardware.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {RESULT_SCHEMA_VERSION} from '../../judge/scoring/result.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import type {Simulate} from '../advise/proofs.ts';
+import type {Simulate} from '../advise/proofs/proofs.ts';
 import {withProvenRemedies, withRemedies} from '../advise/remedies.ts';
 import type {Design} from '../design/design.ts';
 import {identityOf} from '../design/identity.ts';

@@ -6,7 +6,7 @@ import {FILL_IN_SUFFIX} from '../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {findUnwatchedHarm} from '../../judge/expectations/doubts/unwatched-harm.ts';
 import {judgeExpectations} from '../../judge/expectations/judge-expectations.ts';
-import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
+import type {StartWorkers} from '../../judge/explore/run/jobs.types.ts';
 import {measuresRoundTrips} from '../../engines/scenario/measuring.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';

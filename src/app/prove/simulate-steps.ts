@@ -3,7 +3,7 @@ import type {RunJob} from '../../engines/scenario/isolated.ts';
 import {runSuite} from '../../judge/explore/run/prove-network.ts';
 import {simulatorFor} from '../../judge/explore/run/simulator-jobs.ts';
 import {judge} from '../../judge/scoring/judge.ts';
-import type {Simulate} from '../advise/proofs.ts';
+import type {Simulate} from '../advise/proofs/proofs.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 
 type Options = Pick<WorkOptions, 'workers' | 'onProgress'> & {

@@ -1,7 +1,7 @@
 /** Runs planned scenarios in the simulator, in this thread or in a worker pool. The runs are the same either way. */
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
+import type {StartWorkers} from '../../judge/explore/run/jobs.types.ts';
 import {
 	createJobRunner,
 	scenarioJobsOf,

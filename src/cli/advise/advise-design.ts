@@ -8,7 +8,7 @@ import {EXIT, unavailable, usage} from '../../core/errors.ts';
 import {readText} from '../../core/input.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {visibleLine} from '../../core/visible.ts';
-import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
+import {startWorkers} from '../../workers/worker-pool.ts';
 import {readBytes} from '../../core/files/read.ts';
 import {isSameFile} from '../../core/files/replace.ts';
 import {rewriteIfUnchanged} from '../../core/files/rewrite.ts';

@@ -2,8 +2,8 @@
 import {formatExploreCommand} from '../../app/explore/explore.ts';
 import {limitToSupported, requirePlan, search} from '../../app/explore/search.ts';
 import {EXIT, usage} from '../../core/errors.ts';
-import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
-import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
+import {startWorkers} from '../../workers/worker-pool.ts';
+import type {StartWorkers} from '../../judge/explore/run/jobs.types.ts';
 import type {SearchOptions} from '../../judge/explore/run/search-plan.ts';
 import {
 	parseShard,

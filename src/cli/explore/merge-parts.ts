@@ -22,8 +22,8 @@ import {shellLine} from '../../app/shell-line.ts';
 import type {ExploreFlags} from './flags.types.ts';
 import {printExploration} from './print-exploration.ts';
 import type {Terminal} from '../text/terminal.ts';
-import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
-import type {PoolSetting} from '../../judge/explore/run/worker-pool.types.ts';
+import {startWorkers} from '../../workers/worker-pool.ts';
+import type {PoolSetting} from '../../judge/explore/run/jobs.types.ts';
 
 export type MergeFlags = Pick<ExploreFlags, 'confirm' | 'json' | 'out' | 'quiet' | 'verbose'>;
 

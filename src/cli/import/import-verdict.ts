@@ -4,7 +4,7 @@ import {scoreWords} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {foundNoFlaw, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {check} from '../../app/check/check.ts';
-import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
+import {startWorkers} from '../../workers/worker-pool.ts';
 import {awaitedEntries} from '../../judge/scoring/unconfirmed.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import {createProgress} from '../text/progress.ts';

@@ -6,7 +6,7 @@ import {existsSync} from 'node:fs';
 import {ownPlace} from './own.ts';
 
 /** Returns the file to start. `name` is its path below `src` without the extension, as listed in `scripts/bundle.mjs`. */
-export function entryPoint(name: 'cli/program' | 'judge/explore/run/worker'): URL {
+export function entryPoint(name: 'cli/program' | 'workers/worker'): URL {
 	const bundled = ownPlace(`build/src/bundle/${name.replaceAll('/', '-')}.js`);
 	return existsSync(bundled) ? bundled : ownPlace(`build/src/${name}.js`);
 }

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {startWorkers} from '../../../src/judge/explore/run/worker-pool.ts';
+import {startWorkers} from '../../../src/workers/worker-pool.ts';
 import {simulatorFor} from '../../../src/judge/explore/run/simulator-jobs.ts';
 import {scenarioJobsOf} from '../../../src/engines/scenario/isolated.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';

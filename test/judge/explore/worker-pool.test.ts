@@ -1,6 +1,6 @@
 import test from 'ava';
-import {startWorkers} from '../../../src/judge/explore/run/worker-pool.ts';
-import type {PoolSetting} from '../../../src/judge/explore/run/worker-pool.types.ts';
+import {startWorkers} from '../../../src/workers/worker-pool.ts';
+import type {PoolSetting} from '../../../src/judge/explore/run/jobs.types.ts';
 import {lanDesign} from '../../_support/lan-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 

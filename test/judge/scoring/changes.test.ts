@@ -1,6 +1,9 @@
 /** A baseline, advice and `compare` read one list of changes, and so agree on what is worse. */
 import test from 'ava';
-import {listNewBlockers, listWorsenedAnswers} from '../../../src/app/advise/answer-changes.ts';
+import {
+	listNewBlockers,
+	listWorsenedAnswers,
+} from '../../../src/app/advise/effects/answer-changes.ts';
 import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {check} from '../../../src/app/check/check.ts';
 import {rankDesigns} from '../../../src/app/compare/rank.ts';

@@ -3,7 +3,7 @@ import {range} from 'es-toolkit/math';
 import {uniqBy} from 'es-toolkit/array';
 
 import type {Network} from '../../../model/network/network.types.ts';
-import type {WorkerPool} from '../run/worker-pool.types.ts';
+import type {WorkerPool} from '../run/jobs.types.ts';
 import type {ShrunkSchedule} from '../random/shrink.ts';
 import {drawSchedule} from '../random/draw.ts';
 import {menuFor} from '../random/menu.ts';

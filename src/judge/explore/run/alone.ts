@@ -1,5 +1,5 @@
 /** Returns a pool without worker threads, which answers one job after the other in this thread. It also works in a browser. */
-import type {WorkerPool, PoolSetting} from './worker-pool.types.ts';
+import type {WorkerPool, PoolSetting} from './jobs.types.ts';
 import {createPerformer} from './perform.ts';
 
 export function workAlone(setting: PoolSetting): WorkerPool {

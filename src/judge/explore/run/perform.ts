@@ -8,7 +8,7 @@ import {shrinkSchedule} from '../random/shrink.ts';
 import {trySchedule} from '../random/try-schedule.ts';
 import {proveNetwork} from './prove-network.ts';
 import {simulatorFor} from './simulator-jobs.ts';
-import type {PoolSetting, Job, JobAnswer} from './worker-pool.types.ts';
+import type {PoolSetting, Job, JobAnswer} from './jobs.types.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {failuresOf} from '../../../outcome/catalogue/failures.ts';
 

@@ -1,5 +1,5 @@
 /** Runs the unanswered tasks of this shard on all cores. */
-import type {WorkerPool} from './worker-pool.types.ts';
+import type {WorkerPool} from './jobs.types.ts';
 import {belongsToShard, type Shard} from './shard.ts';
 import {type TaskResult, taskKey, type Task} from './tasks.ts';
 

@@ -1,7 +1,7 @@
 /** Repairs that turn the verdict or remove a risk, each to be applied by a click, with what it costs and the lines that it changes. */
 import {joined} from '../../../core/text.ts';
 import type {TriedSet, Unrepaired} from '../../../app/advise/advice.types.ts';
-import {lineDiff} from '../../../app/advise/line-diff.ts';
+import {lineDiff} from '../../../app/advise/suggestions/line-diff.ts';
 import {describeVerdict} from '../../../report/words.ts';
 import {repairTradeOffTexts} from '../../../report/summary/trade-off.ts';
 import {Paragraph, Prose} from '../prose.tsx';

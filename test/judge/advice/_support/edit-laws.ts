@@ -1,6 +1,6 @@
 /** The laws that hold a step to its edit. They count the hardware in the designs themselves, with none of the code that lists purchases. */
-import type {RepairPlan} from '../../../../src/app/advise/plan-repairs.ts';
-import type {Variant} from '../../../../src/app/advise/search.ts';
+import type {RepairPlan} from '../../../../src/app/advise/plan/plan-repairs.ts';
+import type {Variant} from '../../../../src/app/advise/search/search.ts';
 import {isMapping} from '../../../../src/core/ranges.ts';
 import {parseDurationMs, parseLimitBps, parseSizeBytes} from '../../../../src/core/units.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';

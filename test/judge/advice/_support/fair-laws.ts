@@ -1,10 +1,13 @@
 /** The laws that keep steps from buying, undoing or claiming too much. */
 import {isDeepStrictEqual} from 'node:util';
-import {isFree} from '../../../../src/app/advise/effort.ts';
-import type {RepairPlan} from '../../../../src/app/advise/plan-repairs.ts';
-import {isRepaired, listRemainingFindings} from '../../../../src/app/advise/repair-outcome.ts';
-import {searchFrom, type Variant, withChanges} from '../../../../src/app/advise/search.ts';
-import type {RepairStep} from '../../../../src/app/advise/repair-steps.ts';
+import {isFree} from '../../../../src/app/advise/search/effort.ts';
+import type {RepairPlan} from '../../../../src/app/advise/plan/plan-repairs.ts';
+import {
+	isRepaired,
+	listRemainingFindings,
+} from '../../../../src/app/advise/effects/repair-outcome.ts';
+import {searchFrom, type Variant, withChanges} from '../../../../src/app/advise/search/search.ts';
+import type {RepairStep} from '../../../../src/app/advise/plan/repair-steps.ts';
 import {listProblemsOfFinding} from '../../../../src/judge/advice/_problems.ts';
 import {repairsFor} from '../../../../src/judge/advice/index.ts';
 import {

@@ -1,13 +1,13 @@
 /** The law that nothing is bought that changes nothing. It takes the parts out of the repaired design's data, with none of the code that trims offers. */
-import {includesChanges} from '../../../../src/app/advise/effort.ts';
+import {includesChanges} from '../../../../src/app/advise/search/effort.ts';
 import {changesOfRepair} from '../../../../src/app/advise/remedies.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {check} from '../../../../src/app/index.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
 import {compileSpecIfValid} from '../../../../src/judge/advice/_edited.ts';
-import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
-import {searchFrom} from '../../../../src/app/advise/search.ts';
+import {planAroundSplit} from '../../../../src/app/advise/plan/after-split.ts';
+import {searchFrom} from '../../../../src/app/advise/search/search.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';

@@ -1,7 +1,7 @@
 /** The laws that an offer follows the design's networks and not its names, and that it removes the harm which it is offered for. */
-import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
-import type {RepairPlan} from '../../../../src/app/advise/plan-repairs.ts';
-import {searchFrom} from '../../../../src/app/advise/search.ts';
+import {planAroundSplit} from '../../../../src/app/advise/plan/after-split.ts';
+import type {RepairPlan} from '../../../../src/app/advise/plan/plan-repairs.ts';
+import {searchFrom} from '../../../../src/app/advise/search/search.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {createPrng} from '../../../../src/core/prng.ts';
 import {rewriteOvers, withInterfaces} from '../../../../src/judge/advice/_over.ts';

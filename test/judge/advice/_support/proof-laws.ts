@@ -1,9 +1,13 @@
 /** The laws of the steps that `prove` and `advise` share. Each is tried by a proof of the changed design's text. */
-import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
-import {buildNextSteps} from '../../../../src/app/advise/next-steps.ts';
-import {isVariantReady, type ProvenSet, proverFor} from '../../../../src/app/advise/proofs.ts';
-import {provePlan} from '../../../../src/app/advise/prove-plan.ts';
-import {searchFrom} from '../../../../src/app/advise/search.ts';
+import {planAroundSplit} from '../../../../src/app/advise/plan/after-split.ts';
+import {buildNextSteps} from '../../../../src/app/advise/steps/next-steps.ts';
+import {
+	isVariantReady,
+	type ProvenSet,
+	proverFor,
+} from '../../../../src/app/advise/proofs/proofs.ts';
+import {provePlan} from '../../../../src/app/advise/proofs/prove-plan.ts';
+import {searchFrom} from '../../../../src/app/advise/search/search.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {type Design, openDesign} from '../../../../src/app/design/design.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';

@@ -1,10 +1,10 @@
 /** The laws of a list of next steps. Each is tried on the design's text, as its owner would change it. */
 import {parse, stringify} from 'yaml';
-import {costTierOfSet} from '../../../../src/app/advise/effort.ts';
-import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
-import {isGoodEnough} from '../../../../src/app/advise/repair-outcome.ts';
-import {searchFrom, withChanges} from '../../../../src/app/advise/search.ts';
-import type {RepairStep} from '../../../../src/app/advise/repair-steps.ts';
+import {costTierOfSet} from '../../../../src/app/advise/search/effort.ts';
+import {planAroundSplit} from '../../../../src/app/advise/plan/after-split.ts';
+import {isGoodEnough} from '../../../../src/app/advise/effects/repair-outcome.ts';
+import {searchFrom, withChanges} from '../../../../src/app/advise/search/search.ts';
+import type {RepairStep} from '../../../../src/app/advise/plan/repair-steps.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {check} from '../../../../src/app/index.ts';

@@ -1,8 +1,8 @@
 /** A step's words, parts and prices are those of its edit, and fit the design. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {orderByDowntime} from '../../../../src/app/advise/benefit.ts';
-import {searchFrom, withChanges} from '../../../../src/app/advise/search.ts';
+import {orderByDowntime} from '../../../../src/app/advise/search/benefit.ts';
+import {searchFrom, withChanges} from '../../../../src/app/advise/search/search.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {check} from '../../../../src/app/index.ts';
 import type {RepairKind} from '../../../../src/judge/advice/_change.ts';

@@ -2,7 +2,7 @@
 import test from 'ava';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {advise, check} from '../../../../src/app/index.ts';
-import {isRepaired} from '../../../../src/app/advise/repair-outcome.ts';
+import {isRepaired} from '../../../../src/app/advise/effects/repair-outcome.ts';
 
 import {findingsByFailure, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';

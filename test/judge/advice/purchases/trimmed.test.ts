@@ -2,10 +2,10 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {guest, office} from '../../../model/workload/_support/office.ts';
-import {findRepairHarm, describeRepairHarm} from '../../../../src/app/advise/harm.ts';
+import {findRepairHarm, describeRepairHarm} from '../../../../src/app/advise/effects/harm.ts';
 import {changesOfRepair} from '../../../../src/app/advise/remedies.ts';
-import {searchFrom} from '../../../../src/app/advise/search.ts';
-import {proposeFastLacp} from '../../../../src/app/advise/silent-remedy.ts';
+import {searchFrom} from '../../../../src/app/advise/search/search.ts';
+import {proposeFastLacp} from '../../../../src/app/advise/steps/silent-remedy.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {advise, check, init} from '../../../../src/app/index.ts';

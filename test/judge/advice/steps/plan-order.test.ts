@@ -2,20 +2,20 @@
 import {readFileSync} from 'node:fs';
 import assert from 'node:assert';
 import test from 'ava';
-import {isFree} from '../../../../src/app/advise/effort.ts';
-import {withUnblockingSteps} from '../../../../src/app/advise/needed-steps.ts';
-import {buildNextSteps} from '../../../../src/app/advise/next-steps.ts';
-import {planRepairs} from '../../../../src/app/advise/plan-repairs.ts';
-import {findPlannedRepair} from '../../../../src/app/advise/planned-repair.ts';
+import {isFree} from '../../../../src/app/advise/search/effort.ts';
+import {withUnblockingSteps} from '../../../../src/app/advise/plan/needed-steps.ts';
+import {buildNextSteps} from '../../../../src/app/advise/steps/next-steps.ts';
+import {planRepairs} from '../../../../src/app/advise/plan/plan-repairs.ts';
+import {findPlannedRepair} from '../../../../src/app/advise/plan/planned-repair.ts';
 import {findRepairsByFinding} from '../../../../src/app/advise/remedies.ts';
-import {searchFrom, type Variant} from '../../../../src/app/advise/search.ts';
+import {searchFrom, type Variant} from '../../../../src/app/advise/search/search.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {check, init} from '../../../../src/app/index.ts';
 import {listOpenFindings, isFatal} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shippedText} from '../../../_support/networks.ts';
-import {withoutChange} from '../../../../src/app/advise/trim.ts';
+import {withoutChange} from '../../../../src/app/advise/search/trim.ts';
 import {madeUpFinding} from '../../../_support/findings.ts';
 
 function searchOf(text: string) {

@@ -2,7 +2,7 @@
 import test from 'ava';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {advise, check, prove, recheck} from '../../../../src/app/index.ts';
-import {budgetFor} from '../../../../src/app/advise/budget.ts';
+import {budgetFor} from '../../../../src/app/advise/search/budget.ts';
 import {withProvenRemedies} from '../../../../src/app/advise/remedies.ts';
 import {mainText, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';

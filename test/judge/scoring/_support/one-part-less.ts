@@ -8,7 +8,7 @@ import {specOf} from '../../../../src/model/design/load-design.ts';
 import {broadcastLoops} from '../../../../src/model/network/queries/path.ts';
 import {networkOf} from '../../../_support/networks.ts';
 import {listWorseChanges} from '../../../../src/judge/compare/changes.ts';
-import {listAnswerChanges} from '../../../../src/app/advise/answer-trends.ts';
+import {listAnswerChanges} from '../../../../src/app/advise/effects/answer-trends.ts';
 
 type Removal = {readonly name: string; readonly path: readonly string[]};
 

@@ -1,0 +1,45 @@
+/** The jobs that searches and proofs hand out, and their answers. */
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {ScenarioJob} from '../../../engines/scenario/isolated.ts';
+import type {Schedule} from '../random/schedule.types.ts';
+import type {Property} from '../random/properties.ts';
+import type {ShrunkSchedule} from '../random/shrink.ts';
+import type {TaskResult, Task} from './tasks.ts';
+import type {ProofForSearch} from './prove-network.ts';
+
+/** What every worker thread is given once. */
+export type PoolSetting = {readonly network: Network; readonly seed: number};
+
+export type Job =
+	| Task
+	| ScenarioJob
+	| {
+			/** Makes a schedule that violates the property as short as it gets. */
+			readonly kind: 'shrink';
+			readonly schedule: Schedule;
+			readonly property: Property;
+	  }
+	| {
+			/** Proves another network than the pool's own, with the default suite. */
+			readonly kind: 'prove';
+			readonly network: Network;
+			readonly keepsRuns?: boolean;
+	  };
+
+/** What a job of this kind is answered with. */
+export type JobAnswer<J extends Job> = J extends {readonly kind: 'shrink'}
+	? ShrunkSchedule
+	: J extends {readonly kind: 'prove'}
+		? ProofForSearch
+		: J extends ScenarioJob
+			? ScenarioRun
+			: TaskResult;
+
+/** Answers the jobs of a search, in worker threads or in the calling thread. */
+export type WorkerPool = AsyncDisposable & {
+	/** Waits for a free thread first. */
+	readonly ask: <J extends Job>(job: J) => Promise<JobAnswer<J>>;
+};
+
+export type StartWorkers = (setting: PoolSetting) => WorkerPool;
