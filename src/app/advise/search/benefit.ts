@@ -8,6 +8,7 @@ import {isOutOfProportion, costTierOfSet, weightOfSet} from './effort.ts';
 import {addedTo, type Variant} from './search.ts';
 import {savesNoGuests} from '../effects/still-lost.ts';
 import {resetsNodes} from '../../../outcome/quorum.ts';
+import {REPAIRS, isRepairNamed} from '../../../judge/advice/_repair-names.ts';
 
 type Repair = {readonly finding: Finding; readonly before: Variant; readonly after: Variant};
 
@@ -62,17 +63,13 @@ export const isBadBuy = ({finding, before, after}: Repair): boolean =>
 
 /** The changes that can save guests too, where another corosync link saves only quorum. */
 const GUEST_SAVING_CHANGES = [
-	'witness',
-	'move-cables',
-	'second-trunk',
-	'second-switch',
-	'second-supply',
-	'separate-risk',
+	REPAIRS.witness,
+	REPAIRS.moveCables,
+	REPAIRS.secondTrunk,
+	REPAIRS.secondSwitch,
+	REPAIRS.secondSupply,
+	REPAIRS.separateRisk,
 ];
-
-/** A proposal's id is that of its kind of repair, which may be followed by a colon and its target. */
-const isAmong = (kinds: readonly string[], {id}: Proposal): boolean =>
-	kinds.includes(id.replace(/:.*/, ''));
 
 /** Counts the failures that reset every node. This shows a gain even while another blocker dominates the downtime. */
 const countClusterResets = ({judgement}: Variant): number =>
@@ -104,7 +101,11 @@ export function findChallengeTerms({finding, before, after}: Repair): Challenge 
 	return savesOnlyQuorum || (lines > 0 && finding.cause === 'partition')
 		? {
 				tierMax: Math.max(costTierOfSet(added), COST_TIERS.purchase),
-				tries: proposal => isAmong(savesOnlyQuorum ? GUEST_SAVING_CHANGES : ['witness'], proposal),
+				tries: proposal =>
+					isRepairNamed(
+						proposal.id,
+						...(savesOnlyQuorum ? GUEST_SAVING_CHANGES : [REPAIRS.witness]),
+					),
 				wins: other =>
 					!isOutOfProportion(addedTo(before, other), added) &&
 					(savesGuests(other) || savesMore(other)),

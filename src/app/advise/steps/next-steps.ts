@@ -31,6 +31,7 @@ import {
 	type WithRemedies,
 } from './untried-steps.ts';
 import {findById} from '../../../core/named-items.ts';
+import {REPAIRS, isRepairNamed} from '../../../judge/advice/_repair-names.ts';
 
 /** Returns the needed steps and then the recommended ones. `plan` is `null` if nothing needs a repair, or the design is too large or too old to search. */
 export function buildNextSteps(
@@ -123,7 +124,7 @@ function chooseRecommended(
 		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
 	const chosen = intersection(others, best);
-	const corrections = tried.filter(({change = ''}) => change.startsWith('correct-slip:'));
+	const corrections = tried.filter(({change = ''}) => isRepairNamed(change, REPAIRS.correctSlip));
 	return [
 		...intersection(questions, best),
 		...corrections,

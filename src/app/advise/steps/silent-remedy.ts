@@ -23,6 +23,7 @@ import {listSilentCables} from '../../../outcome/catalogue/silent.ts';
 import {isNoWorseIn} from '../effects/harm.ts';
 import {toIds, toNames, toTitles} from '../../../core/named-items.ts';
 import {findInterface} from '../../../judge/advice/_sections.ts';
+import {REPAIRS, isRepairNamed} from '../../../judge/advice/_repair-names.ts';
 
 /** Whether nothing blocks, and a bond or LAG is slow to notice a silent failure, or never does. */
 export const wantsSilentRemedy = (judgement: Judgement): boolean =>
@@ -49,7 +50,7 @@ export function trySilentRemedy(
 		return {};
 	}
 	// The switches are paired first, although only the changed bonds show which to pair.
-	const isPair = ({id}: Proposal): number => Number(id.startsWith('mlag-pair'));
+	const isPair = ({id}: Proposal): number => Number(isRepairNamed(id, REPAIRS.mlagPair));
 	const titles = toTitles(after.proposals.toSorted((a, b) => isPair(b) - isPair(a)));
 	const drawback = describeRepairDrawback({before: base, after}, false);
 	return {

@@ -9,6 +9,7 @@ import {mlagCondition} from './_other-switch.ts';
 import {listWrittenBonds} from './_bond.ts';
 import {hasId} from '../../../core/named-items.ts';
 import {listEntries, setKeys} from '../_sections.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** Makes an MLAG pair of a stack, or of two independent switches. The switches of a stack restart together, those of a pair one at a time. */
 export const mlagPair: RepairKind = ({spec}, {cause, losses}) => {
@@ -32,7 +33,7 @@ export const mlagPair: RepairKind = ({spec}, {cause, losses}) => {
 	};
 	return [
 		{
-			id: 'mlag-pair',
+			id: REPAIRS.mlagPair,
 			title: `Run ${formatNamesBriefly(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
 			change,
 			...mlagCondition(spec),
@@ -66,7 +67,7 @@ function proposeNewPair(spec: DesignSpec): readonly Repair[] {
 	const title = `Run ${first} and ${second} as an MLAG pair.`;
 	return [
 		{
-			id: `mlag-pair:${first}`,
+			id: `${REPAIRS.mlagPair}:${first}`,
 			title,
 			change,
 			...mlagCondition(spec),

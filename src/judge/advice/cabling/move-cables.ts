@@ -13,6 +13,7 @@ import {
 import {isWithinReach, replug} from './_other-switch.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listKeys, listSettings} from '../_sections.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 type Move = {readonly plug: CabledNic; readonly to: string};
 
@@ -76,7 +77,7 @@ const proposeCablingLikeOtherNodes = (design: DesignAsWritten): readonly Repair[
 			({odd, models}) =>
 				models.length >= odd.length || plugsOf(design.spec, models[0]?.server ?? '').length > 1,
 		)
-		.map(correction => correctionAsRepair('move-cables', correction));
+		.map(correction => correctionAsRepair(REPAIRS.moveCables, correction));
 
 /** For each server that is not a node and has only one cable to a switch, a lost one, proposes to move that cable to a connected switch. */
 function proposeMoveOffLostSwitch(
@@ -112,7 +113,7 @@ function buildMoveRepair(moves: readonly Move[], ending: string): Repair {
 		([where, nics]) => `${formatNamesBriefly(nics.map(({nic}) => nic))} ${where}`,
 	);
 	return {
-		id: `move-cables:${uniq(moves.map(({plug}) => plug.server)).join('+')}`,
+		id: `${REPAIRS.moveCables}:${uniq(moves.map(({plug}) => plug.server)).join('+')}`,
 		title: `Plug ${formatNamesBriefly(parts)}${ending}.`,
 		change: draft => moves.forEach(({plug, to}) => replug(draft, plug, to)),
 	};

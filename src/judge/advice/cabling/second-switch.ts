@@ -34,6 +34,7 @@ import {
 import {describeUsersLeft, secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
 import {listSettings} from '../_sections.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** Gives each server that depends on one switch or cable a bond with a second NIC and cable (a "leg"), to a switch that survives (the "partner"). */
 export const secondSwitch: RepairKind = withControllers((design, {losses}) => {
@@ -119,7 +120,7 @@ function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined
 		userSwitches.length > 0 && describeUsersLeft(userSwitches),
 	];
 	return {
-		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}${isInPlaceOfMlag ? ':without-mlag' : ''}`,
+		id: `${REPAIRS.secondSwitch}:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}${isInPlaceOfMlag ? ':without-mlag' : ''}`,
 		title: after => secondSwitchText(design, work, after),
 		...mlag,
 		weakens: joinSentences(...drawbacks) || null,

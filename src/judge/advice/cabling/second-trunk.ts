@@ -13,6 +13,7 @@ import type {RepairKind} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listWrittenBonds} from './_bond.ts';
 import {listEntries, listKeys} from '../_sections.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 const SENTENCES = {
 	cable: (ends: string) => `Join ${ends} by one cable.`,
@@ -68,7 +69,7 @@ export const secondTrunk: RepairKind = ({spec, network}, {cause, losses}) => {
 			`Use ${oneOrMany(replaced, 'a managed switch', 'managed switches')} for ${formatNamesBriefly(replaced)}, since unmanaged ones make no LAG.`,
 		);
 	}
-	const id = `second-trunk:${added.map(({ends}) => ends.join('–')).join('+')}`;
+	const id = `${REPAIRS.secondTrunk}:${added.map(({ends}) => ends.join('–')).join('+')}`;
 	return added.length === 0 ? [] : [{id, title: sentences.join(' '), change}];
 };
 

@@ -19,6 +19,7 @@ import {siteOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {findCorrectionsAmong, correctionAsRepair} from './_corrections.ts';
 import {toIds} from '../../../core/named-items.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** How many far ends are proposed for one interface. Each costs a forecast. */
 const CHOICES_MAX = 2;
@@ -53,7 +54,7 @@ const proposeLikeNeighbours = (design: DesignAsWritten, end: PortRef): readonly 
 			({setting, odd}) =>
 				['vlan', 'switch'].includes(setting) && odd.every(({server}) => server === end.device),
 		)
-		.map(correction => correctionAsRepair('correct-slip', correction));
+		.map(correction => correctionAsRepair(REPAIRS.correctSlip, correction));
 
 const isProvider = ({providers = {}}: DesignSpec, name: string): boolean =>
 	Object.hasOwn(providers, name);
@@ -121,7 +122,7 @@ function proposeConnection(
 	const change = (draft: DesignSpec): void => lines.forEach(line => writeLine(draft, copyOf(line)));
 	const kind = lines.some(({ends}) => isProvider(spec, ends[1])) ? 'uplink' : 'cable';
 	return {
-		id: `correct-slip:line:${lines.flatMap(({ends}) => ends).join('+')}`,
+		id: `${REPAIRS.correctSlip}:line:${lines.flatMap(({ends}) => ends).join('+')}`,
 		title: `Connect ${joined(lines.map(({ends}) => ends.map(endText).join(' to ')))}: its ${oneOrMany(lines, `${kind} is`, `${kind}s are`)} missing.`,
 		change,
 	};

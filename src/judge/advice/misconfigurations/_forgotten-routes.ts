@@ -13,6 +13,7 @@ import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {listBrokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {changeKey} from '../_repair.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** Proposes all missing routes as one repair, since a route is of no use without the route back. */
 export function proposeForgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
@@ -26,7 +27,7 @@ export function proposeForgottenRoutes({network}: DesignAsWritten): readonly Rep
 	const words = routes.map(({at, subnet, hop}) => `to ${subnet} via ${hop} on ${asName(at)}`);
 	return [
 		{
-			id: `correct-slip:route:${uniq(routes.map(({at}) => at)).join('+')}`,
+			id: `${REPAIRS.correctSlip}:route:${uniq(routes.map(({at}) => at)).join('+')}`,
 			title: `Add the missing ${oneOrMany(routes, 'route', 'routes')} ${joined(words)}.`,
 			change: draft =>
 				routes.forEach(({at, subnet, hop}) =>
@@ -53,7 +54,7 @@ export function proposeForgottenGateways({network}: DesignAsWritten): readonly R
 		return (segmentAt(network, {device: from, port: port.name})?.ports ?? [])
 			.filter(({device}) => device !== from && forwards(network, device))
 			.map(end => ({
-				id: `correct-slip:gateway:${end.device}.${end.port}`,
+				id: `${REPAIRS.correctSlip}:gateway:${end.device}.${end.port}`,
 				title: `Give ${asName(end.port)} of ${asName(end.device)} the address ${value}, which ${asName(from)} has as its gateway.`,
 				change: changeKey(['servers', end.device, 'interfaces', end.port, 'address'], value),
 			}));

@@ -13,6 +13,7 @@ import {correctionAsRepair, isPlacedApart, findNodeCorrections} from './_correct
 import {proposeForgottenLines} from './_forgotten-lines.ts';
 import {proposeForgottenGateways, proposeForgottenRoutes} from './_forgotten-routes.ts';
 import {listEntries, writtenRateBps} from '../_sections.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** The most corrections that are proposed. Nodes that differ in more ways than this were not meant to be the same. */
 const CORRECTIONS_MAX = 8;
@@ -21,7 +22,7 @@ const CORRECTIONS_MAX = 8;
 export const correctMisconfiguration: RepairKind = design => {
 	const corrections = findNodeCorrections(design)
 		.filter(correction => correction.odd.length === 1 && !isPlacedApart(design, correction))
-		.map(correction => correctionAsRepair('correct-slip', correction));
+		.map(correction => correctionAsRepair(REPAIRS.correctSlip, correction));
 	return [
 		...proposeForgottenLines(design),
 		...proposeForgottenGateways(design),
@@ -58,7 +59,9 @@ function proposeMissingDirectCable({spec, network}: DesignAsWritten): readonly R
 			spec.cables?.[like?.name ?? ''],
 		);
 	const title = `Cable ${asName(first.nic)} of ${asName(first.node)} to ${asName(second.nic)} of ${asName(second.node)}, like the other direct cables.`;
-	return like === undefined || isSwitched ? [] : [{id: 'correct-slip:direct', title, change}];
+	return like === undefined || isSwitched
+		? []
+		: [{id: `${REPAIRS.correctSlip}:direct`, title, change}];
 }
 
 /**
@@ -77,7 +80,7 @@ function proposeLargerCableMtu({spec, network}: DesignAsWritten): readonly Repai
 		const ports = [a, b].map(({device, port}) => `${asName(port)} of ${asName(device)}`);
 		const title = `Raise the MTU of the cable between ${joined(ports)} to ${bytes}, as on those ports.`;
 		const change = (draft: DesignSpec): void => void (entryOf(draft.cables, id).mtu = bytes);
-		return mtu < bytes ? {id: `correct-slip:mtu:${id}`, title, change} : [];
+		return mtu < bytes ? {id: `${REPAIRS.correctSlip}:mtu:${id}`, title, change} : [];
 	});
 }
 
@@ -89,7 +92,7 @@ function proposeSlowCableRepairs({spec}: DesignAsWritten): readonly Repair[] {
 		return rate === undefined || cable.ends.some(end => nodes.includes(deviceOfEnd(end)))
 			? []
 			: {
-					id: `correct-slip:rate:${name}`,
+					id: `${REPAIRS.correctSlip}:rate:${name}`,
 					title: `Replace the cable ${asName(name)} or its port, so that it runs at ${formatRateBps(writtenRateBps(rate))} like the others.`,
 					suffices: 'cable',
 					change: draft => void (entryOf(draft.cables, name).rate = rate),

@@ -16,6 +16,7 @@ import {
 import {hasId} from '../../../core/named-items.ts';
 import {hasKey} from '../_sections.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /**
  * Repairs a power feed whose loss stops too much. One device of each pair moves to another feed, and a device without a standby
@@ -129,7 +130,7 @@ function rewire(design: DesignAsWritten, plan: Plan): Repair {
 		moved.length > 0 && `Plug ${formatNamesBriefly(moved)} into ${other} instead of ${lost}.`,
 	);
 	return {
-		id: `second-supply:${dual[0] ?? `move-${[...replugged, ...moved].join('+')}`}`,
+		id: `${REPAIRS.secondSupply}:${dual[0] ?? `move-${[...replugged, ...moved].join('+')}`}`,
 		title,
 		listLeaner: () =>
 			listLeanerPlans(design, plan).map(lean => ({...rewire(design, lean), mustDoAsWell: true})),

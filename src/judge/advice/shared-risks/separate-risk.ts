@@ -9,6 +9,7 @@ import {isPowerRisk} from './_supplies.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
 import {hasId} from '../../../core/named-items.ts';
 import {listKeys} from '../_sections.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** The number of groups. With three, no group has half of the votes, or two of three monitors. */
 const GROUPS = 3;
@@ -32,7 +33,7 @@ export const separateRisk: RepairKind = ({spec, network}, {losses}) => {
 		parts.filter(part => parts.indexOf(part) % count === group),
 	);
 	const spread: Repair = {
-		id: `separate-risk:${name}`,
+		id: `${REPAIRS.separateRisk}:${name}`,
 		title: titleOf(spec, name, groups),
 		change(draft) {
 			const risks = (draft.sharedRisks ??= {});

@@ -31,6 +31,7 @@ import {allowsManualTakeover} from '../../impact/demands.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
 import {toNames} from '../../../core/named-items.ts';
 import {hasKey} from '../_sections.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** Proposes a server that the design has first, and then one that has to be bought or moved. */
 export function proposeWitnessRepairs(
@@ -137,7 +138,7 @@ function proposeOnExistingServer(
 	return reachable.length < votes.length
 		? null
 		: buildWitnessRepair(votes, {
-				id: `witness:${host}`,
+				id: `${REPAIRS.witness}:${host}`,
 				host,
 				sentences: [`Run ${votesText(votes)} on ${asName(host)}.`, ...joins.keys()],
 				change(draft) {
@@ -188,7 +189,7 @@ function proposeOnNewOrMovedServer(
 	const host = present ?? freeName('arbiter', writtenDevices(spec));
 	const isMoved = present !== undefined && guest === undefined;
 	return buildWitnessRepair(votes, {
-		id: 'witness',
+		id: REPAIRS.witness,
 		host,
 		sentences: isMoved
 			? [movedText(design, votes, {host, site: place.site}), pathText(place, isInWritePath)]
@@ -226,7 +227,7 @@ function proposeOtherLocation(
 	return (
 		onHost &&
 		buildWitnessRepair(votes, {
-			id: 'witness',
+			id: REPAIRS.witness,
 			host,
 			sentences: [movedText(design, votes, {host, site})],
 			change(draft) {

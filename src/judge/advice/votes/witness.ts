@@ -7,6 +7,7 @@ import {isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {proposeWitnessRepairs} from './_witness.ts';
+import {REPAIRS} from '../_repair-names.ts';
 
 /** Puts every third vote on one server: the QDevice, Ceph's tie-breaker, DRBD's diskless node, Gluster's arbiter and a mirror's witness. */
 export const witness: RepairKind = (design, problem) => {
@@ -18,7 +19,7 @@ export const witness: RepairKind = (design, problem) => {
 
 /** Proposes to remove the QDevice. With one, the check `even-votes` fails for an odd number of node votes, where it only weakens the cluster. */
 const withoutQdevice = (host: string): Repair => ({
-	id: 'witness:no-qdevice',
+	id: `${REPAIRS.witness}:no-qdevice`,
 	title: `Remove the QDevice on ${host} (\`pvecm qdevice remove\`), which an odd number of nodes does not need.`,
 	change(draft) {
 		drop(draft.stack.corosync?.quorum, 'device');
@@ -54,7 +55,7 @@ function secondLine(
 	const change = (draft: DesignSpec): void => addLegs(draft, [{server, nic: only.nic, to}]);
 	return [
 		{
-			id: `witness:line-to-${to}`,
+			id: `${REPAIRS.witness}:line-to-${to}`,
 			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do. ${LINKS_MUST_DROP}`,
 			suffices: 'slow-line',
 			change,
