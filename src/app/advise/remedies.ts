@@ -51,7 +51,7 @@ import {ROOT_CAUSES} from '../../outcome/causes.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {findChangesByFailure, withOwnChanges} from './search/own-changes.ts';
-import {findById, hasId, toIds, toTitles} from '../../core/named-items.ts';
+import {findById, hasId} from '../../core/named-items.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 
 /** With more nodes than this, each changed design takes many seconds to forecast. Only `advise` looks for repairs then. */
@@ -167,7 +167,9 @@ export function withSearched(
 	});
 	const findings = withRemediesForSplit(advised, network, plan);
 	const originalRemedies = new Map(judgement.findings.map(({id, remedy}) => [id, remedy]));
-	const advisedIds = toIds(findings.filter(({id, remedy}) => remedy !== originalRemedies.get(id)));
+	const advisedIds = findings
+		.filter(({id, remedy}) => remedy !== originalRemedies.get(id))
+		.map(({id}) => id);
 	const changesByFinding = new Map(
 		[...(fixes ?? [])]
 			.filter(([finding]) =>
@@ -277,7 +279,7 @@ export function changesOfRepair(
 	ids: readonly string[],
 ): readonly Proposal[] | undefined {
 	const find = () =>
-		lastFound.get(network)?.find(changes => String(toIds(changes)) === String(ids));
+		lastFound.get(network)?.find(changes => String(changes.map(({id}) => id)) === String(ids));
 	if (find() === undefined) {
 		const judgement = judge({network, runs: []});
 		const search = searchFrom({design: {spec: specOf(text), network}, proposals: [], judgement});
@@ -335,8 +337,8 @@ function withRepair(
 	const needs = lines === 0 ? [] : [`This needs ${counted(lines, 'new line')} between the sites.`];
 	return {
 		...finding,
-		remedy: [...toTitles(proposals), ...needs, ...caveats].join(' '),
-		repair: toIds(proposals),
+		remedy: [...proposals.map(({title}) => title), ...needs, ...caveats].join(' '),
+		repair: proposals.map(({id}) => id),
 		toBuy: shoppingList(total),
 		steps: proposals.map(({title, purchase}) => withPurchase(title, shoppingList(purchase))),
 		...(rest !== undefined && {leavesRisk: true, riskLeft: rest.text}),
@@ -369,7 +371,7 @@ const causeOf = ({id, state, cause}: Finding, [worst]: readonly Row[]): RootCaus
 /** Returns the check's remedy without the way to accept the risk, which a finding has in a separate field. */
 const ownAdvice = ({remedy, advice = remedy}: CheckResult): string | null => advice;
 
-const IMPACT_TABLE_CHECKS = new Set<string>(toIds(CHECKS.filter(readsTable)));
+const IMPACT_TABLE_CHECKS = new Set<string>(CHECKS.filter(readsTable).map(({id}) => id));
 
 /**
  * Gives a failed check the remedies of its findings. That applies if they are accepted or wait for a split, or if the check reads the impact table, is a

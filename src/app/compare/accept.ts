@@ -6,7 +6,6 @@ import {isPlaceholder} from '../../model/design/reason.ts';
 import {readKey, writeKey} from './acceptance-keys.ts';
 import {listFindingsAbout} from './causes.ts';
 import {type Regression, toBlockers} from './regressions.ts';
-import {toIds} from '../../core/named-items.ts';
 
 type Decision = Pick<Pipeline, 'blockers' | 'acceptable' | 'causes' | 'accepted' | 'unusedEntries'>;
 
@@ -78,7 +77,7 @@ const readReasons = ({requirements}: Result): ReadonlyMap<string, string> =>
 
 /** `requirements.accept` makes a design ready, but does not accept a regression. So what got worse no longer recommends it. */
 export function withoutOtherAcceptance(result: Result, {blockers, causes = []}: Pipeline): Result {
-	const ids = new Set(toIds(blockers));
+	const ids = new Set(blockers.map(({id}) => id));
 	const ofCauses = causes.flatMap(({findings}) => findings);
 	return {
 		...result,

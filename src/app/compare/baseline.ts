@@ -37,7 +37,6 @@ import {
 	findWorseExpectations,
 } from '../../judge/compare/tests.ts';
 import type {JudgedDesign} from '../../judge/compare/changes.ts';
-import {toIds} from '../../core/named-items.ts';
 
 export type BaselineOptions = {
 	readonly baseline: Result;
@@ -181,7 +180,7 @@ function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
 	];
 	const ofServices = testsOf(result).filter(({name}) => serviceTests.includes(name));
 	const mayBeEdited = expectationIds(result, [...editedTests(baseline, result), ...ofServices]);
-	const known = new Set(toIds([...baseline.checks, ...listRunExpectations(result)]));
+	const known = new Set([...baseline.checks, ...listRunExpectations(result)].map(({id}) => id));
 	// Without the earlier design, a stricter rule cannot be told from a harmful edit, unless it judges a table in which no failure costs more.
 	const isDueToEdit = (one: Regression): boolean =>
 		(baseline.inputs === undefined || known.has(idOfBlocker(one))) &&

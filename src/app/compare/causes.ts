@@ -9,7 +9,6 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {regressionsOf} from '../../report/summary/regressions.ts';
 import type {Regression} from './regressions.ts';
 import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
-import {toIds, toNames} from '../../core/named-items.ts';
 
 /** Joins the parts of each expectation as it is written. A test without an answer may hide anything, so nobody can accept it. */
 export function joinExpectations(
@@ -43,7 +42,7 @@ export function groupByCause(
 	const isOfWorseRow = ({failures}: Finding): number =>
 		Number(failures.some(id => worseRows.has(id)));
 	const findings = result.findings.toSorted((a, b) => isOfWorseRow(b) - isOfWorseRow(a));
-	const guests = new Set(toNames(result.subjects.guests));
+	const guests = new Set(result.subjects.guests.map(({name}) => name));
 	const sorted = all.toSorted((a, b) => rankOf(a) - rankOf(b));
 	let groups: {readonly traits: ReadonlySet<unknown>; readonly members: readonly Regression[]}[] =
 		[];
@@ -123,7 +122,7 @@ export function listFindingsAbout(
 	regressions: readonly Regression[],
 	{findings}: Result,
 ): readonly string[] {
-	const ids = new Set(toIds(regressions));
+	const ids = new Set(regressions.map(({id}) => id));
 	const ofAnswers = regressions.flatMap(({change}) =>
 		change?.kind === 'answer' ? difference(change.after.findings, change.before.findings) : [],
 	);
@@ -131,5 +130,5 @@ export function listFindingsAbout(
 		ids.has(blockerIdOf(finding)) ||
 		ofAnswers.includes(finding.id) ||
 		ids.has(isOfCheck(finding) ? finding.id : `failure:${finding.failures[0] ?? ''}`);
-	return toIds(findings.filter(finding => finding.id !== UNTESTED && isAbout(finding)));
+	return findings.filter(finding => finding.id !== UNTESTED && isAbout(finding)).map(({id}) => id);
 }

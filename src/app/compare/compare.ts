@@ -33,13 +33,13 @@ import {findWorseFindings, isOnlyHere} from '../../judge/compare/findings.ts';
 import {findCostlierFailures} from '../../judge/compare/failures.ts';
 import {hidesCost} from '../../judge/compare/lost-answers.ts';
 import {wasStoredWithout} from '../../judge/compare/pairing.ts';
-import {findById, toIds} from '../../core/named-items.ts';
+import {findById} from '../../core/named-items.ts';
 
 const COMPARISON_SCHEMA_VERSION = 1;
 
 /** Compares two results. Checks keep the first result's order, and those that only the second has come last. */
 export function compareResults(first: Result, second: Result): Comparison {
-	const ids = new Set(toIds([...first.checks, ...second.checks]));
+	const ids = new Set([...first.checks, ...second.checks].map(({id}) => id));
 	return {
 		schemaVersion: COMPARISON_SCHEMA_VERSION,
 		designs: [first.design.file, second.design.file],
@@ -207,7 +207,7 @@ function dataLostMs(result: Result): number | null {
 
 function compareFailures(resultA: Result, resultB: Result): readonly FailureComparison[] {
 	const rows = [...resultB.consequences, ...resultA.consequences];
-	const ids = uniq(toIds(rows));
+	const ids = uniq(rows.map(({id}) => id));
 	const worse = [costlierIn(resultA, resultB), costlierIn(resultB, resultA)] as const;
 	return ids
 		.map((id): FailureComparison => {

@@ -3,13 +3,13 @@ import {listed} from '../../core/text.ts';
 import {describeMerit} from '../../report/comparison/change-text.ts';
 import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import {type JudgedDesign, listChanges} from '../../judge/compare/changes.ts';
-import {toIds, withStatus} from '../../core/named-items.ts';
+import {withStatus} from '../../core/named-items.ts';
 
 export function listGains(before: JudgedDesign, after: JudgedDesign): readonly string[] {
 	const kinds = ['failure', 'silent', 'check', 'link', 'protection'] as const;
 	// A question that merely got its answer is no gain. Neither is a part that was removed, and so cannot fail any more.
 	const changes = withStatus(listChanges(before, after, {kinds, direction: 'better'}), 'fail');
-	const parts = new Set(toIds(after.result.consequences));
+	const parts = new Set(after.result.consequences.map(({id}) => id));
 	const describeFailures = (kind: 'failure' | 'silent', how: string): readonly string[] => {
 		const names = changes.flatMap(change =>
 			change.kind === kind && parts.has(change.row.id) ? withoutRepeatedKind(change.row) : [],

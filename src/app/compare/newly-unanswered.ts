@@ -4,7 +4,6 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
 import type {EarlierDesign} from './by-seeds.ts';
-import {toIds, toNames} from '../../core/named-items.ts';
 
 type Sides = {readonly baseline: Result; readonly earlier?: EarlierDesign | undefined};
 
@@ -45,5 +44,5 @@ export function listNewlyUnansweredIds(result: Result, sides: Sides): ReadonlySe
 	const open = listRunExpectations(sides.earlier?.result ?? {scenarios: []}).filter(
 		({run, status}) => runs.has(run) && status === 'unknown',
 	);
-	return new Set([...toNames(tests), ...toIds(open)]);
+	return new Set([...tests.map(({name}) => name), ...open.map(({id}) => id)]);
 }

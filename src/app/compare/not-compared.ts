@@ -16,7 +16,7 @@ import {lookUpInBaseline} from '../../judge/compare/tests.ts';
 import {leavesOutScenarios} from './regressions.ts';
 import type {BySeeds} from '../../judge/compare/changes.ts';
 import {hidesCost} from '../../judge/compare/lost-answers.ts';
-import {findById, toIds, toNames} from '../../core/named-items.ts';
+import {findById} from '../../core/named-items.ts';
 
 /** Each gap is what was not compared, or `false` if it was, and why. */
 type Gap = readonly [what: string | false, why: string];
@@ -49,7 +49,10 @@ export function listNotCompared(
 		],
 		[listedIfAny(listUnanswered(baseline, result)), 'only the baseline has an answer'],
 		[
-			listedIfAny(toNames(listNewlyUnansweredTests(result, options)), 'the test '),
+			listedIfAny(
+				listNewlyUnansweredTests(result, options).map(({name}) => name),
+				'the test ',
+			),
 			'this version of Ringproof cannot answer it in either design',
 		],
 		...tableGaps(baseline, result),
@@ -144,6 +147,6 @@ function figureGaps(baseline: Result, result: Result): readonly Gap[] {
 		const isUnmet = expectation.status !== 'pass' && expectation.key !== REQUIREMENTS_KEY;
 		return old?.status === 'fail' && isUnmet && !isComparable;
 	});
-	const names = [...toIds(checks), ...expectations.map(({run}) => run)];
+	const names = [...checks.map(({id}) => id), ...expectations.map(({run}) => run)];
 	return [[listedIfAny(names, 'the known failure of '), 'a figure is missing on one side or both']];
 }

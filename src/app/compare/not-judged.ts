@@ -22,7 +22,7 @@ import {declaredAt} from '../../model/design/schema/key-effects.ts';
 import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import type {Regression} from './regressions.ts';
 import {isSameJson} from '../../core/merge-patch.ts';
-import {findById, toIds, toTexts} from '../../core/named-items.ts';
+import {findById} from '../../core/named-items.ts';
 
 type Side = JudgedDesign & {readonly result: Result; readonly designText?: string | undefined};
 
@@ -46,7 +46,7 @@ export function listLostAnswers(before: Side | undefined, after: Side): readonly
 	const lost = [
 		[
 			'failures',
-			after.result.consequences.length > 0 ? toIds(vanished) : [],
+			after.result.consequences.length > 0 ? vanished.map(({id}) => id) : [],
 			`The baseline judged the loss of ${listed(vanished.map(withoutRepeatedKind))}. ` +
 				'The parts are still there, but the design no longer says which of them fail together.',
 		],
@@ -160,7 +160,7 @@ const evidenceOf = ({checks, consequences, findings, scenarios}: Result): string
 	JSON.stringify([
 		checks.map(({status, reason, values}) => [status, reason, values]),
 		consequences,
-		toTexts(findings),
+		findings.map(({text}) => text),
 		scenarios,
 	]);
 

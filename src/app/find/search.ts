@@ -2,7 +2,6 @@
 import {differenceBy, uniq, uniqBy, windowed} from 'es-toolkit/array';
 import {range} from 'es-toolkit/math';
 import type {RankedEffect, Read, Reading} from './find.types.ts';
-import {toIds} from '../../core/named-items.ts';
 
 export type Tries = ReturnType<typeof createTries>;
 
@@ -64,7 +63,7 @@ export function listSteps(tries: Tries): readonly Step[] {
 const worstFirst = (a: Step, b: Step): number => b.lead.rank - a.lead.rank;
 
 function listStep(tries: Tries, milder: number, worse: number): readonly Step[] {
-	const known = toIds(tries.listEffects(milder));
+	const known = tries.listEffects(milder).map(({id}) => id);
 	return tries
 		.listNew(milder, worse)
 		.slice(0, 1)

@@ -16,7 +16,6 @@ import {stopsMoreThanGuests} from '../../outcome/severity.ts';
 import {about, idsOf, splitBy} from '../../outcome/disruptions.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {findRoots} from '../../outcome/root-causes.ts';
-import {toIds} from '../../core/named-items.ts';
 
 /** What one failure costs for one cause. A dead switch that splits corosync and cuts Ceph's paths yields two of these. */
 export type CausedLoss = {
@@ -50,7 +49,7 @@ export function findCausedLosses(
 	rows: readonly Row[],
 	isRequired: boolean,
 ): readonly CausedLoss[] {
-	const ids = new Set(toIds(rows));
+	const ids = new Set(rows.map(({id}) => id));
 	const causedLosses = [...(forecastTable(network) ?? []), ...violatingPairs(network)]
 		.filter(({failure}) => ids.has(failure.id))
 		.flatMap(forecast =>

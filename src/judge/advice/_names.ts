@@ -10,8 +10,7 @@ import {portRole} from '../../model/workload/roles.ts';
 import {type Lead, trunksAt} from './cabling/_cabling.ts';
 import type {DesignAsWritten} from './_change.ts';
 import {formatNamesBriefly} from './_repair.ts';
-import {hasKey, listKeys} from './_sections.ts';
-import {toServers} from '../../core/named-items.ts';
+import {hasKey} from './_sections.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};
 
@@ -29,7 +28,7 @@ export function serversText(network: Network, servers: readonly string[]): strin
 export function portsText(network: Network, ports: readonly ServerPort[]): string {
 	const byNic = [...groupBy(ports, ({nic}) => nic)].map(([nic, nicPorts]) => {
 		const role = findDistinguishingRole(network, nicPorts[0]);
-		const servers = toServers(nicPorts);
+		const servers = nicPorts.map(({server}) => server);
 		return {
 			what: role === null ? asName(nic) : `the ${role} port (${nic})`,
 			whose: serversText(network, servers),
@@ -55,7 +54,9 @@ function findDistinguishingRole(network: Network, {server, nic}: ServerPort): st
 
 /** Names a switch. One that an earlier step adds is called `the new switch`, because the owner does not know its name. */
 export function switchText({spec, original = spec}: DesignAsWritten, name: string): string {
-	const added = listKeys(spec.switches).filter(candidate => !hasKey(original.switches, candidate));
+	const added = Object.keys(spec.switches ?? {}).filter(
+		candidate => !hasKey(original.switches, candidate),
+	);
 	if (!added.includes(name)) {
 		return asName(name);
 	}
@@ -73,7 +74,7 @@ export function movesText(network: Network, moves: readonly Move[]): string {
 		const end = cable.ends.find(cableEnd => cableEnd !== far) ?? '';
 		return {server: deviceOfEnd(end), nic: nicOf(end), target};
 	});
-	const servers = uniq(toServers(ports));
+	const servers = uniq(ports.map(({server}) => server));
 	const parts = [...groupBy(ports, ({target}) => target)].map(([target, targetPorts]) => {
 		const nics = uniq(targetPorts.map(({nic}) => nic));
 		const isOnAll = targetPorts.length === nics.length * servers.length;

@@ -22,7 +22,7 @@ import {compileSpecIfValid} from './_edited.ts';
 import {listAsParts, type PartToBuy} from './_purchase.ts';
 import {installedGiB} from './guests/_modules.ts';
 import {hasTwoSupplies, deviceKindInSpec, singlyFed} from './shared-risks/_supplies.ts';
-import {listEntries, listKeys, writtenRateBps} from './_sections.ts';
+import {listEntries, writtenRateBps} from './_sections.ts';
 
 const GIB = 2 ** 30;
 const GIGABIT_BPS = 1e9;
@@ -260,7 +260,7 @@ function buyCapacity({before, after, keptMachines}: Difference): readonly PartTo
 		return bytes === undefined ? undefined : installedGiB(bytes);
 	});
 	const diskBytes = growth(
-		[...keptMachines, ...listKeys(before.arrays)],
+		[...keptMachines, ...Object.keys(before.arrays ?? {})],
 		({servers, arrays}, name) =>
 			parseSizeBytes(servers[name]?.resources?.disk ?? arrays?.[name]?.capacity ?? ''),
 	);

@@ -8,7 +8,6 @@ import {
 	type InterfaceChoice,
 	portOn,
 } from '../../model/network/interface-choice.ts';
-import {listKeys, listSettings} from './_sections.ts';
 
 /** Returns the new value of one key. `users` are the servers for which it has to name an interface. */
 type Rewrite = (over: InterfaceChoice, users: readonly string[]) => InterfaceChoice;
@@ -21,19 +20,19 @@ export function rewriteOvers(draft: DesignSpec, rewrite: Rewrite): void {
 	rewriteStorageOvers(draft, rewrite);
 	rewriteGuestOvers(draft, rewrite);
 	rewriteTrafficOvers(draft, rewrite);
-	for (const overlay of listSettings(draft.overlays)) {
+	for (const overlay of Object.values(draft.overlays ?? {})) {
 		overlay.underlay &&= rewrite(overlay.underlay, Object.keys(overlay.addresses ?? draft.servers));
 	}
 }
 
 function rewriteGuestOvers(draft: DesignSpec, rewrite: Rewrite): void {
 	const members = writtenNodes(draft);
-	for (const address of listSettings(draft.addresses)) {
+	for (const address of Object.values(draft.addresses ?? {})) {
 		const holders = Object.keys(address.holders);
 		address.over = rewrite(address.over, holders);
 		address.track &&= rewrite(address.track, holders);
 	}
-	for (const guest of listSettings(draft.services)) {
+	for (const guest of Object.values(draft.services ?? {})) {
 		guest.network &&= rewrite(guest.network, members);
 	}
 }
@@ -65,7 +64,7 @@ export function rewriteStorageOvers(
 	const isMeant = (name: string): boolean =>
 		only === undefined || only === name || only.startsWith(`${name}:`);
 	if (ceph !== undefined && isMeant('ceph')) {
-		const hosts = listKeys(ceph.osds);
+		const hosts = Object.keys(ceph.osds ?? {});
 		ceph.over = rewrite(ceph.over, [
 			...writtenNodes({stack, ...draft}),
 			...ceph.monitors,

@@ -10,7 +10,7 @@ import type {RootCause} from '../../outcome/causes.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isNoticed} from '../../outcome/severity.ts';
 import {isCheckId} from '../checks/index.ts';
-import {findById, hasId, toNames, withStatus} from '../../core/named-items.ts';
+import {findById, hasId, withStatus} from '../../core/named-items.ts';
 import {REQUIRED_FAILURES_CHECK} from '../scoring/rules/failure-table.ts';
 import type {CheckId} from '../../model/network/check-id.types.ts';
 
@@ -116,7 +116,7 @@ function problemsOfRows(
 		const causeLosses = losses.get(cause) ?? [];
 		// Each loss has a key of its own (the empty name), and one for each guest.
 		const items = causeLosses.flatMap(({id, store, guests}) =>
-			['', ...toNames(guests)].map(guest => `${cause} ${id} ${store ?? ''} ${guest}`),
+			['', ...guests.map(({name}) => name)].map(guest => `${cause} ${id} ${store ?? ''} ${guest}`),
 		);
 		return causeLosses.length === 0
 			? []

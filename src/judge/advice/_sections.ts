@@ -8,11 +8,6 @@ type Section<Entry> = Readonly<Record<string, Entry>> | undefined;
 export const listEntries = <Entry>(section: Section<Entry>): [string, Entry][] =>
 	Object.entries(section ?? {});
 
-export const listKeys = (section: object | undefined): string[] => Object.keys(section ?? {});
-
-export const listSettings = <Entry>(section: Section<Entry>): Entry[] =>
-	Object.values(section ?? {});
-
 export const hasKey = (section: object | undefined, key: string): boolean =>
 	Object.hasOwn(section ?? {}, key);
 

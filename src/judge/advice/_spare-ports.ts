@@ -8,7 +8,7 @@ import {spareNics} from '../../model/edit/cables.ts';
 import {deviceOfEnd, nicOf} from '../../model/edit/spec.ts';
 import type {DesignAsWritten} from './_change.ts';
 import {portsText} from './_names.ts';
-import {findInterface, listSettings} from './_sections.ts';
+import {findInterface} from './_sections.ts';
 
 /** Every port is taken to manage this speed. */
 const GIGABIT_BPS = 1e9;
@@ -19,8 +19,8 @@ export function describeSparePorts(
 	after: DesignSpec,
 	named: string | undefined,
 ): string | null {
-	const cabled = new Set(listSettings(spec.cables).flatMap(({ends}) => ends));
-	const taken = listSettings(after.cables)
+	const cabled = new Set(Object.values(spec.cables ?? {}).flatMap(({ends}) => ends));
+	const taken = Object.values(after.cables ?? {})
 		.flatMap(({ends, rate}) =>
 			ends
 				.filter(end => !cabled.has(end))

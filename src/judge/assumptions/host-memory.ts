@@ -20,7 +20,7 @@ import {tableFailuresOf} from '../../outcome/catalogue/failures.ts';
 import {forecastFailures} from '../../outcome/forecast/forecast.ts';
 import {judgeForecast} from '../impact/row.ts';
 import {buildImpactTable} from '../impact/table.ts';
-import {toServers, withStatus} from '../../core/named-items.ts';
+import {withStatus} from '../../core/named-items.ts';
 
 const {typical} = ASSUMPTIONS['host-memory'];
 
@@ -145,7 +145,7 @@ function lastFitting(
  * because the numbers of its guests decide where they go.
  */
 export function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
-	const homes = new Set(toServers(network.workload.services));
+	const homes = new Set(network.workload.services.map(({server}) => server));
 	const isSiteAccepted = network.requirements.survival.survive.site === 'accept';
 	const losses = network.failureDomains
 		.filter(

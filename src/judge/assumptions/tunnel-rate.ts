@@ -13,7 +13,6 @@ import {jobsFinishInTime} from '../checks/storage/jobs-finish-in-time.ts';
 import {storageRate} from '../checks/storage/storage-rate.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {findLostClaims, checkPassesClaim, loadedRoundTripClaim} from './cables.ts';
-import {toIds} from '../../core/named-items.ts';
 
 /** The low end through a vendor's relay. It is an estimate, as no throughput of one is published. */
 const RELAYED_BPS_MIN = 10e6;
@@ -93,7 +92,7 @@ export function findTunnelRateThreshold(network: Network): AssumptionThreshold |
 }
 
 const tunnelsText = (tunnels: readonly Overlay[]): string =>
-	`${oneOrMany(tunnels, 'tunnel', 'the tunnels')} ${joined(toIds(tunnels))}`;
+	`${oneOrMany(tunnels, 'tunnel', 'the tunnels')} ${joined(tunnels.map(({id}) => id))}`;
 
 function lowestBpsOf({guesses}: Network, overlay: Overlay): number {
 	if (!guesses['tunnel-rate'].includes(overlay.id)) {

@@ -38,7 +38,6 @@ import {
 import type {MissingPath} from './_missing-path.types.ts';
 import {findMisconfiguredInterface} from './_misconfigured-interface.ts';
 import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
-import {toDevices, toNames} from '../../core/named-items.ts';
 
 /** Guests with the same node, the same possible hosts and the same users. `ports` are the interfaces that they use on those hosts. */
 type GuestGroup = {
@@ -108,7 +107,7 @@ function describeFault(fault: FoundFault, all: readonly FoundFault[]): string {
 			(lacksGateway || portKey(other.port) === portKey(port)),
 	);
 	const guests = (running.length > 0 ? running : [fault]).flatMap(other => other.guests);
-	const names = listed(uniq(toNames(guests)));
+	const names = listed(uniq(guests.map(({name}) => name)));
 	const reach = running.length > 0 ? 'nobody reaches' : 'nobody would reach';
 	const place = lacksGateway && running.length > 0 ? '' : ` on ${port.device}`;
 	return `${isCertain ? reach : 'users may not reach'} ${names}${place}, because ${why}`;
@@ -240,7 +239,7 @@ function findGapToPeers(
 	const unreachedNodes = [...groupBy(others, ({device}) => device).values()].filter(
 		ofNode => !ofNode.some(isJoined),
 	);
-	const nodes = new Set(toDevices(ends)).size;
+	const nodes = new Set(ends.map(({device}) => device)).size;
 	const [[peer] = []] = unreachedNodes;
 	const lost =
 		peer && 2 * unreachedNodes.length >= nodes

@@ -17,7 +17,6 @@ import {subnetOf} from '../../model/network/subnet.ts';
 import {DEFAULT_VLAN, vlanInside} from '../../model/network/vlan.ts';
 import {findMisconfiguredInterface} from './_misconfigured-interface.ts';
 import {findProviderCause} from './_provider-cause.ts';
-import {toDevices} from '../../core/named-items.ts';
 
 export type LostFrames = {
 	/** A clause to follow "because". */
@@ -73,7 +72,7 @@ export function findLossAtPort(
 	}
 	if (hasNoCable(network, end)) {
 		const unplugged = peers.filter(peer => peer.port === port && hasNoCable(network, peer));
-		const nodes = listed(uniq([device, ...toDevices(unplugged)]));
+		const nodes = listed(uniq([device, ...unplugged.map(({device}) => device)]));
 		return {why: `${port} of ${nodes} has no cable`, remedy: `Plug in ${port} of ${nodes}.`};
 	}
 	const tag = tagOf(network, end);

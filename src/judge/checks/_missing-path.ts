@@ -12,7 +12,6 @@ import {failed} from './_outcome.ts';
 import type {CheckOutcome, Cost, FlawKind} from './check.types.ts';
 import {failsFor, about} from './_costs.ts';
 import type {RootCause} from '../../outcome/causes.ts';
-import {toDevices, toNames} from '../../core/named-items.ts';
 import type {CheckId} from '../../model/network/check-id.types.ts';
 
 /**
@@ -71,7 +70,7 @@ function describeConsequence({use, guests}: MissingPath): string {
 	const consequence = CONSEQUENCES[use];
 	return consequence === undefined || guests.length === 0
 		? ''
-		: ` As a result, ${listed(toNames(guests))} ${consequence}.`;
+		: ` As a result, ${listed(guests.map(({name}) => name))} ${consequence}.`;
 }
 
 /** Finds the use of an earlier check that blocks because of the NICs beneath all of these paths. */
@@ -97,6 +96,8 @@ function findEarlierUse(
 export const listMissingPathCosts = (network: Network, check: CheckId): readonly Cost[] =>
 	failsFor(
 		missingPathsOf(network, check).flatMap(({use, ends, guests}) =>
-			[...toDevices(ends), ...toNames(guests)].map(name => about`${use} of ${name}`),
+			[...ends.map(({device}) => device), ...guests.map(({name}) => name)].map(
+				name => about`${use} of ${name}`,
+			),
 		),
 	);

@@ -9,7 +9,6 @@ import {portsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import {ringPaths} from '../../model/network/queries/reach.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {uniq} from 'es-toolkit/array';
-import {toDevices} from '../../core/named-items.ts';
 import {leasedDisk, type LeasedDisk} from '../../model/network/queries/leases.ts';
 
 /** All of corosync's links, whether they work or not. */
@@ -51,7 +50,7 @@ export const statedDiskBytes = (network: Network): ReadonlyMap<DeviceId, number>
 /** The disk space of each OSD host, or `null` without Ceph, or if one of them does not state it. */
 export function osdDiskBytes(network: Network): ReadonlyMap<DeviceId, number> | null {
 	const stated = statedDiskBytes(network);
-	const hosts = toDevices(network.workload.ceph?.osdHosts ?? []);
+	const hosts = (network.workload.ceph?.osdHosts ?? []).map(({device}) => device);
 	return hosts.length > 0 && hosts.every(host => stated.has(host))
 		? new Map(hosts.map(host => [host, stated.get(host) ?? 0]))
 		: null;
@@ -73,7 +72,7 @@ export const cablesOfRings = (network: Network, links: readonly Ring[]) =>
 
 /** The nodes that do not have exactly one vote. */
 export const listWeightedNodes = ({members}: Pick<Cluster, 'members'>): readonly DeviceId[] =>
-	toDevices(members.filter(({votes}) => votes !== 1));
+	members.filter(({votes}) => votes !== 1).map(({device}) => device);
 
 /** Returns `null` unless some guest runs under a sanlock lease. */
 export function findUsedLeases({workload}: Network): LeasedDisk | null {

@@ -7,7 +7,6 @@ import {quorumConfigOf} from '../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {isQuorateAfterBoot, isQuorateAlone} from '../../outcome/forecast/votes.ts';
-import {toDevices} from '../../core/named-items.ts';
 
 /** Up to this many members, all 2 ^ 11 partitions are tried. Larger clusters are split between neighbouring nodeids only. */
 const MEMBERS_EXHAUSTIVE_MAX = 12;
@@ -103,7 +102,7 @@ function findQuorateHalves(
 
 /** Lists one side of each partition. The first node is always on the other side. */
 function listPartitionSides({members}: Cluster): readonly (readonly DeviceId[])[] {
-	const [, ...others] = toDevices(members);
+	const [, ...others] = members.map(({device}) => device);
 	if (members.length > MEMBERS_EXHAUSTIVE_MAX) {
 		return others.map((_, index) => others.slice(index));
 	}

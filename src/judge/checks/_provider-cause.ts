@@ -4,7 +4,6 @@ import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {deviceOf, portOf, segmentAt} from '../../model/network/queries/lookup.ts';
 import {isOnInternet} from '../../model/network/queries/peering.ts';
 import {isPrivateAddress} from '../../model/network/subnet.ts';
-import {toDevices, toIds} from '../../core/named-items.ts';
 
 /** Returns `undefined` unless the two interfaces are at different providers, which pass none of their packets. */
 export function findProviderCause(network: Network, ends: readonly [PortRef, PortRef]) {
@@ -14,7 +13,7 @@ export function findProviderCause(network: Network, ends: readonly [PortRef, Por
 		return undefined;
 	}
 	const where = `${ends[0].device} is at ${first.id} and ${ends[1].device} at ${second.id}`;
-	const closed = toIds([first, second].filter(provider => !isOnInternet(provider)));
+	const closed = [first, second].filter(provider => !isOnInternet(provider)).map(({id}) => id);
 	if (closed.length > 0) {
 		return {
 			why: `${where}, and ${joined(closed)} ${oneOrMany(closed, 'reaches', 'reach')} no other provider`,
@@ -36,7 +35,7 @@ export function findProviderCause(network: Network, ends: readonly [PortRef, Por
 /** The providers into which an interface's broadcast domain has an uplink. */
 function providersAt(network: Network, end: PortRef) {
 	const {ports = [], switches = []} = segmentAt(network, end) ?? {};
-	return [...toDevices(ports), ...switches]
+	return [...ports.map(({device}) => device), ...switches]
 		.filter(id => network.cables.some(({kind, b}) => kind === 'uplink' && b.device === id))
 		.map(id => deviceOf(network, id));
 }

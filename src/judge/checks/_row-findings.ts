@@ -2,15 +2,14 @@
 import {listed} from '../../core/text.ts';
 import type {RowFinding} from '../impact/findings.ts';
 import {joinSentences} from './_sentences.ts';
-import {toTexts, toTitles} from '../../core/named-items.ts';
 
 /** So many findings are quoted in full. Of the others, only the failures are named. */
 const FINDINGS_MAX = 3;
 
 export function describeRowFindings(findings: readonly RowFinding[]): string {
-	const left = findings.slice(FINDINGS_MAX).flatMap(({rows}) => toTitles(rows));
+	const left = findings.slice(FINDINGS_MAX).flatMap(({rows}) => rows.map(({title}) => title));
 	return joinSentences(
-		...toTexts(findings.slice(0, FINDINGS_MAX)),
+		...findings.slice(0, FINDINGS_MAX).map(({text}) => text),
 		left.length > 0 && `The table has other causes for ${listed(left)}.`,
 	);
 }

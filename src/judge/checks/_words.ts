@@ -2,7 +2,6 @@
 import {bug} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {counted, joined, oneOrMany} from '../../core/text.ts';
-import {toTitles} from '../../core/named-items.ts';
 
 /** Returns the remedy for an even number of votes. */
 export function adviseAddingVote(votes: number): string {
@@ -46,7 +45,7 @@ type Titled = {readonly title: string};
 
 /** Names runs in a sentence by what they did: `the test “Cut of one cable”`, or that and `2 other tests`. */
 export function nameTests(runs: readonly Titled[]): string {
-	const [first = '', ...others] = new Set(toTitles(runs));
+	const [first = '', ...others] = new Set(runs.map(({title}) => title));
 	return `the test “${first}”${others.length === 0 ? '' : ` and ${counted(others.length, 'other test')}`}`;
 }
 

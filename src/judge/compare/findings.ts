@@ -16,7 +16,7 @@ import {blockerIdOf} from '../scoring/pipeline.ts';
 import {partName} from '../../outcome/words/failure-names.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import type {IdentifiedChange} from './change.types.ts';
-import {toIds, withStatus} from '../../core/named-items.ts';
+import {withStatus} from '../../core/named-items.ts';
 import {findingOfCheck} from '../scoring/findings/finding.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
@@ -107,7 +107,7 @@ function compareByFailures(
 	const sameCause = before.findings.filter(
 		({cause, failures}) => cause === finding.cause && failures.length > 0,
 	);
-	const ofKind = toIds(pairing.kinds.get(partName(worst)) ?? []);
+	const ofKind = (pairing.kinds.get(partName(worst)) ?? []).map(({id}) => id);
 	return [
 		{
 			finding,

@@ -4,24 +4,24 @@ import type {Network, Port} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {WithNetwork} from './change.types.ts';
 import {pairTables, pairUp} from './pairing.ts';
-import {findById, toIds, toNames, toTitles} from '../../core/named-items.ts';
+import {findById} from '../../core/named-items.ts';
 
 /** A new part of one of these kinds takes the place of one that is gone. */
 const KINDS: readonly ((network: Network) => readonly string[])[] = [
 	({devices}) => devices.flatMap(({id, kind}) => (kind === 'server' ? id : [])),
-	network => toNames(sharedStores(network)),
-	({workload}) => toNames(workload.gluster),
-	({workload}) => toNames(workload.addresses),
-	({overlays}) => toIds(overlays),
-	({sites}) => toTitles(sites),
+	network => sharedStores(network).map(({name}) => name),
+	({workload}) => workload.gluster.map(({name}) => name),
+	({workload}) => workload.addresses.map(({name}) => name),
+	({overlays}) => overlays.map(({id}) => id),
+	({sites}) => sites.map(({title}) => title),
 ];
 
 /** What a cluster gains as it grows: devices with their ports, guests, failures and runs. */
 const listGrowingNames = ({network, result}: WithNetwork): readonly string[] => [
 	...[network.devices, network.failureDomains, result.consequences, result.scenarios].flatMap(
-		parts => toIds(parts),
+		parts => parts.map(({id}) => id),
 	),
-	...toNames(network.workload.services),
+	...network.workload.services.map(({name}) => name),
 ];
 
 const PORT_RULES = [

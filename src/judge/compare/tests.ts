@@ -10,7 +10,6 @@ import {type ClaimResult, REQUIREMENTS_KEY, type TestResult} from '../scoring/te
 import type {Cost, Measure} from '../checks/check.types.ts';
 import {findRises} from './amounts.ts';
 import {statusCost} from '../checks/_costs.ts';
-import {toNames} from '../../core/named-items.ts';
 
 /**
  * Lists the expectations that do not pass, except those that are no worse than in the baseline. `bySeeds` says for an expectation's id whether
@@ -194,12 +193,12 @@ export function findLostTests(baseline: Result, result: Result): readonly Blocke
 
 /** Returns the names of the baseline's tests that the result lacks. A test that was only renamed has the same digest. */
 export function testsOnlyIn(baseline: Result, result: Result): readonly string[] {
-	const names = new Set(toNames(testsOf(result)));
+	const names = new Set(testsOf(result).map(({name}) => name));
 	const digests = new Set<string | undefined>(Object.values(result.inputs?.scenarios ?? {}));
 	const gone = testsOf(baseline).filter(
 		({name}) => !names.has(name) && !digests.has(baseline.inputs?.scenarios[name]),
 	);
-	return uniq(toNames(gone));
+	return uniq(gone.map(({name}) => name));
 }
 
 function describeLostClaims(answered: readonly ClaimResult[], test: TestResult): string | null {

@@ -17,7 +17,6 @@ import {formatDurationMs} from '../../core/units.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {readDisruptions} from '../../outcome/history/read.ts';
 import {readSplitBrains} from '../../outcome/history/lasting-harm.ts';
-import {toNames} from '../../core/named-items.ts';
 
 export function judgeLostData(
 	{lostWritesOf, durationMsMax}: DataClaim,
@@ -74,7 +73,7 @@ function doubtAboutData(asked: ReadonlySet<string>, covered: Covered): string | 
 		disruptionsOf(readDisruptions(network, run), 'guests', name).some(
 			entry => beganIn(covered, entry) && touching(watched.toMs)(actedSpanOf(network, entry)),
 		);
-	const stranded = toNames(guests.filter(isStranded));
+	const stranded = guests.filter(isStranded).map(({name}) => name);
 	if (stranded.length > 0) {
 		return `${guestsText(network, stranded)} stayed down on a local disk, which may not come back`;
 	}

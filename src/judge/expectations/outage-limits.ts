@@ -26,7 +26,6 @@ import {readDisruptions} from '../../outcome/history/read.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
 import {slowestMs, timeMs} from '../../model/network/times.ts';
 import {subjectOf} from '../../engines/readings/claims.ts';
-import {toNames} from '../../core/named-items.ts';
 import {unlessFasterWouldHold, waitBehindOutage} from './doubts/faster-times.ts';
 import {unlessSlowerWouldMiss} from './doubts/slower-times.ts';
 
@@ -178,7 +177,10 @@ function judgeGuests(
 	const {network} = covered;
 	const describe = (some: readonly Counted[]): string => {
 		const [first] = some;
-		const who = guestsText(network, toNames(some));
+		const who = guestsText(
+			network,
+			some.map(({name}) => name),
+		);
 		if (first === undefined) {
 			return words.none;
 		}
@@ -201,7 +203,7 @@ function judgeGuests(
 		outages.filter(({isOpen, spareMs}) => isOpen || spareMs < 0),
 		({isOpen}) => isOpen,
 	);
-	const hit = uniq(toNames([...open, ...ended]));
+	const hit = uniq([...open, ...ended].map(({name}) => name));
 	const bounded = ended.filter(({name}) => open.every(outage => outage.name !== name));
 	return {
 		...answer,

@@ -8,7 +8,6 @@ import {usedGuests} from '../../outcome/forecast/users.ts';
 import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import type {Subjects} from '../../outcome/row.schema.ts';
 import {isOnStore} from '../../model/network/queries/moved-guests.ts';
-import {toNames} from '../../core/named-items.ts';
 
 /** A guest without a path to its disk is left out. It never runs, so no failure costs it anything. */
 export const listTableSubjects = memoize((network: Network): Subjects => {
@@ -31,8 +30,8 @@ export const listTableSubjects = memoize((network: Network): Subjects => {
 					highlyAvailable,
 				};
 			}),
-		storage: toNames(sharedStores(network)),
-		addresses: toNames(addresses),
+		storage: sharedStores(network).map(({name}) => name),
+		addresses: addresses.map(({name}) => name),
 		quorum:
 			network.cluster === null ? 'none' : ignoresQuorum(network.cluster) ? 'ignored' : 'needed',
 	};

@@ -15,7 +15,6 @@ import {describeOtherHarm} from '../../outcome/words/harm.ts';
 import {summariseRunOutcome} from './row.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {recoversByItself, severityOf, worstConsequence} from '../../outcome/severity.ts';
-import {toNames} from '../../core/named-items.ts';
 import {readResets} from '../../outcome/history/lasting-harm.ts';
 
 /** Lists the harm in runs without a row, the worst first. A node that is cut off and reset alone costs what its crash would, and is left out. */
@@ -98,7 +97,7 @@ export function markRun(network: Network, {run, domain}: ObservedFault): readonl
 		failure: {...failure, dead: new Set(domain?.devices), parts: [failure]},
 		outcome: summariseRunOutcome(network, run),
 	};
-	const named = new Set(toNames(network.workload.services.filter(statesUsers)));
+	const named = new Set(network.workload.services.filter(statesUsers).map(({name}) => name));
 	return onlyFor(
 		markDisruptions(network, failed, {demand: 'restart'}),
 		(id, {state}) => state !== 'unreachable' || named.has(id),

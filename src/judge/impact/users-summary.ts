@@ -13,7 +13,6 @@ import {lacksGuestNetwork} from '../../outcome/blind-spots.ts';
 import {countLostGuests, usersOutageOf, takesGuests} from '../../outcome/rows.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {judgeRiskState} from './risk-state.ts';
-import {toIds} from '../../core/named-items.ts';
 
 /**
  * How much is known about the users. `stated`: the design names the users of every guest. `assumed`: some are guessed.
@@ -47,7 +46,7 @@ export function summariseUserOutages(network: Network, rows: readonly Row[]) {
 				urgencyOf(b) - urgencyOf(a),
 		)
 		.map(alike => ({
-			failures: toIds(alike),
+			failures: alike.map(({id}) => id),
 			title: failuresText(alike, rows),
 			guests: countOf(alike),
 			guestsRun: guestsRun(alike[0]),

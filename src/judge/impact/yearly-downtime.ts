@@ -17,7 +17,6 @@ import {buildImpactTable} from './table.ts';
 import {lacksGuestNetwork} from '../../outcome/blind-spots.ts';
 import {isPauseUnknown} from '../../outcome/fates.ts';
 import type {Row} from '../../outcome/row.schema.ts';
-import {toNames, toServers} from '../../core/named-items.ts';
 
 export const MINUTES_A_YEAR = 365.25 * 24 * 60;
 
@@ -42,7 +41,7 @@ export function estimateYearlyDowntime(
 	network: Network,
 	runs: readonly ScenarioRun[],
 ): YearlyDowntime | undefined {
-	const guests = toNames(network.workload.services);
+	const guests = network.workload.services.map(({name}) => name);
 	const rows = buildImpactTable(network, runs);
 	if (guests.length === 0 || rows === null) {
 		return undefined;
@@ -77,7 +76,10 @@ export const listRatedOutages = (network: Network, rows: readonly Row[]): readon
 
 /** Returns the range of the estimate. A cluster in one room is down when that room is, whether or not the design names the room. */
 function rangeOf(network: Network, away: AwayTimes): DowntimeRange {
-	const hosts = uniq([...memberIds(network), ...toServers(network.workload.services)]);
+	const hosts = uniq([
+		...memberIds(network),
+		...network.workload.services.map(({server}) => server),
+	]);
 	const sites = failuresOf(network).filter(({kind}) => kind === 'site');
 	const room = sites.find(({dead}) => hosts.every(host => dead.has(host)));
 	const isUnnamed = !sites.some(({dead}) => hosts.some(host => dead.has(host)));

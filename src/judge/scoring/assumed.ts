@@ -2,7 +2,6 @@
 import type {Assumed, AssumptionThreshold} from '../assumptions/assumed.schema.ts';
 import type {Check} from '../checks/check.types.ts';
 import {withRemedy} from '../checks/_outcome.ts';
-import {toTexts} from '../../core/named-items.ts';
 import type {CheckResult} from './result.types.ts';
 
 /**
@@ -20,7 +19,7 @@ export function weighGuesses(
 	if (first === undefined || (status === 'fail' && gate)) {
 		return result;
 	}
-	const texts = toTexts(thresholds).join(' ');
+	const texts = thresholds.map(({text}) => text).join(' ');
 	const isDemanded = thresholds.some(threshold => threshold.isDemanded);
 	if (status === 'pass' || status === 'not-applicable') {
 		const open = thresholds.find(({isNote}) => isNote !== true);

@@ -27,7 +27,7 @@ import {isOfKind} from '../../model/network/failure-ids.ts';
 import {severityIn} from '../../outcome/rows.ts';
 import {CONSEQUENCES, TOPICS} from '../../outcome/states.ts';
 import {countNodesOut} from '../../outcome/weights.ts';
-import {findById, toIds, hasId} from '../../core/named-items.ts';
+import {findById, hasId} from '../../core/named-items.ts';
 import {CHECKS} from '../checks/index.ts';
 import type {FindingWithFlaws} from './findings/list.ts';
 
@@ -128,7 +128,7 @@ function caveatsOfFormation({findings, consequences}: Judged): readonly CaveatWi
 		finding?.unanswered === true ? FORMS.quorum('unknown') : FORMS.cellWarning('unformed');
 	return finding === undefined || hasId(findings, LINK_GAP)
 		? []
-		: [{failures: toIds(consequences), cells: {quorum}, cutsOffNodes: true, finding}];
+		: [{failures: consequences.map(({id}) => id), cells: {quorum}, cutsOffNodes: true, finding}];
 }
 
 function withCaveat(row: Row, {cells, cutsOffNodes, isHarmless, finding}: CaveatWithFinding): Row {

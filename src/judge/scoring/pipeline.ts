@@ -7,7 +7,6 @@ import type {CheckResult, Result} from './result.types.ts';
 import {testOutcomeOf, testsOf} from './tests/outcome.ts';
 import type {ClaimResult, TestResult} from './tests/schema.ts';
 import {type Answered, listUndecidedAnswers} from './undecided.ts';
-import {toIds} from '../../core/named-items.ts';
 
 export type {Blocker, Pipeline};
 
@@ -41,11 +40,11 @@ export const findingIdsOf = (
 	blockers: readonly Blocker[],
 	findings: Result['findings'],
 ): string[] =>
-	toIds(
-		findings.filter(finding =>
+	findings
+		.filter(finding =>
 			blockers.some(({id}) => finding.checks.includes(id) || id === blockerIdOf(finding)),
-		),
-	);
+		)
+		.map(({id}) => id);
 
 /** A run's id is its scenario's name, followed by its target and its seed. */
 export const scenarioOfRun = (id: string): string => id.split(/[:~]/)[0] ?? id;
@@ -72,7 +71,7 @@ export function isBlocking(result: Result, test: TestResult, claim: ClaimResult)
 	if (rule !== 'baseline') {
 		return claim.status === 'fail' || claim.status === 'unknown';
 	}
-	const blocking = new Set(toIds(blockers));
+	const blocking = new Set(blockers.map(({id}) => id));
 	return partsOfClaim(result, test, claim).some(({id}) => blocking.has(id));
 }
 

@@ -12,7 +12,6 @@ import type {Finding} from './findings/schema.ts';
 import {UNTESTED, isFatal, listBlockers, missesTwoMs, listObstacles} from './findings/read.ts';
 import {findCeiling} from './ceilings.ts';
 import {sum} from 'es-toolkit/math';
-import {toTexts} from '../../core/named-items.ts';
 
 type Judged = Pick<Result, 'findings' | 'checks' | 'answers' | 'storageLatency'>;
 
@@ -77,7 +76,7 @@ function reasonsOf(judged: Judged): readonly string[] {
 	const obstacles = findings.some(isFatal) ? listBlockers(judged) : listObstacles(judged);
 	const open = [...obstacles, ...findings.filter(({state}) => state === 'to-decide')];
 	return open.length > 0
-		? toTexts(open)
+		? open.map(({text}) => text)
 		: applicable(checks).flatMap(({gate, reason}) => (gate ? reason : []));
 }
 

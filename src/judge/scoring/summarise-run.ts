@@ -10,7 +10,6 @@ import {explainDistrust} from './trust.ts';
 import {rampText} from './ramp-text.ts';
 import {hasSettledAfterFaults} from '../../outcome/history/cluster.ts';
 import {describeRunStory} from '../../outcome/words/story.ts';
-import {toTitles} from '../../core/named-items.ts';
 
 export function summariseRun(network: Network, run: ScenarioRun): ScenarioResult {
 	const timeline = runTimeline(network, run);
@@ -27,7 +26,7 @@ export function summariseRun(network: Network, run: ScenarioRun): ScenarioResult
 			run.reason !== null && ramp !== null ? `${run.reason} Until then: ${ramp}.` : run.reason,
 		durationMs: run.durationMs,
 		untrusted: explainDistrust(network, run),
-		faults: toTitles(timeline.faults),
+		faults: timeline.faults.map(({title}) => title),
 		happened: ramp ?? describeRunStory(network, run),
 		expectations: assessRun(network, run).expectations,
 		settled: run.events.length === 0 ? [] : nodesAt(timeline, timeline.repairMs),

@@ -10,7 +10,6 @@ import type {Network} from '../../model/network/network.types.ts';
 import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
 import {figures} from '../checks/_figures.ts';
 import {withRemedy} from '../checks/_outcome.ts';
-import {toTexts} from '../../core/named-items.ts';
 
 const REMEDY = 'Re-run on an idle host, or use `prove --retry-busy`.';
 
@@ -19,7 +18,7 @@ export function explainDistrust(network: Network, run: ScenarioRun): string | nu
 	const signs = busySigns(network, run).filter(
 		sign => sign.spoils === 'behaviour' || usesTails(run),
 	);
-	return signs.length === 0 ? null : `Host overloaded: ${toTexts(signs).join('; ')}.`;
+	return signs.length === 0 ? null : `Host overloaded: ${signs.map(({text}) => text).join('; ')}.`;
 }
 
 /**
@@ -97,7 +96,7 @@ function overloadBehind(
 	if (stillFails(others) || (certain.length > 0 && stillFails([...others, ...certain]))) {
 		return null;
 	}
-	const why = toTexts(first.signs).join('; ');
+	const why = first.signs.map(({text}) => text).join('; ');
 	return `the host was overloaded during ${first.run.id}: ${why}`;
 }
 

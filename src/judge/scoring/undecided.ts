@@ -9,7 +9,6 @@ import {type Statement, toSentence} from './answers/statements/statement.ts';
 import {listSplittingRows} from './answers/statements/split-brain.ts';
 import {type Finding, listOpenFindings} from './findings/read.ts';
 import type {Result} from './result.types.ts';
-import {toIds} from '../../core/named-items.ts';
 
 export type Answered = AnswerInput & Pick<Result, 'verdict' | 'answers' | 'storageLatency'>;
 
@@ -38,8 +37,8 @@ export const listUndecidedAnswers = (judged: Answered): readonly UndecidedAnswer
 
 function isBehind(question: Question, judged: Answered): (finding: Finding) => boolean {
 	if (question === 'split-brain') {
-		const checks = toIds(judged.checks.filter(({category}) => category === question));
-		const failures = toIds(listSplittingRows(judged));
+		const checks = judged.checks.filter(({category}) => category === question).map(({id}) => id);
+		const failures = listSplittingRows(judged).map(({id}) => id);
 		return finding =>
 			intersects<string>(finding.checks, checks) || intersects(finding.failures, failures);
 	}

@@ -9,7 +9,6 @@ import {isUnformed} from '../../../judge/scoring/answers/state-and-mark.ts';
 import {isFastButForSpare} from '../../../judge/scoring/answers/latency.ts';
 import {type AnswerChange, listAnswerChanges, type AnswerKey} from './answer-trends.ts';
 import {listWorseChanges} from '../../../judge/compare/changes.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 /** Returns the findings that block now and did not before. A new part that fails for a cause that already blocked does not count as new. */
 export const listNewBlockers = (before: Judgement, after: Judgement): readonly Finding[] =>
@@ -59,7 +58,7 @@ const trendOf = (change: AnswerChange, before: Judgement, after: Judgement): num
 function isDoubtHarmless(change: AnswerChange, before: Judgement, after: Judgement): boolean {
 	const {question, before: earlier, after: later} = change;
 	const marks = new Set([earlier.mark, later.mark]);
-	const known = new Set(toIds(before.findings));
+	const known = new Set(before.findings.map(({id}) => id));
 	const isNewDoubt = after.findings.some(
 		({id, unanswered}) => unanswered === true && later.findings.includes(id) && !known.has(id),
 	);

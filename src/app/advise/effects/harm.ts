@@ -12,7 +12,6 @@ import {severityOf} from '../../../outcome/severity.ts';
 import {type DesignChange, listChanges, listWorseChanges} from '../../../judge/compare/changes.ts';
 import {joinSentences} from '../../../judge/checks/_sentences.ts';
 import type {DesignAsWritten} from '../../../judge/advice/_change.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 /** A failure's row in the impact table after the repairs, with its row before them as `old`. */
 export type ChangedRow = Row & {readonly old: Row};
@@ -36,11 +35,11 @@ export function findRepairHarm(
 	if (isUnformed(before) || before.consequences.length === 0) {
 		return {failures: [], findings: []};
 	}
-	const describedIds = new Set(toIds(describedRows));
+	const describedIds = new Set(describedRows.map(({id}) => id));
 	const failures = listWorseChanges('failure', before, after).flatMap(({row, old}) =>
 		old === undefined || describedIds.has(row.id) ? [] : {...row, old},
 	);
-	const costlier = new Set([...describedIds, ...toIds(failures)]);
+	const costlier = new Set([...describedIds, ...failures.map(({id}) => id)]);
 	const findings = listWorseChanges('finding', before, after).flatMap(({finding, isNewHarm}) => {
 		const isDescribed = !isOfCheck(finding) && finding.failures.some(id => costlier.has(id));
 		return isNewHarm && !isDescribed ? finding : [];

@@ -25,7 +25,7 @@ import {countGuestsLost} from './lost-guests.ts';
 import {losesQuorum} from '../../../outcome/quorum.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {resumesByHand} from '../../../outcome/rows.ts';
-import {findById, toIds} from '../../../core/named-items.ts';
+import {findById} from '../../../core/named-items.ts';
 
 /** The same finding in another judgement of the design, such as the forecast for a proof's finding. */
 export const findCounterpartFinding = (finding: Finding, other: Judgement): Finding | undefined =>
@@ -230,8 +230,8 @@ function isOnlyAccepted({id, state}: Finding, before: Judgement, after: Judgemen
 
 /** Whether the same harm remains, either from parts that the repair renamed, or undiminished from other parts. */
 function hasMoved({state, cause, failures}: Finding, before: Judgement, after: Judgement): boolean {
-	const known = new Set(toIds(before.consequences));
-	const present = new Set(toIds(after.consequences));
+	const known = new Set(before.consequences.map(({id}) => id));
+	const present = new Set(after.consequences.map(({id}) => id));
 	const similarFailures = listOpenFindings(after)
 		.filter(other => other.state === state && other.cause === cause)
 		.flatMap(other => other.failures);
@@ -246,7 +246,7 @@ function hasMoved({state, cause, failures}: Finding, before: Judgement, after: J
 
 /** Whether the harm is gone only because the changed design no longer tells enough to judge it. */
 function isHiddenByGap({questions}: Finding, before: Judgement, after: Judgement): boolean {
-	const known = new Set(toIds(before.findings));
+	const known = new Set(before.findings.map(({id}) => id));
 	return after.findings.some(
 		gap => isGap(gap) && !known.has(gap.id) && intersects(gap.questions, questions),
 	);

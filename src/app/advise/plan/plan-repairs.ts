@@ -34,7 +34,6 @@ import {findCorrectionSteps} from './correction-steps.ts';
 import {endOf, type ListBlockers, makeRepairStep, type RepairStep} from './repair-steps.ts';
 import {trimSteps, withFreeSubstitute} from '../search/trim.ts';
 import {isSevereRisk, isWorthMoney, smallStepTierFor} from '../search/worth-buying.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 export type RepairPlan = {
 	readonly needed: readonly RepairStep[];
@@ -97,7 +96,7 @@ function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number
 export function blockersBy(judgement: Judgement, forecast: Judgement): ListBlockers {
 	const fatal = listOpenFindings(judgement).filter(isFatal);
 	const counterparts = fatal.flatMap(finding => findCounterpartFinding(finding, forecast) ?? []);
-	const proven = new Set(toIds(counterparts.filter(({state}) => state !== 'blocks')));
+	const proven = new Set(counterparts.filter(({state}) => state !== 'blocks').map(({id}) => id));
 	const isReady = listBlockers(judgement).length === 0;
 	return variant =>
 		isReady

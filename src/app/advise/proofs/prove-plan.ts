@@ -13,7 +13,7 @@ import {listLiftedBlockers} from '../effects/repair-outcome.ts';
 import {type RepairSearch, searchFrom, type Variant} from '../search/search.ts';
 import {endOf, type RepairStep} from '../plan/repair-steps.ts';
 import {withoutChange} from '../search/trim.ts';
-import {hasId, toIds} from '../../../core/named-items.ts';
+import {hasId} from '../../../core/named-items.ts';
 
 type Steps = readonly RepairStep[];
 
@@ -51,7 +51,8 @@ export async function provePlan(plan: RepairPlan, request: Request): Promise<Rep
 
 const designAfter = ({search}: Work, steps: Steps): Variant => endOf(search, steps);
 
-const keyOf = (steps: Steps): string => String(steps.flatMap(({proposals}) => toIds(proposals)));
+const keyOf = (steps: Steps): string =>
+	String(steps.flatMap(({proposals}) => proposals.map(({id}) => id)));
 
 /** Whether the forecast finds no blocker after these steps, apart from those that the runs of the unchanged design have disproved. */
 function mayBeReady(work: Work, steps: Steps): boolean {

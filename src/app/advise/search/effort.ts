@@ -17,7 +17,7 @@ import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {compareRisks} from '../../../judge/scoring/score.ts';
 import {listWorsenedAnswers} from '../effects/answer-changes.ts';
 import {isHarmfulRepair} from '../effects/harm.ts';
-import {hasId, toIds, withStatus} from '../../../core/named-items.ts';
+import {hasId, withStatus} from '../../../core/named-items.ts';
 
 type Changes = {readonly proposals: readonly Proposal[]};
 type RepairSet = Changes & {readonly judgement: Judgement};
@@ -49,7 +49,7 @@ export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => numbe
 }
 
 const failedChecks = ({judgement}: RepairSet): readonly string[] =>
-	toIds(withStatus(judgement.checks, 'fail'));
+	withStatus(judgement.checks, 'fail').map(({id}) => id);
 
 const purchaseOf = ({proposals}: RepairSet): Purchase =>
 	sumPurchases(proposals.map(({purchase}) => purchase));

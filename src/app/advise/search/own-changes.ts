@@ -20,7 +20,7 @@ import type {Row} from '../../../outcome/row.schema.ts';
 import {consequenceOf, isNoticed} from '../../../outcome/severity.ts';
 import {findCounterpartFinding, isGoodEnough, makesSmaller} from '../effects/repair-outcome.ts';
 import {applyChanges, type RepairSearch, type Variant, withChanges} from './search.ts';
-import {hasId, toIds} from '../../../core/named-items.ts';
+import {hasId} from '../../../core/named-items.ts';
 
 /** What a finding is about in a design, by the id of each failure or of its check. Equal outcomes have equal texts. */
 type Outcomes = ReadonlyMap<string, string>;
@@ -68,7 +68,7 @@ export function findChangesByFailure(
 	const wanted = new Set(needs.flatMap(({needed}) => needed));
 	const entries = needs.flatMap(({id, needed}) => {
 		const changes = proposals.filter(change => needed.includes(change) || !wanted.has(change));
-		return changes.length < proposals.length ? [[id, toIds(changes)] as const] : [];
+		return changes.length < proposals.length ? [[id, changes.map(({id}) => id)] as const] : [];
 	});
 	return entries.length === 0 ? {} : {repairByFailure: Object.fromEntries(entries)};
 }
@@ -119,7 +119,7 @@ function createOutcomeReader(
 	};
 	const known = new Map<string, Outcomes | undefined>();
 	return changes => {
-		const key = String(toIds(changes));
+		const key = String(changes.map(({id}) => id));
 		if (!known.has(key)) {
 			const design = applyChanges(search, changes)?.design;
 			known.set(key, design && outcomesIn(design));

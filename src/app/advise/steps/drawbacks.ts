@@ -17,7 +17,7 @@ import {isFree} from '../search/effort.ts';
 import {resolvesFinding} from '../plan/planned-repair.ts';
 import {listStillLost, describeStillLost} from '../effects/still-lost.ts';
 import {joinSentences} from '../../../judge/checks/_sentences.ts';
-import {hasId, toIds} from '../../../core/named-items.ts';
+import {hasId} from '../../../core/named-items.ts';
 
 /**
  * Returns the drawbacks of one change of a repair step. A failover that is given up, and a failure that still takes guests, belong to
@@ -47,7 +47,7 @@ export function describeStepDrawbacks(
 		drawback: joinSentences(weakens, left, lost?.text, harm) || null,
 		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm) || null}),
 		...(newRisks.length > 0 && {newRisks}),
-		...(rows.length > 0 && {stillLost: toIds(rows)}),
+		...(rows.length > 0 && {stillLost: rows.map(({id}) => id)}),
 	};
 }
 
@@ -124,7 +124,7 @@ function neededStillLost(repairStep: RepairStep, {needed, unblocked, proof}: Rep
 
 const describeHarm = (harm: RepairHarm, after: Judgement) => ({
 	text: describeRepairHarm(harm, after),
-	newRisks: toIds(harm.findings),
+	newRisks: harm.findings.map(({id}) => id),
 });
 
 function harmIn(repairStep: BeforeAndAfter) {

@@ -7,7 +7,6 @@ import {haManagerOf, movedGuests} from '../../../model/network/queries/moved-gue
 import {losesQuorum} from '../../../outcome/quorum.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {stopsService} from '../../../outcome/rows.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {hasHaFencing} from '../../../judge/checks/_network.ts';
 
 /**
@@ -24,7 +23,7 @@ export function needlessHaAdvice(network: Network, rows: readonly Row[]): string
 	if (!hasWatchdog || !sharesNode || managed.length > others.length || !rows.some(resetsOnly)) {
 		return null;
 	}
-	const names = formatNamesBriefly(toNames(managed));
+	const names = formatNamesBriefly(managed.map(({name}) => name));
 	const [needs, them] = [oneOrMany(managed, 'needs', 'need'), oneOrMany(managed, 'it', 'them')];
 	return `If ${names} ${needs} no automatic restart, take ${them} out of HA (free). Nodes without HA guests are not reset when they lose quorum.`;
 }

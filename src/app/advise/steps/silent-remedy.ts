@@ -21,7 +21,6 @@ import {applyChanges, type RepairSearch, type Variant, withChanges} from '../sea
 import {failuresOf} from '../../../outcome/catalogue/failures.ts';
 import {listSilentCables} from '../../../outcome/catalogue/silent.ts';
 import {isNoWorseIn} from '../effects/harm.ts';
-import {toIds, toNames, toTitles} from '../../../core/named-items.ts';
 import {findInterface} from '../../../judge/advice/_sections.ts';
 import {REPAIRS, isRepairNamed} from '../../../judge/advice/_repair-names.ts';
 
@@ -33,7 +32,8 @@ export const wantsSilentRemedy = (judgement: Judgement): boolean =>
 const listRemedies = ({silentFailures}: Judgement) =>
 	silentFailures.flatMap(({silent}) => silent.remedies);
 
-const listSilentIds = ({silentFailures}: Judgement): readonly string[] => toIds(silentFailures);
+const listSilentIds = ({silentFailures}: Judgement): readonly string[] =>
+	silentFailures.map(({id}) => id);
 
 /** Returns the remedy if it removes a silent cost and brings no finding. A cost that only a run shows is left out, since no forecast can see it go. */
 export function trySilentRemedy(
@@ -51,7 +51,7 @@ export function trySilentRemedy(
 	}
 	// The switches are paired first, although only the changed bonds show which to pair.
 	const isPair = ({id}: Proposal): number => Number(isRepairNamed(id, REPAIRS.mlagPair));
-	const titles = toTitles(after.proposals.toSorted((a, b) => isPair(b) - isPair(a)));
+	const titles = after.proposals.toSorted((a, b) => isPair(b) - isPair(a)).map(({title}) => title);
 	const drawback = describeRepairDrawback({before: base, after}, false);
 	return {
 		silentRemedy: {text: titles.join(' '), ...listPurchases(after.proposals), failures, drawback},
@@ -87,7 +87,7 @@ function listBondsThatFailOver({design, judgement}: Variant): WrittenBonds {
 		const nics = (findInterface(spec, bond.server, bond.nic)?.ports ?? []).map(
 			nic => `${bond.server}.${nic}`,
 		);
-		const cables = toNames(nics.flatMap(nic => leadsAt(spec, nic)));
+		const cables = nics.flatMap(nic => leadsAt(spec, nic)).map(({name}) => name);
 		const failsOver = silentCables.some(
 			silent => intersects(cables, silent) && cables.some(id => !silent.includes(id)),
 		);

@@ -29,7 +29,7 @@ import {describeReason} from './step-reason.ts';
 import {listLargeOutages} from '../../../report/summary/large-outages.ts';
 import type {Variant} from '../search/search.ts';
 import {isSameJson} from '../../../core/merge-patch.ts';
-import {findById, hasId, toIds} from '../../../core/named-items.ts';
+import {findById, hasId} from '../../../core/named-items.ts';
 
 export function toNextSteps(
 	repairStep: RepairStep,
@@ -64,12 +64,12 @@ export function toNextSteps(
 		...listPurchases([proposal]),
 		isFree: isFree({proposals: [proposal]}),
 		...describeStepDrawbacks(proposal, repairStep, plan),
-		findings: toIds(
-			resolved.filter(
+		findings: resolved
+			.filter(
 				other => other === shown || isNeededBy(proposal.id, other) || isRemovedBy(index, other),
-			),
-		),
-		removes: toIds(resolved.filter(other => isRemovedBy(index, other))),
+			)
+			.map(({id}) => id),
+		removes: resolved.filter(other => isRemovedBy(index, other)).map(({id}) => id),
 		kind: 'repair',
 		change: proposal.id,
 	}));
@@ -144,7 +144,7 @@ export function withProvenRemovals(
 		needed.findLast(step => findChangedFailure(finding, step, plan.needed) !== undefined) ??
 		needed.at(-1);
 	return needed.map(step => {
-		const credited = toIds(removed.filter(finding => removerOf(finding) === step));
+		const credited = removed.filter(finding => removerOf(finding) === step).map(({id}) => id);
 		return withHelpedFailures(
 			{...step, findings: [...step.findings, ...credited]},
 			plan.needed,

@@ -20,7 +20,7 @@ import {
 import {isGuess} from '../../../report/summary/findings.ts';
 import {describeReason} from './step-reason.ts';
 import {resumesByHand} from '../../../outcome/rows.ts';
-import {findById, toTitles} from '../../../core/named-items.ts';
+import {findById} from '../../../core/named-items.ts';
 
 export type Need = NextStep['need'];
 
@@ -86,7 +86,7 @@ export function describeUnplanned(
 	const others = changes?.filter(({id}) => !planned.has(id)) ?? [];
 	const isShared = others.length > 0 && others.length !== changes?.length;
 	return need === 'needed' && kind === 'advice' && isShared
-		? {text: toTitles(others).join(' '), ...listPurchases(others)}
+		? {text: others.map(({title}) => title).join(' '), ...listPurchases(others)}
 		: {};
 }
 

@@ -33,7 +33,6 @@ import {isAllowedAtHome, smallStepTierFor} from '../search/worth-buying.ts';
 import {trimRepair} from '../search/trim.ts';
 import {askBeforeBuying} from '../steps/untried-steps.ts';
 import type {RepairPlan} from '../plan/plan-repairs.ts';
-import {toIds, toTexts} from '../../../core/named-items.ts';
 
 type Request = {
 	readonly design: Design;
@@ -301,6 +300,6 @@ const blockersOf = ({judgement}: Variant): readonly Finding[] =>
 const isAllowed = ({alone}: Request, {proposals}: Variant): boolean =>
 	!alone || proposals.length === 1;
 
-const keyOf = ({proposals}: Variant): string => String(toIds(proposals).sort());
+const keyOf = ({proposals}: Variant): string => String(proposals.map(({id}) => id).sort());
 
-const flawsKey = (set: Variant): string => String(toTexts(blockersOf(set)));
+const flawsKey = (set: Variant): string => String(blockersOf(set).map(({text}) => text));

@@ -25,7 +25,7 @@ import {recoversByItself, staysDown} from '../../../outcome/severity.ts';
 import {isCheckId} from '../../../judge/checks/index.ts';
 import {joinSentences} from '../../../judge/checks/_sentences.ts';
 import {compareDowntime} from '../search/benefit.ts';
-import {findById, toIds, toTitles} from '../../../core/named-items.ts';
+import {findById} from '../../../core/named-items.ts';
 
 export function describeTriedSet(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;
@@ -33,9 +33,9 @@ export function describeTriedSet(candidate: Candidate, base: Candidate): TriedSe
 	const listChangedChecks = (
 		isWanted: (before: string | undefined, after: string) => boolean,
 	): readonly string[] =>
-		toIds(
-			judgement.checks.filter(({id, status}) => isWanted(statusIn(base.judgement, id), status)),
-		);
+		judgement.checks
+			.filter(({id, status}) => isWanted(statusIn(base.judgement, id), status))
+			.map(({id}) => id);
 	return {
 		changes: proposals.map(({id, title, costs, monthlyEur, weakens}) => ({
 			id,
@@ -158,7 +158,7 @@ function describeShortfall(
 	for (const {proposals, judgement} of tried.filter(({text}) => text !== null)) {
 		const after = findById(judgement.checks, gate.id);
 		if (after?.status === 'fail' && after.reason !== gate.reason) {
-			const titles = toTitles(proposals).join(' ');
+			const titles = proposals.map(({title}) => title).join(' ');
 			return `${titles} This was simulated, and is not enough: ${after.reason}`;
 		}
 	}

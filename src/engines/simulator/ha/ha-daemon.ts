@@ -24,7 +24,6 @@ import {deviceId, type DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {firstMaster, guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {guestsWithoutWorker, haGuestsPerNodeMax} from '../../../model/workload/start-turns.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {staticScheduler} from '../../../model/workload/scheduler.ts';
@@ -309,5 +308,5 @@ function namesWithoutWorker(
 		return [];
 	}
 	const guests = names.flatMap(name => guestNamed(network, name) ?? []);
-	return toNames(guestsWithoutWorker(network, guests));
+	return guestsWithoutWorker(network, guests).map(({name}) => name);
 }

@@ -9,7 +9,6 @@ import {readCopiedLines} from '../../../model/network/copied/lines.ts';
 import {type Lead, leadsAt} from './_cabling.ts';
 import {replug} from './_other-switch.ts';
 import {replaceInterfaces} from '../_over.ts';
-import {listSettings} from '../_sections.ts';
 
 /** A second connection beside `nic`. `to` is a switch, or the NIC of another server (`node2.eth1`), which gets a second one too. */
 export type SecondLeg = {
@@ -100,7 +99,7 @@ export const bondOf = (
 	server: string,
 	nic: string,
 ): InterfaceSpec | undefined =>
-	listSettings(servers[server]?.interfaces).find(
+	Object.values(servers[server]?.interfaces ?? {}).find(
 		({kind, ports}) => kind === 'bond' && ports?.includes(nic) === true,
 	);
 

@@ -7,7 +7,7 @@ import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {lookupOf, portKey, namesBelow} from '../../../model/network/queries/lookup.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {corosyncLinks, endsOfLinks} from '../../checks/_network.ts';
-import {hasKey, listEntries, listKeys} from '../_sections.ts';
+import {hasKey, listEntries} from '../_sections.ts';
 
 export {siteOf} from '../../../model/edit/routes.ts';
 
@@ -24,7 +24,7 @@ export function leadsAt(spec: DesignSpec, end: string): readonly Lead[] {
 export type CabledNic = Lead & {readonly server: string; readonly nic: string};
 
 export const plugsOf = (spec: DesignSpec, server: string): readonly CabledNic[] =>
-	listKeys(spec.servers[server]?.interfaces).flatMap(nic =>
+	Object.keys(spec.servers[server]?.interfaces ?? {}).flatMap(nic =>
 		leadsAt(spec, `${server}.${nic}`).map(lead => ({...lead, server, nic})),
 	);
 

@@ -23,7 +23,7 @@ import {
 	trunksAt,
 } from './_cabling.ts';
 import {type CausedLoss} from '../_caused-losses.ts';
-import {findInterface, interfaceOf, listEntries, listSettings} from '../_sections.ts';
+import {findInterface, interfaceOf, listEntries} from '../_sections.ts';
 
 export type Plan = {
 	/** For each switch, the partner switch that the bonds' second cables go to. */
@@ -71,7 +71,7 @@ export function applyPlan(draft: DesignSpec, plan: Plan): void {
 	partners.forEach((partner, name) => copyUplinks(draft, name, partner));
 	addLegs(draft, [...legs.values()]);
 	// The title tells users who are at the old switch to connect to the new one too.
-	for (const guest of listSettings(draft.services)) {
+	for (const guest of Object.values(draft.services ?? {})) {
 		const places = [guest.users ?? []].flat();
 		const added = places.flatMap(place => newSwitches.get(place) ?? []);
 		if (added.length > 0) {

@@ -15,7 +15,6 @@ import {switchRateBps} from '../_new-parts.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listEntries} from '../_sections.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
-import {toNames, toServers} from '../../../core/named-items.ts';
 
 /** A switch that is bought to stand beside a present one. */
 export type NewPartnerSwitch = {
@@ -78,7 +77,7 @@ export function secondSwitchText(
 		moves.length > 0 && movesText(network, moves),
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
 		...[...portals].map(([target, portalLegs]) => {
-			const servers = toServers(portalLegs);
+			const servers = portalLegs.map(({server}) => server);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each of the two switches' : `a second port, on ${target}`}.`;
 		}),
 		describeRoute(spec, [
@@ -91,9 +90,9 @@ export function secondSwitchText(
 
 /** The edit puts no new cable into the shared risks of the present ones at these ends, such as a duct, so the step has to ask for that. */
 function describeRoute(spec: DesignSpec, ends: readonly string[]): string | false {
-	const present = toNames(
-		writtenCablesAndUplinks(spec).filter(line => intersects(line.ends, ends)),
-	);
+	const present = writtenCablesAndUplinks(spec)
+		.filter(line => intersects(line.ends, ends))
+		.map(({name}) => name);
 	const risks = listEntries(spec.sharedRisks).flatMap(([name, {cables = []}]) =>
 		intersects(cables, present) ? name : [],
 	);

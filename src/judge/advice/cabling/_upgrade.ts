@@ -4,7 +4,6 @@ import type {Repair} from '../_change.ts';
 import {lineNamed} from './_lines.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {COST_TIERS} from '../_purchase.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 type Upgrade = {readonly id: string; readonly slow: readonly Cable[]; readonly gbit: number};
 
@@ -13,7 +12,7 @@ export function proposeFasterCables({id, slow, gbit}: Upgrade): Repair {
 	const ownersCables = slow.filter(({kind}) => kind !== 'uplink');
 	const uplinks = slow.filter(({kind}) => kind === 'uplink');
 	const sentence = (cables: readonly Cable[], text: (names: string) => string) =>
-		cables.length === 0 ? [] : [text(formatNamesBriefly(toIds(cables)))];
+		cables.length === 0 ? [] : [text(formatNamesBriefly(cables.map(({id}) => id)))];
 	return {
 		id,
 		title: [

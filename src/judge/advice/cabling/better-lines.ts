@@ -11,7 +11,6 @@ import {cablesOn, lineNamed, pathsFor, withSiblings} from './_lines.ts';
 
 import {formatNamesBriefly} from '../_repair.ts';
 import {proposeFasterCables} from './_upgrade.ts';
-import {toIds} from '../../../core/named-items.ts';
 import {writtenRateBps} from '../_sections.ts';
 
 const STORAGE_RATE_BPS = 10e9;
@@ -122,7 +121,7 @@ function proposeReplacement(
 		: [
 				{
 					id: `better-lines:${id}`,
-					title: title(formatNamesBriefly(toIds(cables))),
+					title: title(formatNamesBriefly(cables.map(({id}) => id))),
 					suffices: 'cable',
 					change: draft =>
 						cables

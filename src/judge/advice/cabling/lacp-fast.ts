@@ -14,8 +14,6 @@ import type {DesignAsWritten, Repair, RepairKind} from '../_change.ts';
 import {serversText} from '../_names.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {corosyncLinks, endsOfLinks} from '../../checks/_network.ts';
-import {listSettings} from '../_sections.ts';
-import {toServers} from '../../../core/named-items.ts';
 
 /** Sets the fast LACP rate, which detects a dead cable in 3 s. The slow rate takes 90 s, which is longer than a watchdog waits. */
 export const lacpFast: RepairKind = design =>
@@ -51,7 +49,7 @@ export function proposeFastRate(
 			? [
 					`${formatNamesBriefly(bonds.map(({port}) => port))} on ${serversText(
 						network,
-						toServers(bonds),
+						bonds.map(({server}) => server),
 					)}`,
 				]
 			: []),
@@ -63,7 +61,7 @@ export function proposeFastRate(
 			applySetting(draft, {path: [...path, 'lacpRate'], value: 'fast'});
 			applySetting(draft, {path: [...path, 'switchLacpRate'], value: undefined});
 		}
-		for (const cable of listSettings(draft.cables)) {
+		for (const cable of Object.values(draft.cables ?? {})) {
 			if (cable.lag !== undefined && lags.includes(cable.lag)) {
 				cable.lacpRate = 'fast';
 			}

@@ -12,7 +12,6 @@ import {
 } from '../misconfigurations/_corrections.ts';
 import {isWithinReach, replug} from './_other-switch.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {listKeys, listSettings} from '../_sections.ts';
 import {REPAIRS} from '../_repair-names.ts';
 
 type Move = {readonly plug: CabledNic; readonly to: string};
@@ -36,7 +35,7 @@ export const moveCables: RepairKind = (design, {losses}) => {
 
 /** Swaps a cable between two nodes that each have all their direct cables in one controller of an array. */
 function proposeControllerSwap(spec: DesignSpec): readonly Repair[] {
-	const moves = listSettings(spec.arrays).flatMap(({controllers}) => {
+	const moves = Object.values(spec.arrays ?? {}).flatMap(({controllers}) => {
 		const lopsided = writtenNodes(spec)
 			.map(node =>
 				plugsOf(spec, node).filter(({far}) => Object.hasOwn(controllers, deviceOfEnd(far))),
@@ -94,7 +93,7 @@ function proposeMoveOffLostSwitch(
 		.slice(-SERVERS_MAX)
 		.toReversed()
 		.flatMap(plug => {
-			const to = listKeys(spec.switches).find(
+			const to = Object.keys(spec.switches ?? {}).find(
 				name =>
 					name !== plug.far &&
 					islandOf(name) === islandOf(plug.far) &&

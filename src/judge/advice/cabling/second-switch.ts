@@ -33,7 +33,6 @@ import {
 } from './_second-switch-edit.ts';
 import {describeUsersLeft, secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
-import {listSettings} from '../_sections.ts';
 import {REPAIRS} from '../_repair-names.ts';
 
 /** Gives each server that depends on one switch or cable a bond with a second NIC and cable (a "leg"), to a switch that survives (the "partner"). */
@@ -101,7 +100,7 @@ function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined
 	const isInPlaceOfMlag = plan.avoidsMlag && oldSwitches.some(old => wantsMlag(spec, old));
 	const splitBonds = listSplitAggregates(spec, plan);
 	const userSwitches = oldSwitches.filter(old =>
-		listSettings(spec.services).some(({users = []}) => [users].flat().includes(old)),
+		Object.values(spec.services ?? {}).some(({users = []}) => [users].flat().includes(old)),
 	);
 	const routerCables = countRouterCables(design, plan);
 	const place = oldSwitches.length > 0 ? oldSwitches : uniq(legs.map(({to}) => to));

@@ -12,7 +12,7 @@ import {findUnusedTunnel} from '../../checks/_unused-tunnel.ts';
 import type {RepairKind} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listWrittenBonds} from './_bond.ts';
-import {listEntries, listKeys} from '../_sections.ts';
+import {listEntries} from '../_sections.ts';
 import {REPAIRS} from '../_repair-names.ts';
 
 const SENTENCES = {
@@ -52,7 +52,7 @@ export const secondTrunk: RepairKind = ({spec, network}, {cause, losses}) => {
 	};
 	const after = copyOf(spec);
 	change(after);
-	const replaced = listKeys(spec.switches).filter(
+	const replaced = Object.keys(spec.switches ?? {}).filter(
 		name => isUnmanaged(spec, name) && !isUnmanaged(after, name),
 	);
 	const route = losses.some(({id}) => isOfKind(id, 'shared-risk'))

@@ -18,8 +18,6 @@ import {addLink, hasKnet} from './_knet.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {corosyncLinks} from '../../checks/_network.ts';
-import {toDevices} from '../../../core/named-items.ts';
-import {listKeys} from '../_sections.ts';
 
 type Wiring = {
 	readonly id: string;
@@ -93,7 +91,7 @@ export function proposeCablesForLink(
 		return [];
 	}
 	const nics = ring.addresses.map(portKey);
-	const nodes = formatNamesBriefly(toDevices(ring.addresses));
+	const nodes = formatNamesBriefly(ring.addresses.map(({device}) => device));
 	return listWirings(design, problem).map(({id, words, switchOf, addSwitches}) => {
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
@@ -124,7 +122,7 @@ function listWirings(design: DesignAsWritten, {losses}: ProblemToRepair): readon
 		return isRented ? [] : [switchAtEachSite(design)];
 	}
 	const used = corosyncSwitches(design);
-	const other = listKeys(spec.switches).find(
+	const other = Object.keys(spec.switches ?? {}).find(
 		name =>
 			siteOf(spec, name) === site &&
 			!used.includes(name) &&

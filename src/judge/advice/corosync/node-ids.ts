@@ -2,13 +2,12 @@ import {groupBy} from '../../../core/group-by.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import type {RepairKind} from '../_change.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 /** Gives the nodes of each site neighbouring IDs, because the token travels in the order of the node IDs. */
 export const nodeIds: RepairKind = ({spec, network}) => {
 	const members = network.cluster?.members ?? [];
 	const bySite = groupBy(members, ({device}) => siteOf(spec, device));
-	const order = toDevices([...bySite.values()].flat());
+	const order = [...bySite.values()].flat().map(({device}) => device);
 	return [
 		{
 			id: 'node-ids',

@@ -6,12 +6,11 @@ import {type RepairKind, listWrittenNetworks, corosyncOf} from '../_change.ts';
 import {hasLinkOn} from '../traffic/_loaded-link.ts';
 import {changeKey} from '../_repair.ts';
 import {pathToPort} from '../../checks/_network.ts';
-import {listKeys} from '../_sections.ts';
 
 /** Takes corosync out of the tunnels. knet connects every pair of nodes directly, so it needs no tunnel or central server. */
 export const ringBesideTunnels: RepairKind = design => {
 	const {spec, network} = design;
-	const overlays = listKeys(spec.overlays);
+	const overlays = Object.keys(spec.overlays ?? {});
 	const links = corosyncOf(design).links ?? [];
 	const linkIndex = links.findIndex(
 		({over}) => typeof over === 'string' && overlays.includes(over),

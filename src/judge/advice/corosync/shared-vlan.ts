@@ -13,7 +13,6 @@ import {
 import type {RepairKind} from '../_change.ts';
 import {nameGuestNetwork} from '../routing/_guest-network.ts';
 import {corosyncLinks} from '../../checks/_network.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {listEntries} from '../_sections.ts';
 import {moveLinkTo} from './_knet.ts';
 
@@ -63,7 +62,7 @@ export const sharedVlan: RepairKind = design => {
 						address: `${subnet}.${index + 1}/24`,
 					};
 				}
-				allowTag(draft, [...toNames(leads.flat()), ...trunks], tag);
+				allowTag(draft, [...leads.flat().map(({name}) => name), ...trunks], tag);
 				moveLinkTo(network, ring.linkNumber, name)(draft);
 				nameGuestNetwork(draft, network);
 			},

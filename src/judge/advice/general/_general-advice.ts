@@ -29,7 +29,6 @@ import {takeoverVotes} from '../../impact/takeover-votes.ts';
 import type {RootCause} from '../../../outcome/causes.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {countGuestsWith} from '../../../outcome/fates.ts';
-import {toDevices, toNames} from '../../../core/named-items.ts';
 import {listWeightedNodes} from '../../checks/_network.ts';
 
 /** The token timeout that corosync has had by default since version 3.1. */
@@ -109,7 +108,7 @@ export function describeManualTakeover(network: Network, rows: readonly Row[]) {
 }
 
 const namesOf = (guests: readonly Guest[]): string =>
-	formatNamesBriefly(toNames(guests)) || 'the guests';
+	formatNamesBriefly(guests.map(({name}) => name)) || 'the guests';
 
 function nestedNodeAdvice({network, isLost}: FailureFacts): string | null {
 	const nested = guestMachines(network).find(
@@ -241,7 +240,7 @@ function usersAdvice({network, rows, isLost}: FailureFacts): string | null {
 
 function addressAdvice({network}: FailureFacts): string | null {
 	const holders = network.workload.addresses.flatMap(address => address.holders);
-	const untracked = toDevices(holders.filter(({tracked}) => tracked.length === 0));
+	const untracked = holders.filter(({tracked}) => tracked.length === 0).map(({device}) => device);
 	return untracked.length === 0
 		? null
 		: `Let ${formatNamesBriefly(untracked)} give the shared address up when an uplink fails.`;

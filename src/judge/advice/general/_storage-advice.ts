@@ -8,7 +8,6 @@ import {isProxmox} from '../../checks/_vendor-rules.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
 import type {FailureFacts} from './_failure-facts.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 /** Ceph needs this many monitors, and as many hosts with OSDs, to go on without one of them. */
 const CEPH_HOSTS_MIN = 3;
@@ -50,7 +49,7 @@ function smallCephAdvice(network: Network): string | null {
 }
 
 function monitorsAdvice({network, part, isLost}: FailureFacts): string {
-	const monitors = toDevices(network.workload.ceph?.monitors ?? []);
+	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
 	const lost = monitors.filter(isLost);
 	return monitors.length < CEPH_HOSTS_MIN
 		? 'Run three monitors, on servers that do not fail together.'

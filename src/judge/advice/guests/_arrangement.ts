@@ -9,7 +9,6 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import type {Repair} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import type {Arrangement} from './_room.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /** More guests than this are no longer named with their nodes. */
 const NAMED_MAX = 8;
@@ -33,7 +32,7 @@ export function rearrange(network: Network, {moves, isStatic, ruled}: Arrangemen
 	};
 	const made = Object.entries(sentences).filter(([, sentence]) => sentence !== false);
 	return {
-		id: `place-guests:${[...made.map(([name]) => name), ...toNames([...moves.keys(), ...ruled].slice(0, 1))].join(':')}`,
+		id: `place-guests:${[...made.map(([name]) => name), ...[...moves.keys(), ...ruled].slice(0, 1).map(({name}) => name)].join(':')}`,
 		title: made.map(([, sentence]) => sentence).join(' '),
 		weakens:
 			ruled.length === 0

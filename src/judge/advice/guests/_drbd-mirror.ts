@@ -8,7 +8,6 @@ import type {CommonNetwork} from '../../../model/workload/common-networks.ts';
 import {listWrittenNetworks, type DesignAsWritten, type Repair} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {setKeys} from '../_sections.ts';
 
 /** Each further copy costs a disk and the bandwidth of every write. Larger clusters use shared storage. */
@@ -33,7 +32,7 @@ export function proposeDrbdMirrors(
 	const hasGateway = ({ends}: CommonNetwork): number =>
 		Number(ends.some(end => portOf(network, end).gateway !== null));
 	const ports = listWrittenNetworks(design).toSorted((a, b) => hasGateway(a) - hasGateway(b));
-	const names = formatNamesBriefly(toNames(guests));
+	const names = formatNamesBriefly(guests.map(({name}) => name));
 	return ports.slice(0, 1).map(({name: port, over}) => ({
 		id: 'guest-disks:drbd',
 		title: `Mirror the disks of ${names} with DRBD over ${port}, with \`${guard.text}\`.`,

@@ -10,7 +10,6 @@ import {siteOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {setKeys} from '../_sections.ts';
 import {minOf} from '../../../core/lists.ts';
-import {toServers} from '../../../core/named-items.ts';
 
 /** Returns the nodes that hold each guest's disk. A node's guests are spread over the others, so that no single node must take them all. */
 export function chooseReplicaGroups(
@@ -29,7 +28,7 @@ export function chooseReplicaGroups(
 		const countPlaced = placed.get(guest.server) ?? 0;
 		placed.set(guest.server, countPlaced + 1);
 		const target = targets[countPlaced % targets.length] ?? guest.server;
-		const group = uniq([...toServers(together), target]);
+		const group = uniq([...together.map(({server}) => server), target]);
 		intersection(together, guests).forEach(member => groups.set(member, group));
 	}
 	return groups;
@@ -58,13 +57,13 @@ function targetsFor(
 /** Returns the nodes that anti-affinity rules forbid for this guest, or for a guest that moves with it. */
 export function listAntiAffinityNodes(network: Network, guest: Guest): readonly string[] {
 	const together = withPartners(network, guest);
-	return toServers(
-		network.workload.services.filter(other =>
+	return network.workload.services
+		.filter(other =>
 			together.some(
 				member => member.apartFrom.includes(other.name) || other.apartFrom.includes(member.name),
 			),
-		),
-	);
+		)
+		.map(({server}) => server);
 }
 
 /** Restricts a guest to these nodes, with a strict node rule. */

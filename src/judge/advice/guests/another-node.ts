@@ -9,9 +9,7 @@ import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {listKeys} from '../_sections.ts';
 import {ruleFor, withPartners} from './_replica-groups.ts';
-import {toServers} from '../../../core/named-items.ts';
 
 /** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
 export const anotherNode: RepairKind = ({spec, network}, {losses}) => {
@@ -59,7 +57,7 @@ function templatesFor(spec: DesignSpec, losses: readonly CausedLoss[]): readonly
 		return nodes.filter(node => templates.includes(node));
 	}
 	const homes = losses
-		.flatMap(({guests}) => toServers(guests))
+		.flatMap(({guests}) => guests.map(({server}) => server))
 		.filter(home => nodes.includes(home));
 	const template = findNodeToCopy(spec, homes) ?? findNodeToCopy(spec);
 	return template === undefined ? [] : [template];
@@ -79,5 +77,8 @@ const replicatedGuests = (network: Network, losses: readonly CausedLoss[]): read
 function addReplicas(guest: ServiceSpec, nodes: readonly string[]): void {
 	const {replication, group} = guest;
 	guest.replication = {...replication, to: [...(replication?.to ?? []), ...nodes]};
-	guest.group &&= ruleFor([...(Array.isArray(group) ? group : listKeys(group)), ...nodes], group);
+	guest.group &&= ruleFor(
+		[...(Array.isArray(group) ? group : Object.keys(group ?? {})), ...nodes],
+		group,
+	);
 }

@@ -17,7 +17,6 @@ import type {ProblemToRepair} from '../_problems.ts';
 import {eachOf, formatNamesBriefly} from '../_repair.ts';
 import {proposeDrbdMirrors} from './_drbd-mirror.ts';
 import {listAntiAffinityNodes, listNodesAfter, setGroup} from './_replica-groups.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {findInterface, setKeys} from '../_sections.ts';
 
 /** Gives other nodes a guest's disk so that it can fail over: by access to its store, by shared storage or by a replica. */
@@ -111,7 +110,7 @@ function proposeAccess(
 		};
 		const restrict: Repair = {
 			id: `guest-disks:${store}:group`,
-			title: `Restrict ${formatNamesBriefly(toNames(bound))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
+			title: `Restrict ${formatNamesBriefly(bound.map(({name}) => name))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
 			change: draft =>
 				bound.forEach(guest => setGroup(draft, guest, intersection(guest.group, clients))),
 		};
@@ -136,7 +135,7 @@ function proposeSharedStorage(
 		: [
 				{
 					id: 'guest-disks:shared',
-					title: `Move the disks of ${formatNamesBriefly(toNames(plain))} from local storage to ${storeText(store.name)}.`,
+					title: `Move the disks of ${formatNamesBriefly(plain.map(({name}) => name))} from local storage to ${storeText(store.name)}.`,
 					change: draft =>
 						plain.forEach(({name}) => setKeys(draft.services?.[name], {storage: store.name})),
 				},

@@ -14,7 +14,6 @@ import {type Loads, memoryAfterFailures} from './_loads.ts';
 import {installedGiB, orderableGiB} from './_modules.ts';
 import {type Arrangement, listArrangements} from './_room.ts';
 import {setKeys} from '../_sections.ts';
-import {toServers} from '../../../core/named-items.ts';
 
 const GIB = 2 ** 30;
 
@@ -101,7 +100,7 @@ function describeRaise(short: readonly Shortage[], {servers}: DesignSpec): strin
 		const needGiB = Math.max(...same.map(other => other.needGiB));
 		const need =
 			sizeGiB > needGiB ? `; ${oneOrMany(same, 'it', 'a node')} needs ${needGiB} GiB` : '';
-		return `Raise the memory ${from}to ${sizeGiB} GiB on ${eachOf(toServers(same))}${need}.`;
+		return `Raise the memory ${from}to ${sizeGiB} GiB on ${eachOf(same.map(({server}) => server))}${need}.`;
 	});
 	return sentences.join(' ');
 }

@@ -12,7 +12,6 @@ import {listThirdVotes} from '../votes/_third-votes.ts';
 import {isOnlyWitness} from '../votes/_witness-hosts.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /** Moves a node, firewall or NAS from a guest to hardware of its own, since a guest stops with its node. A server that only votes is left to `witness`. */
 export const ownMachine: RepairKind = (design, problem) => {
@@ -26,7 +25,7 @@ export const ownMachine: RepairKind = (design, problem) => {
 				cause === 'cold-start-order' ||
 				losses.some(loss => isDeviceLost(loss, server)),
 		);
-	const names = toNames(guests);
+	const names = guests.map(({name}) => name);
 	const links = guests.flatMap(guest => listVirtualLinks(design, guest));
 	const switches = formatNamesBriefly(links.map(({like}) => like.far));
 	const cabling =

@@ -27,7 +27,6 @@ import {
 import {directSwapAspect, rateAspect, swapAspect, switchAspect} from './_cable-aspects.ts';
 import {deadEndAspect} from './_dead-end-aspect.ts';
 import {findInterface, withoutPrefix} from '../_sections.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /** The VLAN that the endpoint's frames are in behind this cable, or `null` if the switch drops them. */
 function vlanBehind({design, end}: Endpoint, {cable: {vlans}}: CabledNic): number | null {
@@ -171,9 +170,9 @@ const mtu: EndpointAspect = {
 	fix(endpoint, model) {
 		const bytes = mtuOf(model);
 		const isRaised = bytes > mtuOf(endpoint);
-		const ports = toNames(
-			endpoint.layers.filter(({mtuBytes}, index) => (isRaised ? mtuBytes < bytes : index === 0)),
-		);
+		const ports = endpoint.layers
+			.filter(({mtuBytes}, index) => (isRaised ? mtuBytes < bytes : index === 0))
+			.map(({name}) => name);
 		const plugs = endpoint.plugs.filter(({cable}) => (cable.mtu ?? bytes) < bytes);
 		const parts = [
 			...(ports.length === 0 ? [] : [`${formatNamesBriefly(ports)} of ${asName(endpoint.server)}`]),

@@ -17,7 +17,6 @@ import {siteOf, switchIslands} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {type EndpointAspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.ts';
 import {corosyncLinks} from '../../checks/_network.ts';
-import {toDevices} from '../../../core/named-items.ts';
 import {listEntries} from '../_sections.ts';
 
 type Correction = {
@@ -76,7 +75,7 @@ function networksOfNodes({spec, network}: DesignAsWritten): readonly (readonly P
 		nodes.flatMap(node => guestPortsOf(network, node).ports),
 	]
 		.map(ends => ends.filter(({device}) => nodes.includes(device)))
-		.filter(ends => uniq(toDevices(ends)).length === ends.length);
+		.filter(ends => uniq(ends.map(({device}) => device)).length === ends.length);
 	const all = [...groupBy(usedPorts, ({port}) => port).values(), ...uses];
 	return [...new Map(all.map(ends => [ends.map(portKey).join(), ends])).values()];
 }

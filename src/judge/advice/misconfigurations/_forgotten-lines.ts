@@ -18,7 +18,6 @@ import {listBrokenRoutes, listDeadLegs, portsOfLeg} from '../../checks/_broken-r
 import {siteOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {findCorrectionsAmong, correctionAsRepair} from './_corrections.ts';
-import {toIds} from '../../../core/named-items.ts';
 import {REPAIRS} from '../_repair-names.ts';
 
 /** How many far ends are proposed for one interface. Each costs a forecast. */
@@ -99,7 +98,7 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 		portOf(network, end).gateway === null
 			? []
 			: network.devices.filter(({kind}) => kind === 'router');
-	return [...direct, ...toIds(routers)].map(far => ({far}));
+	return [...direct, ...routers.map(({id}) => id)].map(far => ({far}));
 }
 
 /** Proposes to connect these NICs to the candidates in order, so that each NIC of a bond gets a different far end. */

@@ -15,7 +15,6 @@ import {proposeCablesForLink} from '../corosync/_dedicated-link.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {replaceInterfaces} from '../_over.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {toDevices, toNames} from '../../../core/named-items.ts';
 
 /**
  * Reconnects the servers that a needed path does not reach, by correcting whatever drops their frames. Unlike `correct-slip`, it may correct
@@ -45,7 +44,7 @@ function proposeAddressMoves(network: Network, ends: readonly PortRef[]): readon
 		return isFree ? {...end, to} : [];
 	});
 	const words = [...groupBy(moves, ({port, to}) => `${port} to ${to}`)].map(
-		([what, portMoves]) => `${what} on ${formatNamesBriefly(toDevices(portMoves))}`,
+		([what, portMoves]) => `${what} on ${formatNamesBriefly(portMoves.map(({device}) => device))}`,
 	);
 	const change = (draft: DesignSpec): void => {
 		for (const {device, port, to} of moves) {
@@ -70,7 +69,7 @@ function proposeVlanOnTrunks(design: DesignAsWritten, ends: readonly PortRef[]):
 	const trunks = switches
 		.flatMap(name => trunksAt(design.spec, name))
 		.filter(({far}) => switches.includes(far));
-	const names = uniq(toNames(trunks));
+	const names = uniq(trunks.map(({name}) => name));
 	const title = `Allow VLAN ${vlan} between ${formatNamesBriefly(trunks.map(({far}) => far).toSorted())}.`;
 	return names.length === 0
 		? []

@@ -15,8 +15,7 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {eachOf, formatNamesBriefly} from '../_repair.ts';
 import {findGuestsWithTiedAddress} from './_stranded.ts';
-import {toNames, toServers} from '../../../core/named-items.ts';
-import {listEntries, listSettings} from '../_sections.ts';
+import {listEntries} from '../_sections.ts';
 
 /** Gives guests addresses that work on any of the rented servers. A public subnet comes first, since no address has to be moved after a restart. */
 export const failoverAddress: RepairKind = design => {
@@ -25,12 +24,20 @@ export const failoverAddress: RepairKind = design => {
 		spansScalewayZones(design) || spansHosters(design.network)
 			? []
 			: failoverIps(design.network, guests);
-	return guests.length === 0 ? [] : [...publicSubnets(design, toNames(guests)), ...moved];
+	return guests.length === 0
+		? []
+		: [
+				...publicSubnets(
+					design,
+					guests.map(({name}) => name),
+				),
+				...moved,
+			];
 };
 
 /** Whether the nodes are in several Scaleway zones. A flexible IP moves only within one (scaleway.com/en/developers/api/elastic-metal-flexible-ip). */
 const spansScalewayZones = ({spec, network}: DesignAsWritten): boolean =>
-	listSettings(spec.providers).some(({preset}) => preset === 'scaleway-elastic-metal') &&
+	Object.values(spec.providers ?? {}).some(({preset}) => preset === 'scaleway-elastic-metal') &&
 	uniq(memberIds(network).map(node => spec.servers[node]?.site)).length > 1;
 
 /** A failover IP stays with the hoster that sold it. */
@@ -42,7 +49,7 @@ const spansHosters = (network: Network): boolean =>
 
 /** Proposes a public subnet in each private network that can carry one, such as Hetzner's vSwitch, if all nodes are on it with the same interface. */
 function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string[]) {
-	const uplinks = listSettings(spec.uplinks);
+	const uplinks = Object.values(spec.uplinks ?? {});
 	const switched = network.devices.flatMap(device =>
 		device.kind === 'switch' && device.carriesPublicSubnets === true ? device.id : [],
 	);
@@ -88,7 +95,7 @@ function failoverIps(network: Network, guests: readonly Guest[]): readonly Repai
 	const forEach = buildMovingAddressRepair(guests, {
 		id: 'failover-address',
 		title:
-			`Order a failover IP for ${eachOf(toNames(guests))}, ` +
+			`Order a failover IP for ${eachOf(guests.map(({name}) => name))}, ` +
 			'and let a script move the address by the provider’s API when its guest starts.',
 		together: [],
 	});
@@ -105,7 +112,7 @@ function sharedIps(
 	guests: readonly Guest[],
 	guestsByAddress: readonly (readonly Guest[])[],
 ): Repair {
-	const nodes = uniq(toServers(guests));
+	const nodes = uniq(guests.map(({server}) => server));
 	const together = guestsByAddress
 		.filter(({length}) => length > 1)
 		.flat()

@@ -17,7 +17,6 @@ import {asName} from '../../../core/text.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {type GuestMachine, guestMachines} from '../../../model/workload/guest-machines.ts';
-import {listKeys, listSettings} from '../_sections.ts';
 
 /** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
 export const secondFirewall: RepairKind = ({spec, network}, {losses}) => {
@@ -26,7 +25,7 @@ export const secondFirewall: RepairKind = ({spec, network}, {losses}) => {
 	const first = Object.keys(spec.servers).find(
 		name =>
 			deviceKindInSpec(spec, name) === 'firewall' &&
-			!listSettings(spec.addresses).some(({holders}) => Object.hasOwn(holders, name)) &&
+			!Object.values(spec.addresses ?? {}).some(({holders}) => Object.hasOwn(holders, name)) &&
 			losses.some(
 				loss =>
 					isDeviceLost(loss, name) ||
@@ -53,7 +52,8 @@ export const secondFirewall: RepairKind = ({spec, network}, {losses}) => {
 /** Writes the title from the edited design, because the standby is cabled like the first firewall, whose cables another step may change. */
 function describeStandby(after: DesignSpec, first: string): string {
 	const {holders = {}} =
-		listSettings(after.addresses).find(address => Object.hasOwn(address.holders, first)) ?? {};
+		Object.values(after.addresses ?? {}).find(address => Object.hasOwn(address.holders, first)) ??
+		{};
 	const [, second = ''] = Object.keys(holders);
 	const lines = linesAt(after, second);
 	const cables = lines.filter(({section}) => section === 'cables');
@@ -103,13 +103,13 @@ function secondGuest(
 				}),
 			change(draft) {
 				addSecondFirewall(draft, machine);
-				for (const address of listSettings(draft.addresses)) {
+				for (const address of Object.values(draft.addresses ?? {})) {
 					if (needsUnicast && Object.hasOwn(address.holders, second)) {
 						address.unicast = true;
 					}
 				}
 				const {memory, disk} = entryOf(draft.services, name);
-				const standby = nextName(name, listKeys(draft.services));
+				const standby = nextName(name, Object.keys(draft.services ?? {}));
 				applySetting(draft, {
 					path: ['services', standby],
 					value: copyOf({machine: second, server: host, memory, disk}),

@@ -7,7 +7,7 @@ import {poweredDevices, setSupplies, suppliesOf} from '../../../model/edit/power
 import {deviceOfEnd, drop} from '../../../model/edit/spec.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
 import {asName, joined} from '../../../core/text.ts';
-import {hasKey, listEntries, listKeys} from '../_sections.ts';
+import {hasKey, listEntries} from '../_sections.ts';
 
 const poweredDevicesByName = (spec: DesignSpec) => Object.fromEntries(poweredDevices(spec));
 
@@ -20,7 +20,7 @@ export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string
 	const on = (feed: string): readonly string[] =>
 		devices.filter(([, device]) => String(uniq(suppliesOf(device))) === feed).map(([name]) => name);
 	return new Map([
-		...listKeys(spec.power).map(feed => [feed, on(feed)] as const),
+		...Object.keys(spec.power ?? {}).map(feed => [feed, on(feed)] as const),
 		...listEntries(spec.sharedRisks)
 			.filter(([name]) => isPowerRisk(spec, name))
 			.map(([name, risk]) => [name, risk.devices ?? []] as const),
@@ -124,7 +124,7 @@ function bestFeed(draft: DesignSpec, device: string): string | undefined {
 		(single.get(feed) ?? []).filter(
 			other => other !== device && deviceKindInSpec(draft, other) === kindToAvoid,
 		).length;
-	const partners = listSwitchPairs(draft, listKeys(draft.switches)).flatMap(pair =>
+	const partners = listSwitchPairs(draft, Object.keys(draft.switches ?? {})).flatMap(pair =>
 		pair.includes(device) ? pair.filter(other => other !== device) : [],
 	);
 	const hasPartner = (feed: string): number => Number(intersects(single.get(feed) ?? [], partners));

@@ -8,7 +8,6 @@ import {formatNamesBriefly} from '../_repair.ts';
 import {isPowerRisk} from './_supplies.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
 import {hasId} from '../../../core/named-items.ts';
-import {listKeys} from '../_sections.ts';
 import {REPAIRS} from '../_repair-names.ts';
 
 /** The number of groups. With three, no group has half of the votes, or two of three monitors. */
@@ -16,7 +15,9 @@ const GROUPS = 3;
 
 /** Spreads the parts that share a rack, a power feed or a duct over several of them. Each of those can still fail. */
 export const separateRisk: RepairKind = ({spec, network}, {losses}) => {
-	const name = listKeys(spec.sharedRisks).find(risk => hasId(losses, `shared-risk:${risk}`));
+	const name = Object.keys(spec.sharedRisks ?? {}).find(risk =>
+		hasId(losses, `shared-risk:${risk}`),
+	);
 	const {devices = [], cables = []} = spec.sharedRisks?.[name ?? ''] ?? {};
 	// The controllers of one array cannot be taken apart.
 	const isArray = findFailure(network, `shared-risk:${name ?? ''}`)?.class === 'array';

@@ -10,7 +10,6 @@ import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {workerNodes} from '../guests/_workers.ts';
-import {toDevices} from '../../../core/named-items.ts';
 import {setKeys} from '../_sections.ts';
 
 const COPIES = 3;
@@ -105,12 +104,13 @@ function proposeThirdHost(
 	{spec, network}: DesignAsWritten,
 	{osdHosts, publicNetwork, clusterNetwork}: Ceph,
 ): readonly Repair[] {
-	const hosts: readonly string[] = toDevices(osdHosts);
+	const hosts: readonly string[] = osdHosts.map(({device}) => device);
 	const missing = COPIES - hosts.length;
 	const withoutOsds =
 		clusterNetwork.length > 0
 			? []
-			: toDevices(publicNetwork)
+			: publicNetwork
+					.map(({device}) => device)
 					.filter(id => workerNodes(network).includes(id) && !hosts.includes(id))
 					.slice(0, missing);
 	const template = findNodeToCopy(spec, hosts);

@@ -18,7 +18,6 @@ import {type ProblemToRepair, NO_PROBLEM} from '../_problems.ts';
 import {formatTerabytes} from '../_purchase.ts';
 import {eachOf, followedBy} from '../_repair.ts';
 import {statedDiskBytes} from '../../checks/_network.ts';
-import {toDevices, toNames} from '../../../core/named-items.ts';
 import {setKeys} from '../_sections.ts';
 
 const GIB = 2 ** 30;
@@ -37,7 +36,7 @@ export const moreDisk: RepairKind = ({spec, network}, {cause}) => {
 		return oldBytes < size.bytes ? {...size, name, oldBytes} : [];
 	});
 	const sentences = [...groupBy(small, ({bytes}) => bytes)].map(([bytes, same]) => {
-		const names = uniq(toNames(same));
+		const names = uniq(same.map(({name}) => name));
 		const [old, ...otherSizes] = uniq(same.map(({oldBytes}) => formatTerabytes(oldBytes)));
 		const from = otherSizes.length === 0 ? `from ${old ?? ''} ` : '';
 		return `Raise the disk space ${from}to ${formatTerabytes(bytes)} on ${eachOf(names)}.`;
@@ -110,7 +109,9 @@ function sizeForFullDisks(network: Network): readonly Need[] {
 /** Returns the disk size at which equal OSD hosts would hold all the data. Usable space is proportional to that size. */
 function sizeForCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): readonly Need[] {
 	const {ceph, services} = network.workload;
-	const servers = toDevices(ceph?.osdHosts ?? []).filter(device => disks.has(device));
+	const servers = (ceph?.osdHosts ?? [])
+		.map(({device}) => device)
+		.filter(device => disks.has(device));
 	const dataBytes = sum(
 		services.map(({storage, diskBytes}) => (storage === 'ceph' ? diskBytes : 0)),
 	);

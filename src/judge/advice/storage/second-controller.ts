@@ -5,7 +5,7 @@ import {drop} from '../../../model/edit/spec.ts';
 import type {RepairKind} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {isForHome} from '../../checks/_network.ts';
-import {hasId, toNames} from '../../../core/named-items.ts';
+import {hasId} from '../../../core/named-items.ts';
 import {listEntries} from '../_sections.ts';
 
 /** Replaces each array that has one controller, since few of them take a second. Both arrays of a mirror are replaced, and a home's NAS never is. */
@@ -18,7 +18,7 @@ export const secondController: RepairKind = ({spec, network}, {losses}) => {
 	if (isForHome(network) || !single.some(({controllers}) => controllers.some(isLost))) {
 		return [];
 	}
-	const names = toNames(single);
+	const names = single.map(({name}) => name);
 	const change = (draft: DesignSpec): void => {
 		for (const name of names) {
 			addController(draft, name);

@@ -32,8 +32,7 @@ import {withControllers} from '../cabling/_machines.ts';
 import {replug, listOtherSwitches} from '../cabling/_other-switch.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {toDevices} from '../../../core/named-items.ts';
-import {findInterface, interfaceOf, listSettings, withoutPrefix} from '../_sections.ts';
+import {findInterface, interfaceOf, withoutPrefix} from '../_sections.ts';
 
 /** Every host and every controller gets a path through another switch: by a setting, by moving cables, or by a second network. */
 export const secondPath: RepairKind = withControllers((design, {losses}) =>
@@ -72,10 +71,10 @@ function addPath(draft: DesignSpec, store: string, over: InterfaceChoice): void 
 /** Proposes a second path over a subnet that hosts and controllers already share, and that the disk does not use yet. */
 function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
-	const hosts = toDevices(disk.initiators);
+	const hosts = disk.initiators.map(({device}) => device);
 	const [first] = disk.initiators;
 	const hasPortIn = (controller: string, subnet: string): boolean =>
-		listSettings(spec.servers[controller]?.interfaces).some(
+		Object.values(spec.servers[controller]?.interfaces ?? {}).some(
 			({address}) => address !== undefined && isInSubnet(withoutPrefix(address), subnet),
 		);
 	return listWrittenNetworks(design, hosts)

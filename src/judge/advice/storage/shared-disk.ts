@@ -2,7 +2,6 @@ import {writtenDisks} from '../../../model/design/storage.ts';
 import type {RepairKind} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /** Puts cluster locks on a disk that several servers write to, or lets a disk's requests wait for a path instead of failing. */
 export const sharedDisk: RepairKind = ({network}, {cause}) => {
@@ -13,7 +12,7 @@ export const sharedDisk: RepairKind = ({network}, {cause}) => {
 			? protection === 'none' && network.cluster?.fencing?.disk !== store
 			: multipath !== null && multipath.noPathWaitMs !== null && initiator !== 'nvme-tcp',
 	);
-	const names = toNames(disks);
+	const names = disks.map(({name}) => name);
 	if (names.length === 0 || (needsLocks && network.cluster === null)) {
 		return [];
 	}

@@ -2,14 +2,13 @@ import type {DrbdResource} from '../../../model/network/workload.types.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {changeKey, formatNamesBriefly} from '../_repair.ts';
 import {setKeys} from '../_sections.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /** Sets the quorum or fencing of Gluster and DRBD, so that two partitions never both write, and a write does not need every copy. */
 export const storageQuorum: RepairKind = design => {
 	const {gluster, drbd} = design.network.workload;
-	const volumes = toNames(
-		gluster.filter(({bricks, quorum}) => bricks.length > 2 && quorum.type !== 'auto'),
-	);
+	const volumes = gluster
+		.filter(({bricks, quorum}) => bricks.length > 2 && quorum.type !== 'auto')
+		.map(({name}) => name);
 	const auto: Repair = {
 		id: 'storage-quorum:gluster',
 		title: `Set \`cluster.quorum-type auto\` on ${formatNamesBriefly(volumes)}.`,

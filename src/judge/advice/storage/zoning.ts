@@ -4,7 +4,7 @@ import {deviceOfEnd} from '../../../model/edit/spec.ts';
 import {writtenDisks} from '../../../model/design/storage.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {changeKey, formatNamesBriefly} from '../_repair.ts';
-import {listEntries, listSettings} from '../_sections.ts';
+import {listEntries} from '../_sections.ts';
 
 /** Widens the zoning. A host that sees one port or controller gets all of that array, and one that sees one array of a mirror gets both. */
 export const zoning: RepairKind = ({spec}, {losses}) =>
@@ -37,6 +37,6 @@ export const zoning: RepairKind = ({spec}, {losses}) =>
 			title: `Zone ${formatNamesBriefly(zones.map(([host]) => host))} to every target of ${name}.`,
 			change: write(undefined),
 		};
-		const hasMirror = listSettings(spec.arrays).some(({mirror}) => mirror !== undefined);
+		const hasMirror = Object.values(spec.arrays ?? {}).some(({mirror}) => mirror !== undefined);
 		return narrow.length === 0 ? [toAll] : [toArrays, ...(hasMirror ? [toAll] : [])];
 	});

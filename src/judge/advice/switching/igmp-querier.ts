@@ -2,7 +2,6 @@ import {joined} from '../../../core/text.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
 import {forgetfulBridges} from '../../../model/network/queries/multicast-groups.ts';
 import type {RepairKind} from '../_change.ts';
-import {listKeys} from '../_sections.ts';
 
 /**
  * Turns the IGMP querier on. Without queries, Open vSwitch forgets a multicast group's listeners after 260 s, and corosync's next membership
@@ -11,7 +10,7 @@ import {listKeys} from '../_sections.ts';
 export const igmpQuerier: RepairKind = ({spec, network}) => {
 	const {transport, rings = []} = network.cluster ?? {};
 	const forgetful = new Set<string>(rings.flatMap(ring => forgetfulBridges(network, ring)));
-	const withoutQuerier = listKeys(spec.switches).filter(id => forgetful.has(id));
+	const withoutQuerier = Object.keys(spec.switches ?? {}).filter(id => forgetful.has(id));
 	return transport !== 'udp' || withoutQuerier.length === 0
 		? []
 		: [

@@ -10,7 +10,6 @@ import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {allowTag, findFreeVlans, isSwitch, type Lead, leadsBeneath} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {findInterface, listEntries, withoutPrefix} from '../_sections.ts';
 
 /** Subnets that share a broadcast domain get a VLAN each, on the switch ports of their NICs. */
@@ -18,7 +17,7 @@ export const ownVlans: RepairKind = design => {
 	const {spec, network} = design;
 	const segments = uniq(sharedSegments(network).map(({segment}) => segment));
 	const moves = segments.flatMap(segment => subnetsToMove(design, segment));
-	const cables = moves.flatMap(({leads}) => toNames(leads));
+	const cables = moves.flatMap(({leads}) => leads.map(({name}) => name));
 	const isManaged = ({far}: Lead): boolean =>
 		isSwitch(spec, far) && spec.switches?.[far]?.kind !== 'unmanaged';
 	if (
@@ -92,7 +91,7 @@ function secondAddresses(
 		.map(address => {
 			const leads = leadsBeneath(design, end);
 			const tag = vlanOf(address) ?? leads[0]?.cable.vlans?.untagged ?? DEFAULT_VLAN;
-			return {...end, address, tag, cables: toNames(leads)};
+			return {...end, address, tag, cables: leads.map(({name}) => name)};
 		});
 }
 

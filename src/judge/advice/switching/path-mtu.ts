@@ -11,7 +11,6 @@ import {cablesOn, lineNamed} from '../cabling/_lines.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {portsText} from '../_names.ts';
 import {changeKey, formatNamesBriefly} from '../_repair.ts';
-import {toIds, toTitles} from '../../../core/named-items.ts';
 import {findInterface, setKeys} from '../_sections.ts';
 
 /** Repairs storage paths that drop large packets, by raising the path's MTU or lowering the senders'. */
@@ -57,7 +56,7 @@ function raise({spec, network}: DesignAsWritten, narrowPaths: NarrowPaths): read
 	const switches = uniq(crossed.flatMap(({a, b}) => [a.device, b.device])).filter(
 		name => isSwitch(spec, name) && (spec.switches?.[name]?.mtu ?? 1500) < mtu,
 	);
-	const cables = toIds(crossed).filter(id => (lineNamed(spec, id).mtu ?? mtu) < mtu);
+	const cables = crossed.map(({id}) => id).filter(id => (lineNamed(spec, id).mtu ?? mtu) < mtu);
 	const isOwnersHardware =
 		crossed.every(({kind}) => kind === 'cable') &&
 		narrowPaths.every(({path}) => path.steps.every(({kind}) => kind === 'cable'));
@@ -75,7 +74,7 @@ function raise({spec, network}: DesignAsWritten, narrowPaths: NarrowPaths): read
 
 function lower({network}: DesignAsWritten, narrowPaths: NarrowPaths): Repair {
 	const mtu = narrowPaths.reduce((least, {passesBytes}) => Math.min(least, passesBytes), Infinity);
-	const titles = new Set(toTitles(narrowPaths));
+	const titles = new Set(narrowPaths.map(({title}) => title));
 	const all = storagePaths(network).filter(({title}) => titles.has(title));
 	const ends: readonly PortRef[] = uniq(all.flatMap(({from, to}) => [from, to]));
 	const ports = ends.map(({device, port}) => ({server: device, nic: port}));

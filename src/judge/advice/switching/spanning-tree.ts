@@ -4,7 +4,6 @@ import {broadcastLoops} from '../../../model/network/queries/path.ts';
 import {enableSpanningTree} from '../cabling/_cabling.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {listSettings} from '../_sections.ts';
 
 /** Enables RSTP where nothing breaks a loop, and in place of STP, which needs 30 to 50 s to switch to another path. */
 export const spanningTreeRepair: RepairKind = ({spec, network}, {cause}) => {
@@ -67,7 +66,7 @@ function runOnBridges(draft: DesignSpec, server: string, protocol: 'stp' | 'rstp
 
 /** Returns the bridges of a server that can close a loop, because they have several ports. */
 const bridgesOf = ({servers}: DesignSpec, server: string): readonly InterfaceSpec[] =>
-	listSettings(servers[server]?.interfaces).filter(
+	Object.values(servers[server]?.interfaces ?? {}).filter(
 		({kind, ports = []}) => kind === 'bridge' && ports.length > 1,
 	);
 

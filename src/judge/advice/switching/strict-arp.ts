@@ -4,7 +4,6 @@ import {sharedSegments} from '../../../model/network/queries/shared-segments.ts'
 import type {RepairKind} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {switchesBeneath} from '../cabling/_cabling.ts';
-import {toServers} from '../../../core/named-items.ts';
 
 const MESH_WARNING =
 	'First add each node’s loopback address to its mesh NICs too, or the routed mesh stops working.';
@@ -13,7 +12,7 @@ const MESH_WARNING =
 export const strictArp: RepairKind = design => {
 	const shared = sharedSegments(design.network);
 	const ports = shared.flatMap(({segment}) => segment.ports);
-	const servers = uniq(toServers(shared));
+	const servers = uniq(shared.map(({server}) => server));
 	const isUnmanaged = (name: string): boolean => design.spec.switches?.[name]?.kind === 'unmanaged';
 	if (!switchesBeneath(design, uniq(ports)).some(isUnmanaged)) {
 		return [];

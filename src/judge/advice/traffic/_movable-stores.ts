@@ -5,7 +5,6 @@ import type {DesignAsWritten} from '../_change.ts';
 import {carriesStorage} from './_loaded-link.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {corosyncLinks} from '../../checks/_network.ts';
-import {listKeys, listSettings} from '../_sections.ts';
 
 type StoreName = 'ceph' | 'gluster';
 
@@ -41,10 +40,13 @@ function storageServers(
 	const {ceph, gluster} = spec.stack;
 	const named = new Set([
 		...(stores.includes('ceph')
-			? [...(ceph?.monitors ?? []), ...listKeys(ceph?.osds), ...cephClients]
+			? [...(ceph?.monitors ?? []), ...Object.keys(ceph?.osds ?? {}), ...cephClients]
 			: []),
 		...(stores.includes('gluster')
-			? listSettings(gluster?.volumes).flatMap(({bricks, clients = []}) => [...bricks, ...clients])
+			? Object.values(gluster?.volumes ?? {}).flatMap(({bricks, clients = []}) => [
+					...bricks,
+					...clients,
+				])
 			: []),
 	]);
 	return Object.keys(spec.servers).filter(server => named.has(server));

@@ -10,7 +10,7 @@ import {crossesSlowMedium} from '../../checks/latency/_slow-medium.ts';
 import {loadedTrip} from './_loaded-link.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {COST_TIERS} from '../_purchase.ts';
-import {hasKey, listSettings} from '../_sections.ts';
+import {hasKey} from '../_sections.ts';
 
 /** Gives corosync a priority queue on managed switches, so that it overtakes storage traffic, which has no bandwidth limit. */
 export const priorityQueue: RepairKind = ({spec, network}) => {
@@ -37,7 +37,9 @@ export const priorityQueue: RepairKind = ({spec, network}) => {
 		{
 			id: 'priority-queue',
 			title: `Set up QoS on ${formatNamesBriefly(switches)}, with a strict priority queue for corosync.`,
-			...(listSettings(spec.switches).every(settings => settings.corosyncPriority !== true) && {
+			...(Object.values(spec.switches ?? {}).every(
+				settings => settings.corosyncPriority !== true,
+			) && {
 				costTierMin: COST_TIERS.feature,
 				weakens: 'This needs managed switches with priority queues. Measure the effect under load.',
 			}),

@@ -30,7 +30,6 @@ import {COST_TIERS} from '../_purchase.ts';
 import {nicsBeneath} from '../cabling/_cabling.ts';
 import {hasLinkOn, isPreferredLink} from './_loaded-link.ts';
 import {firstAddressAt, pathToPort} from '../../checks/_network.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 /** Moves Ceph's public network, if it is slow, to the fastest network that its servers have. Every read and write of a guest crosses it. */
 function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
@@ -113,7 +112,7 @@ export const storageElsewhere: RepairKind = (design, problem) => {
 			(problem.losses.length === 0 || problem.losses.some(({store}) => store === name)),
 	);
 	return stores.flatMap(({name, networks: [ends = []]}) =>
-		listWrittenNetworks(design, uniq(toDevices(ends)))
+		listWrittenNetworks(design, uniq(ends.map(({device}) => device)))
 			.filter(other => !isPreferredLink(network, other.ends))
 			.filter(({over}) => ends.every(({device, port}) => port !== portOn(over, device)))
 			.filter(({over}) => isBetter(network, {ends, over}, problem))

@@ -12,8 +12,6 @@ import {
 	isCorosyncExposed,
 	listExposedStorage,
 } from '../../checks/configuration/ring-on-public-network.ts';
-import {toDevices} from '../../../core/named-items.ts';
-import {listKeys} from '../_sections.ts';
 
 /** Encrypts traffic that crosses a public network: corosync with its own encryption, and storage, which has none, with WireGuard. */
 export const encryption: RepairKind = ({spec, network}) => {
@@ -31,15 +29,15 @@ export const encryption: RepairKind = ({spec, network}) => {
 	const stores = sharedStores(network).filter(({networks}) =>
 		networks.flat().some(end => unencrypted.some(({to}) => to.address === end.address)),
 	);
-	const members = uniq(stores.flatMap(({networks}) => toDevices(networks.flat())));
-	const name = freeName('storage-vpn', listKeys(spec.overlays));
+	const members = uniq(stores.flatMap(({networks}) => networks.flat().map(({device}) => device)));
+	const name = freeName('storage-vpn', Object.keys(spec.overlays ?? {}));
 	const change = (draft: DesignSpec): void => {
 		const subnet = freshSubnet(draft);
 		const addresses = Object.fromEntries(
 			members.map((member, index) => [member, `${subnet}.${index + 1}`]),
 		);
 		// WireGuard's usual port, counted up for each tunnel that the design has already.
-		const port = 51_820 + listKeys(spec.overlays).length;
+		const port = 51_820 + Object.keys(spec.overlays ?? {}).length;
 		(draft.overlays ??= {})[name] = {
 			kind: 'wireguard',
 			members,

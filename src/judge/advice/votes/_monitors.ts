@@ -11,7 +11,6 @@ import {formatNamesBriefly} from '../_repair.ts';
 import {tableFailuresOf} from '../../../outcome/catalogue/failures.ts';
 import {removalOfDamage} from '../../../outcome/forecast/damage.ts';
 import {demandOn} from '../../../outcome/catalogue/demand.ts';
-import {toDevices, toServers} from '../../../core/named-items.ts';
 
 /**
  * Returns the hosts for the monitors of stretch mode, without the tie-breaker. Returns `null` unless Ceph has to survive the loss of one of
@@ -23,7 +22,7 @@ export function chooseStretchMonitors(
 ): readonly string[] | null {
 	const {osdHosts = [], monitors = []} = network.workload.ceph ?? {};
 	const hasMonitor = (host: string): number => Number(monitors.some(({device}) => device === host));
-	const hosts = toDevices(osdHosts).sort((a, b) => hasMonitor(b) - hasMonitor(a));
+	const hosts = osdHosts.map(({device}) => device).sort((a, b) => hasMonitor(b) - hasMonitor(a));
 	const sites = [...groupBy(hosts, host => siteOf(spec, host)).values()];
 	const isWanted =
 		network.requirements.survival.survive.site !== 'accept' ||
@@ -67,12 +66,12 @@ function listLostServerSets(
 			const behind = plugs.filter(
 				({switches}) => switches.length > 0 && switches.every(name => lost.has(name)),
 			);
-			return new Set([...dead, ...toServers(behind)]);
+			return new Set([...dead, ...behind.map(({server}) => server)]);
 		});
 }
 
 export function removalText({network}: DesignAsWritten, kept: readonly string[]): string {
-	const monitors = toDevices(network.workload.ceph?.monitors ?? []);
+	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
 	const removed = difference(monitors, kept);
 	return removed.length === 0
 		? ''

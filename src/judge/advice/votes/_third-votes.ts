@@ -15,7 +15,6 @@ import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {addressedPorts} from '../_ports.ts';
-import {toDevices} from '../../../core/named-items.ts';
 import {findInterface, hasKey} from '../_sections.ts';
 import {listWeightedNodes} from '../../checks/_network.ts';
 import {adviseOneVote} from '../../checks/_words.ts';
@@ -171,8 +170,8 @@ function cephMonitorVote(design: DesignAsWritten, problem: ProblemToRepair): rea
 	if (ceph === null) {
 		return [];
 	}
-	const monitors: readonly string[] = toDevices(ceph.monitors);
-	const hosts = uniq([...writtenNodes(design.spec), ...toDevices(ceph.osdHosts)]);
+	const monitors: readonly string[] = ceph.monitors.map(({device}) => device);
+	const hosts = uniq([...writtenNodes(design.spec), ...ceph.osdHosts.map(({device}) => device)]);
 	const holder = ceph.tiebreaker ?? monitors.find(monitor => !hosts.includes(monitor));
 	const others = monitors.filter(monitor => monitor !== holder);
 	// `further` has the extra instructions for a vote that is missing, and is empty for one that exists.
@@ -223,7 +222,7 @@ function drbdTieBreaker(
 ): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.drbd.flatMap(({name, store, nodes, copies, hasStonith, fencing}) => {
-		const [holder, ...more] = toDevices(nodes.slice(copies));
+		const [holder, ...more] = nodes.slice(copies).map(({device}) => device);
 		const isFenced =
 			hasStonith && (fencing === 'resource-and-stonith' || !STORAGE_CAUSES.has(cause));
 		const isSettled = holder === undefined ? isFenced : writtenNodes(spec).includes(holder);
@@ -232,7 +231,7 @@ function drbdTieBreaker(
 		}
 		const ends = nodes.slice(0, copies);
 		const hasMajority = spec.stack.drbd?.[name]?.quorum === 'majority';
-		const machines = toDevices(ends);
+		const machines = ends.map(({device}) => device);
 		return {
 			name: 'diskless DRBD tie-breaker',
 			holder,

@@ -16,8 +16,7 @@ import {deviceKindInSpec} from '../shared-risks/_supplies.ts';
 import type {WitnessAccess, ThirdVote} from './_third-votes.ts';
 import {addressedPorts} from '../_ports.ts';
 import {isProxmox} from '../../checks/_vendor-rules.ts';
-import {toDevices, toNames} from '../../../core/named-items.ts';
-import {findInterface, interfaceOf, listKeys, listSettings, setKeys} from '../_sections.ts';
+import {findInterface, interfaceOf, setKeys} from '../_sections.ts';
 
 /** The servers that may hold these votes: those that hold one already, then idle nodes, spare servers and file servers. */
 export function listWitnessHosts(
@@ -25,12 +24,12 @@ export function listWitnessHosts(
 	votes: readonly ThirdVote[],
 ): readonly string[] {
 	const {spec, network} = design;
-	const voters = toDevices(votes.flatMap(({networks}) => networks[0] ?? []));
+	const voters = votes.flatMap(({networks}) => networks[0] ?? []).map(({device}) => device);
 	const sites = uniq(voters.map(voter => deviceOf(network, voter).site));
 	const busy = new Set<string>([
 		...voters,
 		...guestMachines(network).map(({machine}) => machine),
-		...listSettings(spec.services).flatMap(({users = []}) => users),
+		...Object.values(spec.services ?? {}).flatMap(({users = []}) => users),
 	]);
 	const storageServers = targetNames(spec);
 	const spare = Object.keys(spec.servers).filter(
@@ -57,7 +56,7 @@ export function isOnlyWitness({spec}: DesignAsWritten, server: string): boolean 
 	const workers = [
 		...writtenNodes(spec),
 		...targetNames(spec),
-		...listKeys(spec.stack.ceph?.osds),
+		...Object.keys(spec.stack.ceph?.osds ?? {}),
 		spec.traffic?.backup?.to,
 	];
 	return !workers.includes(server) && deviceKindInSpec(spec, server) !== 'firewall';
@@ -155,7 +154,7 @@ function withVlan(
 ): JoinedAccess {
 	const {of = hostPort.port} = findInterface(design.spec, hostPort.device, hostPort.port) ?? {};
 	const port = `vlan${tag}`;
-	const cables = toNames(leadsBeneath(design, hostPort));
+	const cables = leadsBeneath(design, hostPort).map(({name}) => name);
 	return {
 		port,
 		how: `Give it VLAN ${tag} on its ${of}.`,

@@ -29,7 +29,6 @@ import {
 import {isOnlyWitness, listWitnessHosts, findWitnessAccess} from './_witness-hosts.ts';
 import {allowsManualTakeover} from '../../impact/demands.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {hasKey} from '../_sections.ts';
 import {REPAIRS} from '../_repair-names.ts';
 
@@ -284,7 +283,7 @@ function machineText(
 		const emptySite = siteWithoutNodes(design.spec);
 		return `the smallest VPS at ${emptySite === undefined ? (kind === 'vps' ? 'another location' : 'a third site') : asName(emptySite)}`;
 	}
-	const isSeveral = uniq(toNames(votes)).length > 1;
+	const isSeveral = uniq(votes.map(({name}) => name)).length > 1;
 	return `${isSeveral ? 'one' : 'a'} small server${isElsewhere ? ` at ${siteText(design, site)}` : ''}`;
 }
 

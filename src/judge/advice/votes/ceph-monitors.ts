@@ -4,7 +4,7 @@ import type {RepairKind, DesignAsWritten} from '../_change.ts';
 import {pickIndependentServers, removalText, chooseStretchMonitors} from './_monitors.ts';
 import {withInterfaces} from '../_over.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {findById, toDevices} from '../../../core/named-items.ts';
+import {findById} from '../../../core/named-items.ts';
 import {setKeys} from '../_sections.ts';
 
 /** Places three monitors on present servers, so that no failure that has to be survived takes two. Two sites get `witness` and stretch mode instead. */
@@ -14,7 +14,7 @@ export const cephMonitors: RepairKind = (design, problem) => {
 	if (ceph?.tiebreaker !== null) {
 		return [];
 	}
-	const present: readonly string[] = toDevices(ceph.monitors);
+	const present: readonly string[] = ceph.monitors.map(({device}) => device);
 	const ports = new Map<string, string>(
 		[...ceph.publicNetwork, ...qdeviceAmongMonitors(design)].map(({device, port}) => [
 			device,

@@ -21,8 +21,6 @@ import {findNodesToRentNearby} from './_rental-move.ts';
 import {COST_TIERS} from '../_purchase.ts';
 import {linkBudgets, ringBudgets} from '../../checks/latency/_round-trips.ts';
 import {corosyncLinks} from '../../checks/_network.ts';
-import {listSettings} from '../_sections.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /**
  * Takes a distant minority of nodes out of the cluster, because no line can shorten the distance. One of them can become the
@@ -155,7 +153,7 @@ function takeOut(draft: DesignSpec, node: string, near: readonly string[]): void
 	server.role = 'bystander';
 	['votes', 'nodeid'].forEach(key => drop(server, key));
 	drop(draft.stack.corosync?.quorum, 'expected_votes');
-	listSettings(draft.services).forEach((guest, index) => {
+	Object.values(draft.services ?? {}).forEach((guest, index) => {
 		const offset = index % near.length;
 		replaceNode(guest, node, [...near.slice(offset), ...near.slice(0, offset)]);
 	});
@@ -182,7 +180,9 @@ function replaceNode(guest: ServiceSpec, node: string, candidates: readonly stri
 }
 
 function guestSentences(network: Network, {far, near}: Groups): readonly string[] {
-	const moved = toNames(guestsAt(network, far).filter(needsCluster));
+	const moved = guestsAt(network, far)
+		.filter(needsCluster)
+		.map(({name}) => name);
 	const hasReplicas = network.workload.services.some(({replication}) =>
 		intersects(replication?.devices ?? [], far),
 	);

@@ -11,7 +11,6 @@ import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {siteWithoutNodes} from '../../../model/edit/witness.ts';
-import {toIds} from '../../../core/named-items.ts';
 import {setKeys} from '../_sections.ts';
 
 /** The watchdog timeout that crmsh sets with a QDevice, whose vote may take 30 s. */
@@ -189,7 +188,7 @@ const hosterOrOwnDevices = (
 /** Proposes fencing through the hoster's API, provided that each node is plugged into a routed network by which to reach it. */
 function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 	const members = memberIds(network);
-	const routed = toIds(network.devices.filter(({kind}) => kind === 'router'));
+	const routed = network.devices.filter(({kind}) => kind === 'router').map(({id}) => id);
 	const places = members.flatMap(member => {
 		const ends = linesAt(spec, member).flatMap(line => line.ends);
 		const provider = routed.find(id => ends.includes(id));

@@ -10,8 +10,6 @@ import {isWithinReach, replug} from '../cabling/_other-switch.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {cutOffVoters} from '../../../outcome/forecast/cut-off-voters.ts';
 import {corosyncLinks} from '../../checks/_network.ts';
-import {toDevices} from '../../../core/named-items.ts';
-import {listKeys} from '../_sections.ts';
 
 /** Where half or more of the voters of a store or of corosync are behind one switch, plugs some of them into the switches that have the fewest. */
 export const spreadVoters: RepairKind = (design, {losses}) =>
@@ -57,7 +55,7 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 	const islandOf = switchIslands(spec);
 	const moves = movers.flatMap(({device, leads}) => {
 		const from = leads[0]?.far ?? '';
-		const [to] = listKeys(spec.switches)
+		const [to] = Object.keys(spec.switches ?? {})
 			.filter(name => islandOf(name) === islandOf(from) && isWithinReach(design, from, name))
 			.filter(name => name !== from && (counts.get(name) ?? 0) < perSwitchMax)
 			.sort((a, b) => (counts.get(a) ?? 0) - (counts.get(b) ?? 0));
@@ -72,7 +70,7 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 		? []
 		: [
 				{
-					id: `spread-voters:${toDevices(moves).join('+')}`,
+					id: `spread-voters:${moves.map(({device}) => device).join('+')}`,
 					title: `Plug ${formatNamesBriefly(words)}, so that no switch has half of ${store === 'ceph' ? 'Ceph’s monitors' : 'the votes'}.`,
 					change: draft =>
 						moves.forEach(({leads, to}) => leads.forEach(lead => replug(draft, lead, to))),

@@ -7,7 +7,6 @@ import type {RepairKind} from '../_change.ts';
 import {canCopyNode} from './_new-node.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /** Gives each site of a stretch cluster two nodes with OSDs and two monitors. */
 export const stretchSitesRepair: RepairKind = ({spec, network}) => {
@@ -18,7 +17,7 @@ export const stretchSitesRepair: RepairKind = ({spec, network}) => {
 		const hosts: string[] = place.hosts.map(({host}) => host);
 		const [like] = hosts;
 		if (like !== undefined && hosts.length < PER_SITE) {
-			const name = nextName(like, [...writtenDevices(spec), ...toNames(copies)]);
+			const name = nextName(like, [...writtenDevices(spec), ...copies.map(({name}) => name)]);
 			copies.push({like, name});
 			hosts.push(name);
 		}

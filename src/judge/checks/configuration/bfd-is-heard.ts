@@ -4,7 +4,6 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 export const bfdIsHeard: Check = {
 	id: 'bfd-is-heard',
@@ -26,7 +25,7 @@ export const bfdIsHeard: Check = {
 		const ignored = listIgnoredOverlays(network);
 
 		return ignored.length === 0
-			? passed(`RSTP reacts to BFD on ${listed(toIds(watched))}.`)
+			? passed(`RSTP reacts to BFD on ${listed(watched.map(({id}) => id))}.`)
 			: failed({
 					reason: `BFD on ${listed(ignored)} has no effect: bridges without RSTP keep using a tunnel whose session is down.`,
 					remedy: 'Set `spanningTree: rstp` on the bridges at both ends, or remove BFD.',
@@ -39,4 +38,6 @@ function reactsToBfd(network: Network, {members}: Overlay): boolean {
 }
 
 const listIgnoredOverlays = (network: Network): readonly string[] =>
-	toIds(network.overlays.filter(overlay => overlay.bfd !== null && !reactsToBfd(network, overlay)));
+	network.overlays
+		.filter(overlay => overlay.bfd !== null && !reactsToBfd(network, overlay))
+		.map(({id}) => id);

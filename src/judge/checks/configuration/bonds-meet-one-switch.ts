@@ -13,7 +13,6 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, counted, joined} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
 	lacp: (bond: string, switches: readonly string[]) =>
@@ -69,7 +68,7 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 	const scattered = bonds.filter(isScattered);
 	// A static LAG, which has no `lacpRate`, loses replies. That is worse than an LACP bond that uses half its NICs.
 	const worst = scattered.find(({over}) => over.lacpRate === null) ?? scattered[0];
-	const values = {aggregates: bonds.length, scattered: listed(toIds(scattered))};
+	const values = {aggregates: bonds.length, scattered: listed(scattered.map(({id}) => id))};
 	const unjoined = switchGroups(network).find(lacksPeerLink);
 	if (worst === undefined && unjoined !== undefined) {
 		return failed(
@@ -101,7 +100,7 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 		);
 	}
 	const isStaticLag = worst.over.lacpRate === null;
-	const switches = toIds(worst.far);
+	const switches = worst.far.map(({id}) => id);
 	const text = !worst.far.every(isManaged) ? TEXT.unmanaged : isStaticLag ? TEXT.fixed : TEXT.lacp;
 	const reason = text(worst.id, switches);
 	const more = TEXT.more(scattered.length - 1);
@@ -130,5 +129,5 @@ function listCosts(network: Network): readonly Cost[] {
 	const switches = switchGroups(network)
 		.filter(lacksPeerLink)
 		.flatMap(({members}) => members);
-	return failsFor([...toIds(scatteredBonds(network)), ...switches]);
+	return failsFor([...scatteredBonds(network).map(({id}) => id), ...switches]);
 }

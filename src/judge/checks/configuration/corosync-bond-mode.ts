@@ -9,7 +9,6 @@ import {cableFailuresAt} from '../_caveats.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
 import {bondsUnder, endsOfLinks} from '../_network.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 const DISCOURAGED: readonly BondMode[] = [
 	'balance-rr',
@@ -28,7 +27,7 @@ export const corosyncBondMode: Check = {
 	source:
 		'pve-docs, pvecm, Corosync Over Bonds: balance-rr, balance-xor, balance-tlb and balance-alb are advised against for any corosync link.',
 	gate: false,
-	costs: network => failsFor(toNames(listDiscouragedBonds(network))),
+	costs: network => failsFor(listDiscouragedBonds(network).map(({name}) => name)),
 	caveats(network, outcome) {
 		const failures = (
 			outcome.flaw === 'bond-beneath-every-link' ? listDiscouragedBonds(network) : []
@@ -41,7 +40,7 @@ export const corosyncBondMode: Check = {
 			return notApplicable('No corosync link runs over a bond.');
 		}
 		const risky = links.map(bonds => bonds.filter(({mode}) => DISCOURAGED.includes(mode)));
-		const names = uniq(toNames(risky.flat()));
+		const names = uniq(risky.flat().map(({name}) => name));
 		if (names.length === 0) {
 			return passed('No bond under corosync has a mode that Proxmox VE advises against.', {
 				bonds: 0,

@@ -6,7 +6,6 @@ import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {bondsUnder, endsOfLinks} from '../_network.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 export const corosyncLacpRate: Check = {
 	id: 'corosync-lacp-rate',
@@ -29,7 +28,7 @@ export const corosyncLacpRate: Check = {
 		if (bonds.length === 0) {
 			return notApplicable('No corosync link runs over LACP.');
 		}
-		const slow = uniq(toNames(bonds.filter(bond => slowerLacpRate(bond) === 'slow')));
+		const slow = uniq(bonds.filter(bond => slowerLacpRate(bond) === 'slow').map(({name}) => name));
 		const values = {slowBonds: slow.length};
 		return slow.length === 0
 			? passed('Every LACP bond under corosync has the fast rate at both ends.', values)

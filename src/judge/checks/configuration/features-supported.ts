@@ -11,7 +11,6 @@ import {overlayKindOf, findTunnelFlaw} from '../../../model/overlays/index.ts';
 import {failed, notApplicable} from '../_outcome.ts';
 import type {Check, Cost} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
-import {toIds, toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
 	bonds: (bonds: readonly string[]) => ({
@@ -99,7 +98,7 @@ const listRefusedBonds = ({devices}: Network, isOvs: boolean): readonly string[]
 	);
 
 const listUnsupportedVolumes = ({cluster, workload}: Network): readonly string[] =>
-	cluster?.preset === 'proxmox-ve-9' ? toNames(workload.gluster) : [];
+	cluster?.preset === 'proxmox-ve-9' ? workload.gluster.map(({name}) => name) : [];
 
 /** Finds the tunnels whose software refuses their settings. */
 const findRefusedTunnels = ({overlays}: Network): readonly TunnelFlaw[] =>
@@ -130,18 +129,20 @@ function bridgesGuests(network: Network, member: OverlayMember): boolean {
 }
 
 const listUnheldAddresses = ({workload}: Network): readonly string[] =>
-	toNames(workload.addresses.filter(({kind, address}) => kind === 'ucarp' && isIpv6(address)));
+	workload.addresses
+		.filter(({kind, address}) => kind === 'ucarp' && isIpv6(address))
+		.map(({name}) => name);
 
 function listCosts(network: Network): readonly Cost[] {
 	const {cluster, overlays} = network;
 	return failsFor([
 		...listUnheldAddresses(network),
 		...[false, true].flatMap(isOvs => listRefusedBonds(network, isOvs)),
-		...toIds(
-			overlays.filter(
+		...overlays
+			.filter(
 				overlay => findTunnelFlaw(overlays, overlay) ?? findStaleMacFlaws(network, [overlay])[0],
-			),
-		),
+			)
+			.map(({id}) => id),
 		...listUnsupportedVolumes(network),
 		...(cluster !== null && mixesFamilies(cluster) ? ['corosync'] : []),
 	]);

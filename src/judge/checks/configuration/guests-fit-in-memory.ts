@@ -12,7 +12,6 @@ import {fatesWithout} from '../../../model/workload/placement.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {costOf} from '../_costs.ts';
-import {toServers} from '../../../core/named-items.ts';
 
 const TEXT = {
 	figures: (server: string, {guestBytes, reservedBytes, totalBytes}: ServerMemory) =>
@@ -102,7 +101,7 @@ function askForMemory(network: Network): CheckOutcome | null {
 
 /** Servers that take guests of a known size when one other server fails. */
 function failoverTargets(network: Network): readonly DeviceId[] {
-	const homes = new Set(toServers(network.workload.services));
+	const homes = new Set(network.workload.services.map(({server}) => server));
 	const targets = [...homes].flatMap(lost =>
 		[...fatesWithout(network, [lost])].flatMap(([{memoryBytes}, {target}]) =>
 			memoryBytes > 0 && target.kind === 'node' ? [target.node] : [],

@@ -18,7 +18,6 @@ import {failed, notApplicable, passed, withOutcomeTitle, unknown} from '../_outc
 import {adviseAddingVote} from '../_words.ts';
 import type {Check, CheckOutcome, Cost} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {compact} from 'es-toolkit/array';
 import {hasHaFencing} from '../_network.ts';
 
@@ -183,7 +182,10 @@ const describeOtherGuests = (network: Network, [, ...others]: readonly Guest[]):
 		: ` The same can happen to ${others.length > 3 ? `${others.length} other guests` : namesOf(network, others)}.`;
 
 function namesOf(network: Network, guests: readonly Guest[]): string {
-	return guestsText(network, toNames(guests));
+	return guestsText(
+		network,
+		guests.map(({name}) => name),
+	);
 }
 
 const CPU_RULE = 'Proxmox VE starts no VM with more virtual CPUs than its node has threads.';
@@ -255,5 +257,5 @@ function listCosts(network: Network): readonly Cost[] {
 		guest => isPinned(guest) || mayMissDisk(network, guest) || mayMissReplica(guest),
 	);
 	const oversized = listGuestsByCpuFit(network, 'too-wide').map(({guest}) => guest);
-	return failsFor(toNames([...stuck, ...oversized]));
+	return failsFor([...stuck, ...oversized].map(({name}) => name));
 }

@@ -4,7 +4,6 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
-import {toServers} from '../../../core/named-items.ts';
 
 export const subnetsKeptApart: Check = {
 	id: 'subnets-kept-apart',
@@ -33,7 +32,7 @@ export const subnetsKeptApart: Check = {
 		const samePorts = shared.filter(
 			({segment, ports}) => segment === first.segment && ports.join() === first.ports.join(),
 		);
-		const servers = toServers(samePorts);
+		const servers = samePorts.map(({server}) => server);
 		return failed(
 			{
 				reason:
@@ -42,7 +41,7 @@ export const subnetsKeptApart: Check = {
 				remedy:
 					'Give each subnet its own VLAN or switch, for example with `vlans: {untagged: 11}` on its cables.',
 			},
-			{servers: new Set(toServers(shared)).size},
+			{servers: new Set(shared.map(({server}) => server)).size},
 		);
 	},
 };

@@ -7,7 +7,6 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, joined} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 export const tunnelsAreEncrypted: Check = {
 	id: 'tunnels-are-encrypted',
@@ -23,11 +22,9 @@ export const tunnelsAreEncrypted: Check = {
 	figures: {exposed: 'count'},
 	costs: network =>
 		failsFor(
-			toIds(
-				network.overlays.filter(
-					overlay => !overlay.encrypts && publicNetworksUnder(network, overlay).length > 0,
-				),
-			),
+			network.overlays
+				.filter(overlay => !overlay.encrypts && publicNetworksUnder(network, overlay).length > 0)
+				.map(({id}) => id),
 		),
 	judge({network}) {
 		const unencrypted = network.overlays.filter(({encrypts}) => !encrypts);
@@ -38,7 +35,7 @@ export const tunnelsAreEncrypted: Check = {
 			const places = publicNetworksUnder(network, overlay);
 			return places.length === 0 ? [] : [`${overlay.id} (over ${joined(places)})`];
 		});
-		const values = {unencrypted: toIds(unencrypted).join(', '), exposed: exposed.length};
+		const values = {unencrypted: unencrypted.map(({id}) => id).join(', '), exposed: exposed.length};
 		if (exposed.length > 0) {
 			return failed(
 				{
@@ -52,7 +49,7 @@ export const tunnelsAreEncrypted: Check = {
 		return passed(
 			unencrypted.length === 0
 				? 'Every tunnel is encrypted.'
-				: `Unencrypted tunnels cross private networks only: ${listed(toIds(unencrypted))}.`,
+				: `Unencrypted tunnels cross private networks only: ${listed(unencrypted.map(({id}) => id))}.`,
 			values,
 		);
 	},

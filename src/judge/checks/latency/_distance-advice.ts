@@ -23,7 +23,6 @@ import {findRentedApart, adviseRenting} from './_rented-apart.ts';
 import {ringBudgets} from './_round-trips.ts';
 import {maxBy} from 'es-toolkit/array';
 import {isProxmox} from '../_vendor-rules.ts';
-import {toTitles} from '../../../core/named-items.ts';
 
 /** The media that people use where they have not laid a cable. */
 const SLOW_MEDIA = ['wifi', 'powerline', 'moca'] as const;
@@ -88,7 +87,7 @@ export function findBlamedDistance(network: Network): Distance | null {
 	const apart = findRentedApart(network);
 	const how = crossesInternet(network, slowest) ? ', on a private network' : '';
 	return {
-		where: sites.length > 1 ? listed(toTitles(sites)) : null,
+		where: sites.length > 1 ? listed(sites.map(({title}) => title)) : null,
 		isOutOfReach: lightMsOn(network, slowest) >= goalMs(network),
 		isTooLong:
 			sum(hops.map(({cable}) => network.delays.cables[cable.id]?.lengthMs ?? 0)) >= goalMs(network),

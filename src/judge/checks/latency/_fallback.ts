@@ -15,7 +15,6 @@ import {
 } from '../../../model/workload/traffic/round-trips.ts';
 import {corosyncLinks} from '../_network.ts';
 import {maxBy} from 'es-toolkit/array';
-import {toDevices} from '../../../core/named-items.ts';
 
 export type LoadedFallback = {readonly ring: Ring; readonly trip: LoadedRoundTrip};
 
@@ -49,7 +48,7 @@ export function loadedFallback(network: Network): LoadedFallback | null {
 
 /** Whether one failure leaves two nodes with this link and none of the earlier ones. kronosnet chooses a link for each pair of nodes. */
 function takesOver(network: Network, ring: Ring, earlier: readonly Ring[]): boolean {
-	const pairs = unorderedPairs(toDevices(ring.addresses));
+	const pairs = unorderedPairs(ring.addresses.map(({device}) => device));
 	const joins = ({addresses}: Ring, pair: readonly string[], removal: Removal): boolean => {
 		const [from, to] = pair.map(node => addresses.find(({device}) => device === node));
 		return (

@@ -21,7 +21,6 @@ import {type PairBudget, linkBudgets, ringBudgets, designedRttMsMax} from './_ro
 import {isMet} from '../_requirements.ts';
 import {corosyncLinks} from '../_network.ts';
 import {maxBy} from 'es-toolkit/array';
-import {toIds} from '../../../core/named-items.ts';
 
 /** The high end of a range. A `highMs` of `null` means that there is no upper bound. */
 export const highEndMs = ({highMs}: Pick<DelayRange, 'highMs'>): number => highMs ?? Infinity;
@@ -165,7 +164,7 @@ function pingOverSameLines(network: Network, {from, to, path}: PairBudget): Sett
 	const linesOf = (route: Path): string =>
 		String(
 			crossingsOn(network, route)
-				.flatMap(({cables}) => toIds(cables))
+				.flatMap(({cables}) => cables.map(({id}) => id))
 				.sort(),
 		);
 	const lines = linesOf(path);

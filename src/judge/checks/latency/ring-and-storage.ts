@@ -29,7 +29,6 @@ import {NO_STORAGE_TRAFFIC} from '../_nothing-to-check.ts';
 import {preferredLinkOf} from '../../../model/network/queries/preferred-link.ts';
 import {adviseToPrefer} from './_load-advice.ts';
 import {nameLink} from '../_sentences.ts';
-import {toTitles} from '../../../core/named-items.ts';
 
 const TEXT = {
 	shared: (cables: readonly string[], storage: string) =>
@@ -79,7 +78,7 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 		),
 	}));
 	const free = shares.filter(({shared}) => shared.length === 0);
-	const titles = joined(uniq(toTitles(storage)));
+	const titles = joined(uniq(storage.map(({title}) => title)));
 	const saturated = findSaturatedRtt(input.runs);
 	const shared = uniq(shares.flatMap(share => share.shared));
 	const values = {

@@ -26,7 +26,6 @@ import {
 import {allNodesMeet, distancesAreKnown, linkIsFast} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
-import {toIds} from '../../../core/named-items.ts';
 import {readCheckFigures} from '../_figures.ts';
 
 export const ringUnderLoad: Check = {
@@ -149,7 +148,7 @@ function listLoadCaveats(
 		.filter(([failure = null]) =>
 			rings.some(ring => isTooSlow(worstRoundTrip(network, {ring, loads, failure}))),
 		)
-		.flatMap(group => toIds(group));
+		.flatMap(group => group.map(({id}) => id));
 	return [{failures, cells: {quorum: LOAD_WARNING, ...(staysFull(outcome) && RESET_CELLS)}}];
 }
 

@@ -23,7 +23,6 @@ import {judgedRttMs, linkBudgets, type PairBudget} from './_round-trips.ts';
 import {failsFor, pairName, listSlowPaths, about} from '../_costs.ts';
 import {corosyncLinks} from '../_network.ts';
 import {maxBy} from 'es-toolkit/array';
-import {toDevices} from '../../../core/named-items.ts';
 import {nameEnds, nameLink} from '../_sentences.ts';
 
 const TEXT = {
@@ -91,7 +90,7 @@ function judgeDeadLink(network: Network, ring: Ring): CheckOutcome | null {
 	if (first === undefined) {
 		return null;
 	}
-	const nodes = toDevices(ring.addresses);
+	const nodes = ring.addresses.map(({device}) => device);
 	const missCount = (node: string): number =>
 		pairs.filter(pair => pair.some(member => member === node)).length;
 	// A node that is cut off misses more pairs than the nodes that only miss it.

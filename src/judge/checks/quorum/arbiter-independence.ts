@@ -16,11 +16,10 @@ import {
 } from '../../../outcome/catalogue/single-failures.ts';
 import {isQuorateAlone} from '../../../outcome/forecast/votes.ts';
 import {NO_QDEVICE} from '../_nothing-to-check.ts';
-import {toIds, toTitles} from '../../../core/named-items.ts';
 
 const TEXT = {
 	shared: (device: string, domains: readonly FailureDomain[]) =>
-		`The QDevice ${device} shares ${listed(toTitles(domains))} with nodes, so one failure takes its vote with theirs.`,
+		`The QDevice ${device} shares ${listed(domains.map(({title}) => title))} with nodes, so one failure takes its vote with theirs.`,
 };
 
 export const arbiterIndependence: Check = {
@@ -40,7 +39,7 @@ export const arbiterIndependence: Check = {
 		if (cluster === null || arbiter === undefined) {
 			return NO_QDEVICE;
 		}
-		const everywhere = new Set(toIds(domainsHoldingEveryNode(network)));
+		const everywhere = new Set(domainsHoldingEveryNode(network).map(({id}) => id));
 		const host = guestMachines(network).find(({machine}) => machine === arbiter)?.server ?? arbiter;
 		const shared = network.failureDomains.filter(
 			({id, devices}) =>
@@ -54,7 +53,7 @@ export const arbiterIndependence: Check = {
 				reason: TEXT.shared(arbiter, shared),
 				remedy: 'Move corosync-qnetd to a server in a failure domain of its own.',
 			};
-			return failed({...risk, failures: toIds(shared)}, values);
+			return failed({...risk, failures: shared.map(({id}) => id)}, values);
 		}
 		const [place] = listTransitDomains(network, cluster);
 		if (place === undefined) {
@@ -76,7 +75,7 @@ export const arbiterIndependence: Check = {
 			{
 				reason: `The other nodes can reach the QDevice ${arbiter} only through ${place.title}.`,
 				remedy: `Give ${arbiter} a second line, to the other nodes, that does not pass through ${place.title}.`,
-				failures: toIds(listCuttingFailures(network, place)),
+				failures: listCuttingFailures(network, place).map(({id}) => id),
 			},
 			{
 				...values,
@@ -86,7 +85,7 @@ export const arbiterIndependence: Check = {
 	},
 };
 
-const idsOf = (domains: readonly FailureDomain[]): string => toIds(domains).join(', ');
+const idsOf = (domains: readonly FailureDomain[]): string => domains.map(({id}) => id).join(', ');
 
 const nodesOutside = (network: Network, {devices}: FailureDomain): readonly DeviceId[] =>
 	difference(memberIds(network), devices);

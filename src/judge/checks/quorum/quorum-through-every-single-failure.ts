@@ -8,7 +8,6 @@ import {withoutRepeatedKind} from '../../../outcome/words/failure-names.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {losesQuorum} from '../../../outcome/quorum.ts';
 import {isCombination} from '../../../outcome/rows.ts';
-import {toTexts} from '../../../core/named-items.ts';
 
 const TEXT = {
 	stopped: (lost: readonly string[], failures: number) =>
@@ -53,7 +52,9 @@ export const quorumThroughEverySingleFailure: Check = {
 		}
 		const pair = rows.filter(isCombination).find(losesQuorum);
 		if (pair !== undefined) {
-			const required = toTexts(requirementsFor(network, 'failures-survived')).join(', ');
+			const required = requirementsFor(network, 'failures-survived')
+				.map(({text}) => text)
+				.join(', ');
 			return failed(
 				{
 					reason: `The failure of ${pair.title} stops the cluster; required: ${required}.`,

@@ -12,7 +12,6 @@ import {findReachCause} from '../_reach-causes.ts';
 import {failsFor, pairName} from '../_costs.ts';
 import {corosyncLinks, endsOfLinks} from '../_network.ts';
 import {bug} from '../../../core/errors.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
 	reaches: (networks: readonly string[]) => `Multicast reaches every node on ${listed(networks)}.`,
@@ -119,7 +118,7 @@ function describeTunnelRole(network: Network): string {
 		device => device.kind === 'router' && !device.carriesMulticast,
 	);
 	return isTunnelled && providers.length > 0
-		? `, through the tunnel; ${joined(toIds(providers))} forwards none`
+		? `, through the tunnel; ${joined(providers.map(({id}) => id))} forwards none`
 		: '';
 }
 

@@ -10,7 +10,6 @@ import {listMissingPathCosts, missingPathOutcome, missingPathsOf} from '../_miss
 import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 import {failsFor, about} from '../_costs.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {figures} from '../_figures.ts';
 import {uniq} from 'es-toolkit/array';
 
@@ -55,7 +54,7 @@ export const usersReachServices: Check = {
 		)
 			? packets.evidence
 			: 'static';
-		const tested = new Set(toNames(placements)).size;
+		const tested = new Set(placements.map(({name}) => name)).size;
 		const reached = passed(
 			`Users reach ${counted(tested, 'guest')} on every node that may run them.`,
 			values,

@@ -12,11 +12,10 @@ import {silencingFailures} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {costOf} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {
 	gist: ({address, relays, silentMs}: Exposure) =>
-		`If ${joined(folded(toDevices(relays)), 'or')} fails, two servers may hold ${address.address} for up to ${formatDurationMs(silentMs)}.`,
+		`If ${joined(folded(relays.map(({device}) => device)), 'or')} fails, two servers may hold ${address.address} for up to ${formatDurationMs(silentMs)}.`,
 	remedy: ({address, overlay}: Exposure) =>
 		`Set PingInterval and PingTimeout of ${overlay.id} to 1 s${address.intervalMs < 1000 ? `, and advertise ${address.address} once a second` : ''}.`,
 };

@@ -15,7 +15,7 @@ import {describeWorstRun} from '../_words.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {uniq} from 'es-toolkit/array';
-import {toIds, withStatus} from '../../../core/named-items.ts';
+import {withStatus} from '../../../core/named-items.ts';
 import {leftToSimulator, runsWithGuests} from '../_simulated-guests.ts';
 import {labelResets, listWatchdogResets, type WatchdogReset} from './_resets.ts';
 
@@ -69,7 +69,7 @@ export const resetsLeaveACluster: Check = {
 					{
 						reason: describeResets(network, {all, found: useless}, TEXT.useless),
 						remedy: remedyFor(network),
-						failures: toIds(seenIn),
+						failures: seenIn.map(({id}) => id),
 					},
 					values,
 					evidenceOfReadings(useless),

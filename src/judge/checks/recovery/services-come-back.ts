@@ -21,7 +21,6 @@ import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {isFrozen} from '../../../outcome/quorum.ts';
 import {longestMsOf} from '../../../engines/interface/spans.ts';
 import {NO_MOVED_GUESTS} from '../_nothing-to-check.ts';
-import {toNames} from '../../../core/named-items.ts';
 import {leftToSimulator} from '../_simulated-guests.ts';
 import {labelResets, listWatchdogResets, type WatchdogReset} from './_resets.ts';
 
@@ -126,7 +125,7 @@ const keepsHaGuestsDown = (network: Network, row: Row): boolean =>
 
 function haGuestsDown(network: Network, row: Row): readonly Disruption[] {
 	const stopped = row.class === 'cold-start' ? [] : guestsWith(row, 'stopped');
-	const moved = new Set(stopped.length === 0 ? [] : toNames(movedGuests(network)));
+	const moved = new Set(stopped.length === 0 ? [] : movedGuests(network).map(({name}) => name));
 	return onlyFor(stopped, name => moved.has(name));
 }
 

@@ -13,7 +13,6 @@ import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {failuresOf, isSmallPart} from '../../../outcome/catalogue/failures.ts';
 import type {SurvivingState} from '../../../outcome/forecast/surviving-state.types.ts';
 import {forecastSurvivingStates} from '../../../outcome/forecast/surviving-states.ts';
-import {toTitles} from '../../../core/named-items.ts';
 
 const TEXT = {
 	shared: (disk: string, users: readonly string[], parts: readonly string[]) =>
@@ -76,7 +75,7 @@ export const diskPathsIndependent: Check = {
 						reason: TEXT.shared(
 							first.disk.name,
 							uniq(losses.filter(({disk}) => disk === first.disk).flatMap(({users}) => users)),
-							toTitles(losses.filter(({disk}) => disk === first.disk)),
+							losses.filter(({disk}) => disk === first.disk).map(({title}) => title),
 						),
 						remedy:
 							'Run each path over a NIC, a cable and a switch of its own, to a port of its own on each controller.',

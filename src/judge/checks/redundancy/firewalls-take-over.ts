@@ -9,7 +9,6 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 import {FORMS} from '../../../outcome/words/forms.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {
 	silent: (names: string, address: string) =>
@@ -55,7 +54,7 @@ export const firewallsTakeOver: Check = {
 
 function findFlaw(network: Network, pair: FirewallPair): CheckOutcome | null {
 	const {inside, outside, sharesOneLine, outsideAddress} = pair;
-	const names = listed(toDevices(outside));
+	const names = listed(outside.map(({device}) => device));
 	const port = outside[0]?.port ?? '';
 	if (sharesOneLine) {
 		return outsideAddress === undefined

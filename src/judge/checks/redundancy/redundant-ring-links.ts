@@ -16,7 +16,6 @@ import {figures} from '../_figures.ts';
 import {clusterHasFormed} from '../_premises.ts';
 import {failsFor} from '../_costs.ts';
 import {inSentence, withoutRepeatedKind} from '../../../outcome/words/failure-names.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
 	samePort: (links: number, {port, nodes}: SharedPort) =>
@@ -42,11 +41,11 @@ export const redundantRingLinks: Check = {
 		'pve-docs, pvecm: at least two links on different physical networks; corosync takes up to eight.',
 	gate: false,
 	premises: [clusterHasFormed],
-	costs: network => failsFor(toIds(sharedParts(network))),
+	costs: network => failsFor(sharedParts(network).map(({id}) => id)),
 	judge: forCluster(({network}, cluster) => {
 		const links = cluster.rings.length;
 		const shared = sharedParts(network);
-		const failures = toIds(shared);
+		const failures = shared.map(({id}) => id);
 		const values = {links, shared: failures.join(', ')};
 		if (links < LINKS_WANTED) {
 			return failed(

@@ -9,7 +9,7 @@ import {hasNothingToJudge} from '../../impact/nothing-to-judge.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {staysDown} from '../../../outcome/severity.ts';
-import {toIds, withStatus} from '../../../core/named-items.ts';
+import {withStatus} from '../../../core/named-items.ts';
 import {entriesForFailures, offer} from '../_acceptance.ts';
 
 const TEXT = {
@@ -47,8 +47,8 @@ export const requiredFailuresSurvived: Check = {
 		const evidence = [...broken, ...unclear, ...rows][0]?.evidence ?? 'static';
 		const values = {
 			failures: rows.length,
-			violated: toIds(broken).join(', '),
-			accepted: toIds(accepted).join(', '),
+			violated: broken.map(({id}) => id).join(', '),
+			accepted: accepted.map(({id}) => id).join(', '),
 			tried: rows.filter(row => row.runs.length > 0).length,
 		};
 		if (broken.length > 0) {

@@ -8,7 +8,6 @@ import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {joined, folded, oneOrMany} from '../../../core/text.ts';
 import {failsFor} from '../_costs.ts';
 import {findStoreLoss} from '../_store-loss.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
 	several: (arrays: readonly string[]) =>
@@ -39,7 +38,9 @@ export const servicesOutliveTheirStorage: Check = {
 		const lost = uniq(fragile.flatMap(user => user.lost));
 		const values = {disks: users.length, servicesLost: lost.length, services: services.length};
 		const serving = users.flatMap(({disk}) => arraysServing(network.workload, disk));
-		const unmirrored = toNames(uniq(serving).filter(({mirror}) => mirror === null));
+		const unmirrored = uniq(serving)
+			.filter(({mirror}) => mirror === null)
+			.map(({name}) => name);
 		if (fragile.length === 0) {
 			return users.every(({needed}) => needed.length === 0)
 				? passed(TEXT.several(unmirrored), values)
@@ -81,6 +82,6 @@ function listDiskUses({network, runs}: CheckInput): readonly DiskUse[] {
 		const lost = users.filter(({group}) =>
 			needed.some(controller => group.some(server => server !== controller)),
 		);
-		return users.length === 0 ? [] : [{disk, needed, lost: toNames(lost)}];
+		return users.length === 0 ? [] : [{disk, needed, lost: lost.map(({name}) => name)}];
 	});
 }

@@ -7,7 +7,6 @@ import {groupRowsIntoFindings} from '../../impact/findings.ts';
 import {isOnlySite} from '../../impact/risk-state.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {isCombination, isSinglePoint} from '../../../outcome/rows.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 const TEXT = {
 	none: (failures: number, site?: string) =>
@@ -37,7 +36,7 @@ export const singlePointsOfFailure: Check = {
 		const evidence = single[0]?.evidence ?? 'static';
 		const values = {
 			count: single.length,
-			domains: toIds(single).join(', '),
+			domains: single.map(({id}) => id).join(', '),
 		};
 		return single.length === 0
 			? passed(

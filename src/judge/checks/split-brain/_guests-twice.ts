@@ -10,7 +10,6 @@ import {maxBy, uniq} from 'es-toolkit/array';
 import {nameTests, roundedMs} from '../_words.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import {spanOf} from '../../../outcome/disruptions.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 /** Fails a check if a guest ran on several servers in one of these runs. `by` says what is followed: the running guest, or its sanlock lease. */
 export function judgeGuestOverlaps(
@@ -49,7 +48,7 @@ export function judgeGuestOverlaps(
 		{
 			twice: overlaps.length,
 			longestMs: roundedMs(lengthOf(span)),
-			scenarios: toIds(shown).join(', '),
+			scenarios: shown.map(({id}) => id).join(', '),
 		},
 		evidenceOf(shown),
 	);

@@ -10,7 +10,6 @@ import {findAnsweringServers} from '../../../outcome/forecast/addresses.ts';
 import {observationsOf} from '../../../outcome/history/single-fault.ts';
 import {durationMs, isLasting} from '../../../outcome/disruptions.ts';
 import {readOutcome} from '../../../outcome/history/read.ts';
-import {toIds, toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
 	twoGateways: (address: string, failure: string, forMs: number) =>
@@ -32,11 +31,9 @@ export const addressHeldOnce: Check = {
 	figures: {heldTwice: 'count'},
 	costs: network =>
 		failsFor(
-			toNames(
-				network.workload.addresses.filter(
-					address => findAnsweringServers(network, address).length > 1,
-				),
-			),
+			network.workload.addresses
+				.filter(address => findAnsweringServers(network, address).length > 1)
+				.map(({name}) => name),
 		),
 	judge({network, runs}) {
 		const {addresses} = network.workload;
@@ -105,5 +102,5 @@ function remedyFor({devices}: Network): string {
 	const blocking = devices.filter(device => device.kind !== 'server' && !device.carriesMulticast);
 	return blocking.length === 0
 		? 'Put all holders into one VLAN, and allow it on every switch and trunk between them.'
-		: TEXT.multicast(toIds(blocking));
+		: TEXT.multicast(blocking.map(({id}) => id));
 }

@@ -6,7 +6,6 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {describeWorstRun} from '../_words.ts';
 import {failsFor} from '../_costs.ts';
-import {toIds, toNames} from '../../../core/named-items.ts';
 import {listDivergedStores} from '../../../outcome/history/lasting-harm.ts';
 import {reportedStores} from '../../../engines/readings/left-out/gaps.ts';
 
@@ -22,7 +21,12 @@ export const storageSplitBrainNever: Check = {
 		'two copies that each took a write without the other; reads give EIO until somebody throws one of them away. ' +
 		'DRBD 9 User’s Guide, Configuring quorum: without it both sides of a partition may be Primary.',
 	gate: true,
-	costs: network => failsFor(toNames(sharedStores(network).filter(({mayDiverge}) => mayDiverge))),
+	costs: network =>
+		failsFor(
+			sharedStores(network)
+				.filter(({mayDiverge}) => mayDiverge)
+				.map(({name}) => name),
+		),
 	judge({network, runs}) {
 		const stores = sharedStores(network).flatMap(({name, mayDiverge, splitBrain}) =>
 			splitBrain === null ? [] : {name, mayDiverge, ...splitBrain},
@@ -34,7 +38,7 @@ export const storageSplitBrainNever: Check = {
 		const split = seen.filter(run => listDivergedStores(network, run).length > 0);
 		if (split.length > 0) {
 			const names = split.flatMap(run => listDivergedStores(network, run));
-			const scenarios = toIds(split);
+			const scenarios = split.map(({id}) => id);
 			const remedies = stores.filter(({name}) => names.includes(name)).map(({remedy}) => remedy);
 			return failed(
 				{

@@ -5,7 +5,6 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {failsFor} from '../_costs.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 const TEXT = {
 	loses: (resources: readonly string[], guests: string) =>
@@ -36,7 +35,9 @@ export const failoverKeepsWrites: Check = {
 		const asyncStores = resources
 			.filter(({isAsynchronous}) => isAsynchronous)
 			.map(({store}) => store);
-		const guests = toNames(asyncStores.flatMap(store => guestsOn(network.workload, store)));
+		const guests = asyncStores
+			.flatMap(store => guestsOn(network.workload, store))
+			.map(({name}) => name);
 		const values = {asynchronous: asyncStores.join(', ')};
 		const reason = TEXT.loses(
 			asyncStores,

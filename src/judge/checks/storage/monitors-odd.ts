@@ -3,7 +3,6 @@ import type {Check} from '../check.types.ts';
 import {failsFor} from '../_costs.ts';
 import {failed, passed} from '../_outcome.ts';
 import {NO_CEPH} from '../_nothing-to-check.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 export const monitorsOdd: Check = {
 	id: 'monitors-odd',
@@ -17,7 +16,7 @@ export const monitorsOdd: Check = {
 	gate: false,
 	// With fewer than three monitors, Ceph stops with each of them.
 	costs: ({workload: {ceph}}, {values: {mayFail}}) =>
-		failsFor(ceph && mayFail === 0 ? toDevices(ceph.monitors) : []),
+		failsFor(ceph && mayFail === 0 ? ceph.monitors.map(({device}) => device) : []),
 	judge({network}) {
 		const {ceph} = network.workload;
 		if (ceph === null) {

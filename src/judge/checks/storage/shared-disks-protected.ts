@@ -4,7 +4,6 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {isFenceOnlyDisk} from '../../../model/network/queries/fencing.ts';
 import {failsFor} from '../_costs.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 const TEXT = {
 	open: (disks: readonly string[]) =>
@@ -44,7 +43,10 @@ export const sharedDisksProtected: Check = {
 			: failed(
 					{
 						reason: TEXT.open(
-							open.map(({name, initiators}) => `disk ${name} on ${listed(toDevices(initiators))}`),
+							open.map(
+								({name, initiators}) =>
+									`disk ${name} on ${listed(initiators.map(({device}) => device))}`,
+							),
 						),
 						remedy:
 							'Add locking (lvmlockd with the cluster, or sanlock leases), or let the target admit one node only.',

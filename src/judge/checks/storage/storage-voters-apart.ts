@@ -7,7 +7,6 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {storageOutages, joinRowTitles} from './_storage-outages.ts';
 import {cutOffVoters} from '../../../outcome/forecast/cut-off-voters.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 export const storageVotersApart: Check = {
 	id: 'storage-voters-apart',
@@ -31,12 +30,12 @@ export const storageVotersApart: Check = {
 		const cutsOffHalf = (id: string, devices: readonly DeviceId[]): boolean =>
 			isOfKind(id, 'switch') &&
 			groups.some(vote => cutOffVoters(network, vote, removal({devices})).length > 0);
-		const shared = toIds(
-			network.failureDomains.filter(
+		const shared = network.failureDomains
+			.filter(
 				({id, devices}) =>
 					groups.some(({voters}) => takesHalf(devices, voters)) || cutsOffHalf(id, devices),
-			),
-		);
+			)
+			.map(({id}) => id);
 		const outages = storageOutages(input, ({id}) => shared.includes(id));
 		if (outages === null) {
 			return CANNOT_START;

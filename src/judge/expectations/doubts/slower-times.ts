@@ -20,7 +20,6 @@ import {listQuorumLosses} from '../../../outcome/history/downtimes.ts';
 import {readDisruptions} from '../../../outcome/history/read.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {maxBy} from 'es-toolkit/array';
-import {toNames} from '../../../core/named-items.ts';
 
 type Judged = Pick<Case, 'network' | 'run'> & {readonly claim?: Claim};
 
@@ -66,7 +65,7 @@ function findGuestBoot(
 	const roomMs = guestBootRoomMs(network);
 	const disruptions = readDisruptions(network, run);
 	const hasWaited = ({guest, span}: LimitedOutage): boolean =>
-		[guest ?? [], toNames(guestMachines(network))]
+		[guest ?? [], guestMachines(network).map(({name}) => name)]
 			.flat()
 			.flatMap(name => inState(disruptionsOf(disruptions, 'guests', name), 'down'))
 			.some(stop => lastsTo({...span, toMs: span.toMs + SAME_MOMENT_MS}, spanOf(stop).toMs));

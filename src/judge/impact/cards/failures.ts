@@ -12,7 +12,6 @@ import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import type {CardFailure, Cards} from './cards.schema.ts';
 import {cablesLostWithCard, forecastCardLoss} from './loss.ts';
 import {pairAcrossCards} from './swaps.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 export function forecastCards(network: Network): Cards {
 	const byServer = groupBy(guessCards(network), ({server}) => server);
@@ -35,7 +34,7 @@ function listFailures(network: Network, all: readonly Card[]): readonly CardFail
 		cables: cablesLostWithCard(network, card),
 		bonds: listBondsOn(network, card),
 		row,
-		...(cured.has(card.name) && {swaps: swaps.map(swap => toNames(swap))}),
+		...(cured.has(card.name) && {swaps: swaps.map(swap => swap.map(({name}) => name))}),
 	}));
 }
 

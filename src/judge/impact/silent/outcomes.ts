@@ -15,7 +15,6 @@ import {usedGuests} from '../../../outcome/forecast/users.ts';
 import type {Disruption, Outcome} from '../../../outcome/outcome.types.ts';
 import {forecastSilently} from './costs.ts';
 import {forecastPauses, listSlowBonds, UNTIL_SLOW_LACP} from './slow-lacp.ts';
-import {toDevices} from '../../../core/named-items.ts';
 
 /** Has an outcome for each part whose silent failure may cost more than a lost link, by the id of its row. */
 export const forecastSilentOutcomes = memoize((network: Network): ReadonlyMap<string, Outcome> => {
@@ -50,7 +49,7 @@ function createUsersFinder(network: Network): (cable: CableId) => readonly strin
 		const name = users?.gateway?.kind === 'server' ? undefined : users?.gateway?.address;
 		const address = network.workload.addresses.find(candidate => candidate.name === name);
 		const holders = address && holdersIn(viewOf(network, NOTHING_REMOVED), address);
-		return holders && {holders: new Set(toDevices(holders))};
+		return holders && {holders: new Set(holders.map(({device}) => device))};
 	};
 	const listCutOff = (cables: readonly CableId[]): readonly string[] => {
 		const visit = {removal: removal({cables})};

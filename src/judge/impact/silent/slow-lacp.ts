@@ -13,7 +13,6 @@ import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {UNTIL_REPAIR} from '../../../outcome/disruptions.ts';
 import type {Disruption, Outcome, WithOutcome} from '../../../outcome/outcome.types.ts';
 import {withoutMarks} from '../../../outcome/rows.ts';
-import {toNames} from '../../../core/named-items.ts';
 
 /** LACP gives a cable up 90 s after its last frame, which may have come 30 s before the failure (IEEE 802.1AX, 6.4.4). */
 export const UNTIL_SLOW_LACP = {...UNTIL_REPAIR, toMs: 60_000};
@@ -46,9 +45,9 @@ const waitingGuests = memoize((network: Network): ReadonlyMap<CableId, readonly 
 	for (const store of sharedStores(network).filter(store => waitsForNetwork(network, store))) {
 		const guests = guestsOn(network.workload, store.name);
 		for (const end of store.networks.flat()) {
-			const names = toNames(
-				guests.filter(({server}) => server === end.device || store.dataHosts.includes(end.device)),
-			);
+			const names = guests
+				.filter(({server}) => server === end.device || store.dataHosts.includes(end.device))
+				.map(({name}) => name);
 			for (const {cable} of plugsBeneath(network, end)) {
 				if (listSlowBonds(network, cable.id).length > 0) {
 					byCable.set(cable.id, [...(byCable.get(cable.id) ?? []), ...names]);

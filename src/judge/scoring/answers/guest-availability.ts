@@ -19,7 +19,6 @@ import type {Row} from '../../../outcome/row.schema.ts';
 import {countLostGuests, isWithoutHa, takesGuests} from '../../../outcome/rows.ts';
 import {countSilentlyLostGuests} from '../../../outcome/weights.ts';
 import {findInterruption, type Interruption, isLowerBound} from '../../../outcome/fates.ts';
-import {toIds} from '../../../core/named-items.ts';
 import {readCheckFigures} from '../../checks/_figures.ts';
 
 type Users = NonNullable<Result['users']>;
@@ -64,7 +63,7 @@ export function decideGuestsAnswer(
 	return {
 		...qualifyYes(decideStateAndMark(state, behind), isRefuted),
 		...(isAccessUnchecked(judged) && {isAccessUnchecked: true}),
-		exceptions: toIds(stopping),
+		exceptions: stopping.map(({id}) => id),
 		restartWithinS: isBounded ? Math.ceil(recovery.lastsMs / 1000) : null,
 		withoutHa,
 	};

@@ -14,7 +14,6 @@ import {
 } from './state-and-mark.ts';
 import {losesQuorum, splitsQuorum} from '../../../outcome/quorum.ts';
 import {silentlyTakesQuorum} from '../../../outcome/weights.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 type SplitBrain = QuorumAnswer['splitBrain'];
 
@@ -34,7 +33,7 @@ export function decideQuorumAnswer(judged: AnswerInput): Unworded<QuorumAnswer> 
 			decideStateAndMark(state, behind),
 			judged.silentFailures.some(silentlyTakesQuorum),
 		),
-		exceptions: toIds(lost),
+		exceptions: lost.map(({id}) => id),
 		// No run has partitioned a cluster that never formed.
 		splitBrain: splitBrain === 'ruled-out' && isUnformed(judged) ? 'not-tested' : splitBrain,
 	};

@@ -17,7 +17,6 @@ import {FINDING_STATES} from '../findings/schema.ts';
 import type {Result} from '../result.types.ts';
 import type {StoredAnswer} from './schema.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
-import {toIds} from '../../../core/named-items.ts';
 
 type Question = Finding['questions'][number];
 
@@ -59,7 +58,7 @@ export const hasUnknownAnswer = ({
  *   there is none                                           yes       ✓
  */
 export function decideStateAndMark(state: AnswerState, behind: readonly Finding[]): UnwordedAnswer {
-	const findings = toIds(behind);
+	const findings = behind.map(({id}) => id);
 	const open = behind.filter(isOpenFinding);
 	if (behind.some(isFatal)) {
 		return {state: 'no', mark: 'fail', findings};

@@ -9,7 +9,6 @@ import {harmOfRow, questionsOfRows} from './row-harm.ts';
 import {rowsOfWeakSpot} from './relations.ts';
 import {sum} from 'es-toolkit/math';
 import {titleAsClause} from './read.ts';
-import {toIds} from '../../../core/named-items.ts';
 import {uniq} from 'es-toolkit/array';
 import {weightOfFlaw, weightOfRow} from './weights.ts';
 
@@ -52,9 +51,9 @@ function describe(group: FlawGroup, ofRows: OfRows): Finding {
 		...describeText(group),
 		...describeRemedy(group),
 		...(lead.accepted && {accepted: lead.accepted}),
-		checks: uniq(flaws.flatMap(({checks}) => toIds(checks))),
-		...(symptoms.length > 0 && {explains: toIds(symptoms)}),
-		failures: flaws.flatMap(({rows}) => toIds(rows)),
+		checks: uniq(flaws.flatMap(({checks}) => checks.map(({id}) => id))),
+		...(symptoms.length > 0 && {explains: symptoms.map(({id}) => id)}),
+		failures: flaws.flatMap(({rows}) => rows.map(({id}) => id)),
 		...(cause !== undefined && {cause}),
 		questions: uniq([...flaws.flatMap(questionsOf), ...ofRows.questions]),
 		...(harm !== undefined && {harm}),

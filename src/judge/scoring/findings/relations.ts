@@ -4,7 +4,7 @@ import {type Figures, readCheckFigures} from '../../checks/_figures.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {RootCause} from '../../../outcome/causes.ts';
 import {UNTESTED} from './read.ts';
-import {hasId, toIds} from '../../../core/named-items.ts';
+import {hasId} from '../../../core/named-items.ts';
 import {intersects} from '../../../core/lists.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {isSubset} from 'es-toolkit/array';
@@ -52,21 +52,31 @@ export const findsRoot = (
 
 /** The rows in whose runs the check saw its flaw. */
 export const rowsThatShowIt: Test = (other, own) =>
-	mayTakeRisk(other, own) && intersects(toIds(other.rows), listedFailures(own));
+	mayTakeRisk(other, own) &&
+	intersects(
+		other.rows.map(({id}) => id),
+		listedFailures(own),
+	);
 
 /** Accepted rows that cover every failure of the check. */
 export const rowsThatAcceptIt: Test = (other, own) =>
 	!own.isOpen &&
 	other.state === 'accepted' &&
 	listedFailures(own).length > 0 &&
-	isSubset(toIds(other.rows), listedFailures(own));
+	isSubset(
+		other.rows.map(({id}) => id),
+		listedFailures(own),
+	);
 
 /** The rows that lose quorum because of a weak spot, such as a switch that both corosync links share. */
 export const rowsOfWeakSpot = (other: Flaw, own: Flaw): boolean =>
 	!own.isOpen &&
 	isKnown(other) &&
 	other.rows.some(losesQuorum) &&
-	intersects(toIds(other.rows.slice(0, 1)), listedFailures(own));
+	intersects(
+		other.rows.slice(0, 1).map(({id}) => id),
+		listedFailures(own),
+	);
 
 /** Another flaw that asks for the same ping, or the same key of the design. */
 export const sameRequest: Test = (other, own) =>
@@ -83,7 +93,14 @@ export const rowsWith = (
 	causes: readonly RootCause[],
 	test: (failures: readonly string[], own: readonly string[]) => boolean = () => true,
 ): Test =>
-	symptom((other, own) => hasRootIn(other, causes) && test(toIds(other.rows), listedFailures(own)));
+	symptom(
+		(other, own) =>
+			hasRootIn(other, causes) &&
+			test(
+				other.rows.map(({id}) => id),
+				listedFailures(own),
+			),
+	);
 
 const OUTAGE = 'outage-after-fault';
 const RESETS = 'resets-leave-a-cluster';

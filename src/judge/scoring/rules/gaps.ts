@@ -8,7 +8,6 @@ import {feedsOf} from '../../../model/network/queries/power.ts';
 import {isPauseUnknown} from '../../../outcome/fates.ts';
 import {lacksLinkInUse} from '../../../model/network/delays/open-path.ts';
 import {question} from '../findings/flaw.ts';
-import {toIds} from '../../../core/named-items.ts';
 import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 
 export const linkDescribed: Rule = {
@@ -30,7 +29,7 @@ export const linkDescribed: Rule = {
 						remedy: ADD_THE_LINK,
 						caveats: [
 							{
-								failures: toIds(consequences),
+								failures: consequences.map(({id}) => id),
 								cells: {quorum: FORMS.quorum('unknown')},
 								cutsOffNodes: true,
 							},

@@ -13,7 +13,6 @@ import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import {judgeExpectations} from '../../expectations/judge-expectations.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {findExplainingStall} from './host-stalls.ts';
-import {toTexts} from '../../../core/named-items.ts';
 
 /** Judges a run's expectations, allowing for a busy host that may have made the cluster miss a limit. */
 export function judgeAllowingForBusyHost(
@@ -31,8 +30,8 @@ export function judgeAllowingForBusyHost(
 		judgeExpectations(network, {...run, events: run.events.map(event => withPairs(event, change))});
 	const atBest = judgedWith(lowerBound);
 	const withQueue = judgedWith(withHalfOfQueue);
-	const [sign = null] = toTexts(signs);
-	const [signOnHost] = toTexts(hostSigns(network, run.events));
+	const [sign = null] = signs.map(({text}) => text);
+	const [signOnHost] = hostSigns(network, run.events).map(({text}) => text);
 	return claims.map((claim, index) => {
 		if (claim.status !== 'fail' || claim.isCertain === true) {
 			return claim;

@@ -19,7 +19,6 @@ import {type ClaimResult, type TestResult, SPLIT_BRAIN_KEY} from './schema.ts';
 import {worseHarmFirst, worstHarm} from './worst-harm.ts';
 import {describeRunStory} from '../../../outcome/words/story.ts';
 import {writtenId} from './two-engines.ts';
-import {toTexts} from '../../../core/named-items.ts';
 import {describeTargets} from './targets.ts';
 import {judgeRunOutcome, worstOf} from './run-ranking.ts';
 import {labelOf, labelled, markIfEmulated} from './run-names.ts';
@@ -93,7 +92,7 @@ function remedyOf(network: Network, all: readonly AssessedRun[]): Pick<TestResul
 
 function disagreementsIn(run: ScenarioRun): readonly string[] {
 	const {disagreements = [], departures = []} = run.test ?? {};
-	const leftOut = toTexts(departures.slice(0, 3));
+	const leftOut = departures.slice(0, 3).map(({text}) => text);
 	const why =
 		leftOut.length === 0
 			? 'The lab ran all of it, so its answer counts.'

@@ -11,7 +11,6 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {failUnlessBusy} from './busy-host.ts';
 import {markIfSimulated} from './two-engines.ts';
 import type {TestHarm, ForbiddenHarm} from './harm.types.ts';
-import {toTexts} from '../../../core/named-items.ts';
 import {SPLIT_BRAIN_KEY} from './schema.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {failForSplitBrains} from '../../expectations/split-brain-answer.ts';
@@ -85,7 +84,7 @@ function judgeHarm(
 	harm: readonly TestHarm[],
 	stall: string | null,
 ): Pick<RunRow, 'status' | 'found'> {
-	const found = toTexts(harm).join('; ');
+	const found = harm.map(({text}) => text).join('; ');
 	// A busy host only makes things late, so it does not excuse a crash, or a service that stays unhealthy.
 	if (harm.some(({kind}) => kind === 'containers')) {
 		return {status: 'fail', found};

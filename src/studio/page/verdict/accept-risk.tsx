@@ -94,9 +94,9 @@ function writeEntries(
 	{accept = [], survive = {}, lines, profile}: EntriesToAccept,
 	reason = '',
 ): Promise<boolean> {
-	const written = toTexts(
-		network.requirements.lines.filter(({origin}) => origin === 'design-line'),
-	);
+	const written = network.requirements.lines
+		.filter(({origin}) => origin === 'design-line')
+		.map(({text}) => text);
 	const settings = [
 		...accept.map(id => ({path: ['accept', id], value: reason})),
 		...Object.entries(survive).map(([kind, value]) => ({path: ['survive', kind], value})),

@@ -15,7 +15,6 @@ import {CLOSE_SHARE, findLeadingLoad, listSlowerFigures} from './slower-figures.
 import {listBehind} from './statement.ts';
 import {type Basis, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
-import {toTexts, toTitles} from '../../../../core/named-items.ts';
 
 export type LatencyCase = LatencySubject & {
 	readonly judged: AnswerInput;
@@ -60,7 +59,7 @@ function explainOpenRange(latencyCase: LatencyCase): readonly FormText[] {
 	const wide = parts.filter(part => 2 * widthOf(part) >= widestMs).slice(0, 2);
 	return widestMs === 0 || parts.some(({basis}) => basis === 'lab')
 		? []
-		: [FORMS.openParts({parts: toTitles(wide)})];
+		: [FORMS.openParts({parts: wide.map(({title}) => title)})];
 }
 
 /** The remarks for any situation. `range` is the one that the answer begins with, and `basis` is that of its idle figure. */
@@ -81,7 +80,7 @@ export function listRemarks(
 		...explainMark(latencyCase, range, highestMs),
 		isCloseToLimit(answer) && FORMS.remark('close'),
 		answer.beyondPlatform !== undefined && FORMS.warning({text: answer.beyondPlatform}),
-		...toTexts(slower),
+		...slower.map(({text}) => text),
 	].filter(remark => remark !== false);
 }
 

@@ -22,7 +22,6 @@ import {findDecidingTraffic, quoteFlaw, flawKindOf} from './reasons.ts';
 import type {Reason} from '../../../../outcome/words/form-values.ts';
 import {type Basis, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
-import {toTexts} from '../../../../core/named-items.ts';
 
 type Said = Pick<StatementOn<'latency'>, 'word' | 'cause' | 'remarks'>;
 
@@ -122,7 +121,7 @@ function stateUnconfirmed(latencyCase: LatencyCase): Said {
 	const {hostWasBusy, untrusted} = findCheckFigures(latencyCase.judged.checks, 'ring-latency');
 	const reason = hostWasBusy === true || untrusted === true ? 'busy-host' : 'unconfirmed';
 	const idle = {...latencyCase.answer.idle, basis: findIdleBasis(latencyCase)};
-	const slower = toTexts(listSlowerFigures(latencyCase.answer, idle, idle.basis));
+	const slower = listSlowerFigures(latencyCase.answer, idle, idle.basis).map(({text}) => text);
 	return {
 		word: 'unknown',
 		cause: FORMS.idleAlone({...idle, when: 'idle'}),
