@@ -145,7 +145,7 @@ function selectorTable(): string {
 }
 
 function predictedBy(scenario: string): string {
-	const ids = CHECKS.filter(({id}) => SHOWN_BY_SCENARIO[scenario]?.some(shown => shown === id)).map(
+	const ids = CHECKS.filter(({id}) => SHOWN_BY_SCENARIO[scenario]?.includes(id) === true).map(
 		({id}) => `\`${id}\``,
 	);
 	return ids.length === 0 ? '' : `if ${joined(ids, 'or')} fails`;

@@ -8,9 +8,13 @@ import {needsBundles} from './needs-bundles.mjs';
 /** An import of types alone changes nothing at run time. */
 const IMPORT =
 	/\b(?:import|export)\s(?!type\b)(?:[^;'=]*?from\s)?'(\.[^']+)'|\bimport\('(\.[^']+)'/g;
-const NAME_OR_PATH = /['`]([\w./-]+)(?:['`]|\$\{)/g;
+const NAME_OR_PATH = /['`]([\w.:/-]+)(?:['`]|\$\{)/g;
 /** As a test passes it, `['plan', …]`, or as a page shows it. */
 const COMMAND = /\[\s*'([a-z-]+)'|\bringproof ([a-z-]+)/g;
+
+/** A check, or another source of findings. */
+const RULE = /^src\/judge\/(checks\/[\w-]+|scoring\/rules)\/(?!_|index\.)[\w-]+\.ts$/;
+const RULE_ID = /\bid: '([\w:-]+)'/g;
 
 /** These need a lab or many minutes. */
 const LONG_SUITE = /^test\/(long|live|machine|contract)\//;
@@ -28,7 +32,11 @@ const MIRRORED_DISTANCE = 0.75;
 
 /** Returns the tests to run in order, and the nearest ones of the long suites. */
 export function relatedTests(changed, usersOf = readUsers()) {
+	// Every judgement imports every rule. So a rule's own tests are only those that name or import it.
+	const isNear = ([, imports]) =>
+		imports <= 1 || !changed.every(file => RULE.test(file) || file.endsWith('.test.ts'));
 	const tests = [...distances(usersOf, changed)]
+		.filter(isNear)
 		.filter(([file]) => file.endsWith('.test.ts') && existsSync(file))
 		.map(([file, imports]) => ({
 			file,
@@ -142,12 +150,15 @@ export function readUsers() {
 /** Scripts import the compiled code. */
 const sourceOf = path => path.replace(/^build\/(.*)\.js$/, '$1.ts');
 
-/** Returns a look-up by a file's path, by a folder of data or pages, or by the name of a shipped design or scenario. */
+/** Returns a look-up by a file's path, by a folder of data or pages, or by the name of a shipped design, a scenario or a rule. */
 function filesByName(files) {
 	const byName = new Map();
 	for (const file of files) {
 		addTo(byName, file, file);
 		if (/^(topology|scenarios)\//.test(file)) addTo(byName, posix.basename(file, '.yaml'), file);
+		if (RULE.test(file)) {
+			for (const [, id] of readFileSync(file, 'utf8').matchAll(RULE_ID)) addTo(byName, id, file);
+		}
 		if (file.endsWith('.ts')) continue;
 		for (let folder = posix.dirname(file); folder !== '.'; folder = posix.dirname(folder)) {
 			if (folder !== 'test' && folder !== 'src') addTo(byName, folder, file);

@@ -1,5 +1,6 @@
 import {pathToFileURL} from 'node:url';
 import test from 'ava';
+import {readFileSync} from 'node:fs';
 
 type Users = ReadonlyMap<string, readonly string[]>;
 type Related = {readonly files: readonly string[]; readonly long: readonly string[]};
@@ -73,6 +74,16 @@ test('after its own tests, a change of the verdict reaches the command line, the
 		.map(file => file.split('/')[1]);
 	t.deepEqual(
 		['cli', 'docs', 'reality'].filter(folder => !folders.includes(folder)),
+		[],
+	);
+});
+
+test('a change of one rule runs only the tests that name or import it', t => {
+	const rule = 'src/judge/checks/storage/monitors-odd.ts';
+	const {files} = relatedTests([rule], users);
+	t.true(files.length > 0);
+	t.deepEqual(
+		files.filter(file => !readFileSync(file, 'utf8').includes('monitors-odd')),
 		[],
 	);
 });

@@ -169,9 +169,12 @@ function describeMiss(
 		reason,
 		remedy: adviseOnLoad(network, trip, limit),
 		gate: mandatory !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
-		...(isFull && {flaw: resets ? 'link-stays-full' : 'short-job'}),
+		...kindOfFullLink(isFull, resets),
 	});
 }
+
+const kindOfFullLink = (isFull: boolean, resets: boolean): Pick<CheckOutcome, 'flaw'> =>
+	isFull ? {flaw: resets ? 'link-stays-full' : 'short-job'} : {};
 
 /**
  * Whether the link stays too slow for long enough to reset nodes. Short jobs and bursts do not count, except against a limit that the owner

@@ -33,7 +33,7 @@ export function decide(finding: Finding, group: FlawGroup, network: Network): Fi
 }
 
 /** The key under `requirements.accept` for a risk that a check finds. What blocks has none. */
-function findEntryOfCheck({state}: Finding, lead: Flaw): string | undefined {
+function findEntryOfCheck({state}: Pick<Finding, 'state'>, lead: Flaw): string | undefined {
 	const check = checkOf(lead);
 	const {acceptedAs = check?.status === 'fail' ? check.id : 'never'} = causeOf(lead);
 	return state === 'to-decide' && acceptedAs !== 'never' ? entryOfCheck(acceptedAs) : undefined;
@@ -42,24 +42,30 @@ function findEntryOfCheck({state}: Finding, lead: Flaw): string | undefined {
 /** The one function that says what accepts a finding. It returns nothing unless the entries accept all of it. */
 function findEntries(
 	finding: Finding,
-	{lead, flaws}: FlawGroup,
+	group: FlawGroup,
 	network: Network,
 ): EntriesToAccept | undefined {
+	const {lead, flaws} = group;
 	const rows = flaws.flatMap(found => found.rows);
-	const entry = findEntryOfCheck(finding, lead);
-	if (rows.length === 0) {
-		const byName = entry === undefined ? undefined : {accept: [entry]};
-		const limit = flaws.find(({toAccept}) => toAccept !== undefined)?.toAccept;
-		return checkOf(lead) === undefined ? (limit ?? byName) : (byName ?? limit);
+	if (rows.length > 0) {
+		const ofRows = finding.unanswered === true ? undefined : entriesForFailures(network, rows);
+		return ofRows && withEntryOfCause(ofRows, lead);
 	}
-	const ofRows = finding.unanswered === true ? undefined : entriesForFailures(network, rows);
-	// Once the rows are accepted, a check that explains them is left by itself.
-	if (ofRows === undefined || checkOf(lead) === undefined || causeOf(lead).failsWithRows === true) {
+	const entry = findEntryOfCheck(finding, lead);
+	const byName = entry === undefined ? undefined : {accept: [entry]};
+	const limit = flaws.find(({toAccept}) => toAccept !== undefined)?.toAccept;
+	return checkOf(lead) === undefined ? (limit ?? byName) : (byName ?? limit);
+}
+
+/** Once its rows are accepted, a check that explains them is left by itself, and needs an entry too. */
+function withEntryOfCause(ofRows: EntriesToAccept, lead: Flaw): EntriesToAccept | undefined {
+	if (
+		checkOf(lead) === undefined ||
+		causeOf(lead).failsWithRows === true ||
+		lead.state === 'note'
+	) {
 		return ofRows;
 	}
-	const own = findEntryOfCheck({...finding, state: lead.state}, lead);
-	if (lead.state === 'note' || own === undefined) {
-		return lead.state === 'note' ? ofRows : undefined;
-	}
-	return {...ofRows, accept: [...(ofRows.accept ?? []), own]};
+	const entry = findEntryOfCheck(lead, lead);
+	return entry === undefined ? undefined : {...ofRows, accept: [...(ofRows.accept ?? []), entry]};
 }

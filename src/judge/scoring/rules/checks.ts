@@ -56,7 +56,10 @@ function findUnanswered(facts: Facts, earlier: readonly Flaw[]): readonly Flaw[]
 	return [...open, isDecided || notUp === null ? all : {...all, ...notUp, state}];
 }
 
-/** The question of load on corosync's links stays open whatever else is repaired, and so do an unknown spare link and a round trip that probably misses its limit. */
+/**
+ * The question of load on corosync's links stays open whatever else is repaired, and so do an unknown spare link and a round trip that probably
+ * misses its limit.
+ */
 const outlastsRepairs = ({id, gate, flaw: kind}: CheckResult): boolean =>
 	(id === 'ring-under-load' && !gate) || id === 'spare-links' || kind === 'likely-too-slow';
 

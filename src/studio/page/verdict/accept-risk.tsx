@@ -1,7 +1,6 @@
 /** Writes the entries that accept a finding under `requirements`, with the owner's reason, and takes them out again. */
 import {useState} from 'preact/hooks';
 import type {Network} from '../../../model/network/network.types.ts';
-import {setTo} from '../properties/fields.tsx';
 import {Paragraph} from '../prose.tsx';
 import {edit} from '../work/editing.ts';
 import {keep, recall} from '../work/saved.ts';
@@ -9,7 +8,7 @@ import type {Finding} from '../../../judge/scoring/findings/read.ts';
 import {coveringFailureId} from '../../../model/network/failure-ids.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {Button} from '../button.tsx';
-import {entryOfCheck} from '../../../judge/checks/_acceptance.ts';
+import {type EntriesToAccept, entryOfCheck} from '../../../judge/checks/_acceptance.ts';
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 
