@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="130" failures="2" errors="0" time="2.000">
+<testsuites name="ringproof: openvpn-two-node" tests="131" failures="2" errors="0" time="2.000">
 	<testsuite name="Questions" tests="4" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -7,7 +7,7 @@
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
 			<skipped message="Latency is unknown: 0.62 to 2.44 ms idle between serveur1 and serveur2 (partly pinged). Your ping had too few replies to rule out spikes."/>
@@ -22,14 +22,14 @@
 			<skipped message="The guests’ availability is unknown: the design has no guests."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Findings" tests="7" failures="0" errors="0" skipped="7" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Findings" tests="8" failures="0" errors="0" skipped="8" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Findings" name="failures:blocks:votes" time="0.000">
 			<skipped message="Blocks: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
@@ -46,6 +46,9 @@
 		<testcase classname="ringproof.Findings" name="gap:guests" time="0.000">
 			<skipped message="To decide: What a failure does to guests is not known, because the design has none. Remedy: List the guests under `services`."/>
 		</testcase>
+		<testcase classname="ringproof.Findings" name="gap:latency" time="0.000">
+			<skipped message="To decide: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Run `ping -c 1000 -i 0.2 10.1.0.2` on serveur1, and give its output to `ringproof ping topology/openvpn-two-node.yaml --between serveur1 serveur2 --over vpn`."/>
+		</testcase>
 		<testcase classname="ringproof.Findings" name="release-supported" time="0.000">
 			<skipped message="Note: Proxmox VE 5 gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that. Remedy: Suggestion (not simulated): Install Proxmox VE 9 on a new cluster, and upgrade a running one."/>
 		</testcase>
@@ -60,7 +63,7 @@
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Configuration" name="import-confirmed" time="0.000">
 			<skipped message="The design’s guesses are right: The design has no open question from an import that a ready verdict rests on."/>
@@ -164,7 +167,7 @@ unencrypted: </system-out>
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Reachability" name="cluster-forms" time="0.000">
 			<system-out>The cluster forms: Both nodes joined in 13 starts, within 258 ms.
@@ -204,7 +207,7 @@ pair: from serveur1 to serveur2</system-out>
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Storage" name="storage-reachable" time="0.000">
 			<skipped message="Every server reaches its storage: The design has no shared storage."/>
@@ -268,11 +271,11 @@ pair: from serveur1 to serveur2</system-out>
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Redundancy" name="required-failures-survived" time="0.000">
 			<failure type="requirement-missed" message="Guests do not survive every required failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2.">Guests do not survive every required failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2.
-Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses. To accept it, give `server:serveur1` and `server:serveur2` a reason under `requirements.accept`.
+Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses. To accept it, give `server:serveur1` and `server:serveur2` a reason under `requirements.accept`, and set `requirements.survive: {cold-start: accept}`.
 Evidence: simulated
 Source: The design’s requirements (`purpose`, `survive`, `accept`), or the purpose that its guests suggest.
 accepted: 
@@ -304,7 +307,7 @@ violated: server:serveur1, server:serveur2, cold-start:serveur1, cold-start:serv
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Quorum" name="quorum-through-every-single-failure" time="0.000">
 			<skipped message="A risk that does not decide the verdict. A single failure stops the cluster: 2 of 9 single failures stop the cluster: node serveur1 and node serveur2."/>
@@ -326,7 +329,7 @@ violated: server:serveur1, server:serveur2, cold-start:serveur1, cold-start:serv
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Split brain" name="split-brain-never" time="0.000">
 			<system-out>Two partitions never have quorum at once: In 15 scenarios no two partitions had quorum at once for more than 10 s, and votequorum’s rules allow no such partition.
@@ -355,7 +358,7 @@ scenarios: 15</system-out>
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Latency" name="spare-links" time="0.000">
 			<skipped message="The spare corosync links can take over: Corosync has no spare link."/>
@@ -414,7 +417,7 @@ samples: 2000</system-out>
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Recovery" name="outage-after-fault" time="0.000">
 			<failure type="requirement-missed" message="Quorum returns too late after a fault: In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s.">Quorum returns too late after a fault: In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s.
@@ -513,7 +516,7 @@ readyMs: 0</system-out>
 			<property name="engine" value="simulator"/>
 			<property name="evidence" value="simulated"/>
 			<property name="verdict" value="not-ready"/>
-			<property name="score" value="14.5"/>
+			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Scenarios" name="steady-state: Steady state" time="26.716">
 			<system-out>both nodes kept quorum</system-out>

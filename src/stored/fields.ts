@@ -9,7 +9,7 @@ import {doubtTitle} from '../judge/scoring/findings/read.ts';
 import {resultSchema} from '../judge/scoring/result.schema.ts';
 import {testFields} from '../judge/scoring/tests/schema.ts';
 import {pipelineSchema} from '../judge/scoring/pipeline.schema.ts';
-import {withoutFlags} from './flags.ts';
+import {readFlags} from './flags.ts';
 
 const {shape} = resultSchema;
 
@@ -41,7 +41,7 @@ const requirementsSchema = shape.requirements
 
 /** A check without an answer had its passing title, which must not read as a claim. */
 const checkSchema = shape.checks.element.transform(check =>
-	withoutFlags(check.status === 'unknown' ? {...check, title: doubtTitle(check.title)} : check),
+	readFlags(check.status === 'unknown' ? {...check, title: doubtTitle(check.title)} : check),
 );
 
 /** The most severe finding of a step came first. */

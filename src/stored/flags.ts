@@ -2,7 +2,6 @@
 import type {CheckResult} from '../judge/scoring/result.types.ts';
 import type {FlawKind} from '../judge/checks/check.types.ts';
 import {figures} from '../judge/checks/_figures.ts';
-import {omit} from 'es-toolkit/object';
 
 type Values = CheckResult['values'];
 
@@ -22,23 +21,8 @@ const KINDS: readonly (readonly [flag: string, kind: FlawKind])[] = [
 	['losesLeases', 'leases-expire'],
 ];
 
-const OTHER_FLAGS = [
-	'afterFailure',
-	'followsFrom',
-	'harmfulFailures',
-	'isAfterFailure',
-	'isAtHome',
-	'isFallback',
-	'isNote',
-	'isSlowAtRest',
-	'isUntested',
-	'oneNodeCanKeepQuorum',
-	'seenIn',
-	'simulatorOnly',
-	'standsAlone',
-];
-
-export function withoutFlags(check: CheckResult): CheckResult {
+/** The values stay as they were saved. */
+export function readFlags(check: CheckResult): CheckResult {
 	const {values, gate} = check;
 	const isSet = (flag: string): boolean => values[flag] === true;
 	const flaw =
@@ -51,10 +35,7 @@ export function withoutFlags(check: CheckResult): CheckResult {
 		...(isSet('isUntested') && {awaits: 'repair'}),
 		...(isSet('simulatorOnly') && {awaits: 'simulator'}),
 		...(typeof failures === 'string' && {failures: failures.split(', ').filter(Boolean)}),
-		values: {
-			...omit(values, [...OTHER_FLAGS, ...KINDS.map(([flag]) => flag)]),
-			...figuresIn(values),
-		},
+		values: {...values, ...figuresIn(values)},
 	};
 }
 

@@ -4,7 +4,7 @@ import type {Result} from '../judge/scoring/result.types.ts';
 import {migrateTest} from './tests.ts';
 import {versionFiveTestSchema} from './fields.ts';
 import {z} from 'zod';
-import {withoutFlags} from './flags.ts';
+import {readFlags} from './flags.ts';
 
 const versionFiveSchema = resultSchema.extend({
 	schemaVersion: z.literal(5),
@@ -17,7 +17,7 @@ export function fromVersionFive(value: unknown): Result {
 	return {
 		...result,
 		schemaVersion: RESULT_SCHEMA_VERSION,
-		checks: result.checks.map(withoutFlags),
+		checks: result.checks.map(readFlags),
 		...(tests && {tests: tests.map(migrateTest)}),
 	};
 }

@@ -72,7 +72,7 @@ test('a lab does not wait for a boot, and says so instead of blaming the cluster
 	t.regex(describeRunStory(network, first) ?? '', /n1 reset.*the boot not waited for$/);
 	t.like(comesTogetherAgain.judge({network, runs: [first]}), {
 		status: 'unknown',
-		values: {simulatorOnly: true},
+		awaits: 'simulator',
 	});
 });
 

@@ -49,9 +49,13 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 		advantages[side].some(advantage => advantage.weight === weight);
 	const {verdict, knowsUsers} = comparison;
 	const results = [unaccepted[0].result, unaccepted[1].result] as const;
-	// The score also counts the harm that a design makes milder without removing it.
-	const carriesMoreRisk = (side: 0 | 1): boolean =>
-		!SIDES.some(has('scope')) && compareRisks(results[side], results[otherSide(side)]) > 0;
+	// The weights also count the harm that a design makes milder without removing it. A run of an earlier release has only its score.
+	const hasWeights = results.every(({migrated}) => migrated === undefined);
+	const carriesMoreRisk = (side: 0 | 1): boolean => {
+		const [own, other] = [results[side], results[otherSide(side)]];
+		const isRiskier = hasWeights ? compareRisks(own, other) > 0 : own.score < other.score;
+		return isRiskier && !SIDES.some(has('scope'));
+	};
 	const hasOwnFlaw = (side: 0 | 1): boolean => unsharedFindings(compared, side).some(isFatal);
 	if (verdict.includes('not-ready') || SIDES.some(hasOwnFlaw)) {
 		// A verdict that only accepts the same flaw, or applies a looser limit, is no reason.

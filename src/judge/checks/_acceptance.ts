@@ -1,23 +1,11 @@
 /** The entries under `requirements` that accept a flaw instead of repairing it, and the sentence that offers them. */
-import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
+import type {EntriesToAccept} from './_acceptance.schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {coveringFailureId, listAcceptableFailureIds} from '../../model/network/failure-ids.ts';
 import {damagesData} from '../../outcome/severity.ts';
 import {isSubset, partition, uniq} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
-import {z} from 'zod';
-
-export const entriesToAcceptSchema = z
-	.object({
-		accept: z.array(z.string()).describe('Each of these keys needs a reason.'),
-		survive: z.record(z.string(), z.string()),
-		lines: z.array(z.string()),
-		profile: z.string(),
-	})
-	.partial();
-
-export type EntriesToAccept = DeepReadonly<z.infer<typeof entriesToAcceptSchema>>;
 
 /** Returns a check's key under `requirements.accept`. */
 export const entryOfCheck = (id: string): string => `check:${id}`;

@@ -4,7 +4,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {RoundTripRequest} from './_request.ts';
 import type {Topic} from '../../outcome/outcome.types.ts';
-import type {EntriesToAccept} from './_acceptance.ts';
+import type {EntriesToAccept} from './_acceptance.schema.ts';
 import type {CheckId} from '../../model/network/check-id.types.ts';
 
 export type Category =

@@ -16,7 +16,7 @@ import {rowSchema, subjectsSchema} from '../../outcome/row.schema.ts';
 import {evidenceSchema} from '../../outcome/outcome.schema.ts';
 import type {Requirement} from '../../model/network/network.types.ts';
 import {FLAW_KINDS} from '../checks/check.types.ts';
-import {entriesToAcceptSchema} from '../checks/_acceptance.ts';
+import {entriesToAcceptSchema} from '../checks/_acceptance.schema.ts';
 
 export const RESULT_SCHEMA_VERSION = 6;
 

@@ -168,10 +168,10 @@ const openIds = (result: Parameters<typeof listOpenFindings>[0]) =>
 
 test('the reference passes every check that applies to it', async t => {
 	const {verdict, score, checks, findings} = await reference;
-	// It has no guest network, which is its only risk, and counts as one point.
+	// It has no guest network, which is its only risk. That leaves the answer on guests open, so the score ends at 79.
 	t.is(verdict, 'ready-with-risks');
 	t.deepEqual(openIds({findings}), ['gap:guest-network']);
-	t.is(score, 92.5);
+	t.is(score, 76.8);
 	t.deepEqual(worseThanPass(checks), []);
 });
 

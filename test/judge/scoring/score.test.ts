@@ -6,6 +6,7 @@ import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/schema.ts';
 import {findingsOfChecks, madeUpFinding} from '../../_support/findings.ts';
 import {sumBy} from 'es-toolkit/math';
+import {findById} from '../../../src/core/named-items.ts';
 
 // Nothing can fail in it, so the checks are all that there is to find.
 const network = loadNetwork(
@@ -48,7 +49,9 @@ test('an open question costs at least one point', t => {
 test('a check without an answer weighs as much as its failure', t => {
 	for (const gate of [true, false]) {
 		const [failed, open] = (['fail', 'unknown'] as const).map(
-			status => findingsOfChecks(network, [check('quorum', status, {gate})])[0]?.weight,
+			status =>
+				findById(findingsOfChecks(network, [check('quorum', status, {gate})]), `quorum-${status}`)
+					?.weight,
 		);
 		t.is(failed, gate ? 2 : 0.5);
 		t.is(open, failed);

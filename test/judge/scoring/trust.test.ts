@@ -160,7 +160,7 @@ test('a likely miss that a busy host may have caused is not held against the des
 	t.like(doubtful, {status: 'unknown', values: {untrusted: true}});
 	t.regex(doubtful.remedy ?? '', /idle host/);
 	const certain = outcomeWith(2.1);
-	t.like(certain, {status: 'unknown', values: {untrusted: undefined, isLikelyMissed: true}});
+	t.like(certain, {status: 'unknown', flaw: 'likely-too-slow', values: {untrusted: undefined}});
 	t.regex(certain.remedy ?? '', /ping.*one switch/);
 });
 

@@ -72,11 +72,14 @@ test('a stated profile or limit replaces the default, and another line does not'
 
 test('the line that a blocked design is advised to write lifts the block', t => {
 	const lines = [2.8, 8, 30].map(rttMs => {
-		const [, requirements] = /`(.+?)`/.exec(latencyIn(apart(rttMs))?.acceptance ?? '') ?? [];
-		t.not(forecast(apart(rttMs, {requirements})).verdict, 'not-ready');
-		return requirements?.split(':')[0];
+		const offered = latencyIn(apart(rttMs))?.toAccept;
+		if (offered !== undefined) {
+			const requirements = JSON.stringify(offered).slice(1, -1);
+			t.not(forecast(apart(rttMs, {requirements})).verdict, 'not-ready');
+		}
+		return offered;
 	});
-	t.deepEqual(lines, ['profile', 'profile', 'lines']);
+	t.deepEqual(lines, [{lines: ['rtt: p99 < 2.9ms']}, {profile: 'pve-current'}, undefined]);
 });
 
 test('a slow spare link does not block', t => {

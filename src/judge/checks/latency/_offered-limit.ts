@@ -1,6 +1,7 @@
 /** The limit that accepts a design's round trips. It allows no more than they need, and no more than the platform does. */
 import {DEFAULT_LIMIT} from '../../../model/network/default-limit.ts';
-import {type EntriesToAccept, limitAboveMs} from '../_acceptance.ts';
+import type {EntriesToAccept} from '../_acceptance.schema.ts';
+import {limitAboveMs} from '../_acceptance.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {beyondPlatformText} from '../../../model/network/platform-limit.ts';
 import {detourBudgets, linkBudgets, ringBudgets} from './_round-trips.ts';

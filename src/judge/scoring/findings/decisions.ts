@@ -1,10 +1,6 @@
 /** Applies `requirements.accept` to the findings of checks, and gives each open finding the entries that would accept it. */
-import {
-	type EntriesToAccept,
-	entriesForFailures,
-	entryOfCheck,
-	offer,
-} from '../../checks/_acceptance.ts';
+import type {EntriesToAccept} from '../../checks/_acceptance.schema.ts';
+import {entriesForFailures, entryOfCheck, offer} from '../../checks/_acceptance.ts';
 import type {Finding} from './schema.ts';
 import {type Flaw, checkOf} from './flaw.ts';
 import type {FlawGroup} from './group.ts';

@@ -1,7 +1,7 @@
 /** What a rule returns: one thing that is wrong, or open. */
 import type {Caveat, FlawKind} from '../../checks/check.types.ts';
 import type {CheckResult} from '../result.types.ts';
-import type {EntriesToAccept} from '../../checks/_acceptance.ts';
+import type {EntriesToAccept} from '../../checks/_acceptance.schema.ts';
 import type {Evidence} from '../../../engines/interface/engine.types.ts';
 import {FINDING_STATES, type Finding, type FindingId} from './schema.ts';
 import type {RootCause} from '../../../outcome/causes.ts';

@@ -4,7 +4,7 @@ import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
 import {requestSchema} from '../../checks/_request.ts';
 import {ROOT_CAUSES} from '../../../outcome/causes.ts';
 import {evidenceSchema} from '../../../outcome/outcome.schema.ts';
-import {entriesToAcceptSchema} from '../../checks/_acceptance.ts';
+import {entriesToAcceptSchema} from '../../checks/_acceptance.schema.ts';
 import type {CheckId} from '../../../model/network/check-id.types.ts';
 
 /** The states of a finding, the most serious first. */

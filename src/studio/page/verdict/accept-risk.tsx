@@ -8,7 +8,8 @@ import type {Finding} from '../../../judge/scoring/findings/read.ts';
 import {coveringFailureId} from '../../../model/network/failure-ids.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {Button} from '../button.tsx';
-import {type EntriesToAccept, entryOfCheck} from '../../../judge/checks/_acceptance.ts';
+import type {EntriesToAccept} from '../../../judge/checks/_acceptance.schema.ts';
+import {entryOfCheck} from '../../../judge/checks/_acceptance.ts';
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 

@@ -13,6 +13,7 @@ import {adviceDocument} from '../../../../src/cli/advise/advice-text.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {describeLatencyWayOut} from '../../../../src/report/summary/latency-way-out.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../../_support/without-advice.ts';
+import {findById} from '../../../../src/core/named-items.ts';
 
 const fixture = (name: string): string => readFileSync(`test/fixtures/advice/${name}.yaml`, 'utf8');
 
@@ -148,7 +149,8 @@ stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}
 
 test('accepting the latency ends as the result says', t => {
 	const {result} = check(far('pve1..3'));
-	const {findings} = check(`${far('pve1..3')}requirements: {profile: pve-current}`).result;
+	const offered = JSON.stringify(findById(result.findings, 'ring-latency')?.toAccept);
+	const {findings} = check(`${far('pve1..3')}requirements: ${offered}`).result;
 	const risks = findings.filter(({state}) => state === 'to-decide').length;
 	t.deepEqual(result.afterAcceptingLatency, {blocker: null, risks, keepsSteps: []});
 });

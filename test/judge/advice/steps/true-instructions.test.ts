@@ -3,6 +3,8 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check, prove} from '../../../../src/app/index.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
+import {describeRepairHarm, findRepairHarm} from '../../../../src/app/advise/effects/harm.ts';
+import {withoutAdvice} from '../../../_support/without-advice.ts';
 
 const design = (name: string): string =>
 	readFileSync(`test/fixtures/statements/${name}.yaml`, 'utf8');
@@ -32,10 +34,15 @@ test('a purchase for latency gives latency as its reason', t => {
 	t.regex(reasonsOf('two-towns')[0] ?? '', /^Round trips between ax1 and ax2/);
 });
 
-test('a new risk to latency is said once, and a fourth monitor goes for the even number', t => {
-	const [link, , monitors] = stepsOf('four-monitors');
-	t.is(link?.drawback?.match(/Round trips between/g)?.length, 1);
-	t.regex(monitors?.text ?? '', /their number is odd/);
+test('a new risk to latency is said once', t => {
+	const text = design('four-monitors');
+	const after = withoutAdvice(text.replace('{over: ring}', '{over: ring, knet_link_priority: 9}'));
+	const drawback = describeRepairHarm(findRepairHarm(withoutAdvice(text), after, []), after);
+	t.is(drawback?.match(/Round trips between/g)?.length, 1);
+});
+
+test('a fourth monitor goes for the even number', t => {
+	t.regex(stepsOf('four-monitors').at(-1)?.text ?? '', /their number is odd/);
 });
 
 test('Proxmox VE 8 gets HA groups', t => {

@@ -49,7 +49,8 @@ export function stateGuests(
 		return {question, mark, word: 'unknown', cause: FORMS.reason('no-guests')};
 	}
 	if (isAccessUnchecked && mark === 'unknown' && behind.filter(isOpenFinding).every(isGap)) {
-		return {question, mark, word: 'unknown', cause: FORMS.reason('no-guest-network')};
+		const remarks = stateLossOfAll(judged, listOutages(judged));
+		return {question, mark, word: 'unknown', cause: FORMS.reason('no-guest-network'), remarks};
 	}
 	const {remarks = [], ...said} = chooseWords(withoutQuorumBlockers(judged), {
 		...context,
@@ -76,7 +77,8 @@ function chooseWords(judged: AnswerInput, facts: Facts): Said {
 		return stateRecovery(judged);
 	}
 	if (mark === 'unknown') {
-		return {word: 'unknown', ...explainUnknown(judged, behind.filter(isOpenFinding))};
+		const said = explainUnknown(judged, behind.filter(isOpenFinding));
+		return {word: 'unknown', ...said, remarks: stateLossOfAll(judged, listOutages(judged))};
 	}
 	const stopping = listOutages(judged);
 	const rows = listRowsWithMark(judged, stopping, mark);
@@ -187,11 +189,19 @@ const listSharedRootCauses = (rows: readonly [Row, ...Row[]]) =>
 /** The users' own switch is outside the verdict, but an answer about the guests does not leave out that it takes more than the answer names. */
 function stateOwnUsers(judged: AnswerInput, mark: Mark): readonly FormText[] {
 	const total = judged.users.guests;
-	const [first, ...others] = judged.consequences.filter(
-		row => isOnlyOfOwnUsers(row) && countLostGuests(row) === total,
-	);
 	const isToldAlready = listOutages(judged).some(row => countLostGuests(row) === total);
-	if (first === undefined || (isToldAlready && mark !== 'pass')) {
+	return isToldAlready && mark !== 'pass'
+		? []
+		: stateLossOfAll(judged, judged.consequences.filter(isOnlyOfOwnUsers));
+}
+
+/** Names those of the failures that take every guest. An open question does not hide them. */
+function stateLossOfAll(judged: AnswerInput, rows: readonly Row[]): readonly FormText[] {
+	const total = judged.users.guests;
+	const [first, ...others] = rows.filter(
+		row => row.class !== 'cold-start' && countLostGuests(row) === total,
+	);
+	if (first === undefined) {
 		return [];
 	}
 	const culprit = nameCulprit([first, ...others], judged.consequences);
