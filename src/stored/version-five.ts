@@ -3,7 +3,7 @@ import {RESULT_SCHEMA_VERSION, resultSchema} from '../judge/scoring/result.schem
 import type {Result} from '../judge/scoring/result.types.ts';
 import {migrateTest} from './tests.ts';
 import {versionFiveTestSchema} from './fields.ts';
-import {z} from 'zod';
+import * as z from 'zod';
 import {readFlags} from './flags.ts';
 
 const versionFiveSchema = resultSchema.extend({

@@ -1,6 +1,6 @@
 /** The entries under `requirements` that accept a flaw, as a result stores them. */
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
-import {z} from 'zod';
+import * as z from 'zod';
 
 export const entriesToAcceptSchema = z
 	.object({

@@ -7,9 +7,6 @@ import {damagesData} from '../../outcome/severity.ts';
 import {isSubset, partition, uniq} from 'es-toolkit/array';
 import {joined} from '../../core/text.ts';
 
-/** Returns a check's key under `requirements.accept`. */
-export const entryOfCheck = (id: string): string => `check:${id}`;
-
 /** Accepts these failures by name, since their class would accept every other server or switch too. Nobody can accept damaged data. */
 export function entriesForFailures(
 	network: Network,

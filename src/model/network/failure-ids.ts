@@ -77,3 +77,6 @@ export const listAcceptableFailureIds = ({
 /** The ids of the failures that a combination consists of. A single failure has only its own. */
 export const idsCombinedIn = (failure: {readonly id: string}): readonly string[] =>
 	failureKind(failure) === 'together' ? nameInId(failure).split('+') : [failure.id];
+
+/** Returns a check's key under `requirements.accept`. */
+export const entryOfCheck = (id: string): string => `check:${id}`;

@@ -144,7 +144,9 @@ test('checks that fail for one cause give one reason', t => {
 test('figures in remedies fit the design', t => {
 	const {checks} = judge({network: openDesign(companyDesign(6, 6)).network, runs: []});
 	t.regex(checks.find(({id}) => id === 'even-votes')?.remedy ?? '', /for 7 votes/);
-	const far = flawed('a08-site-link-40ms').replace(/^requirements:[^]*/m, '');
+	const far = flawed('a08-site-link-40ms')
+		.replace(/^requirements:[^]*/m, '')
+		.replaceAll('20ms', '1.1ms');
 	const [, line = ''] = /"(rtt: .*)"/.exec(finding(far, 'ring-latency').remedy) ?? [];
 	t.is(finding(`${far}\nrequirements: {lines: ['${line}']}\n`, 'ring-latency').status, 'pass');
 });

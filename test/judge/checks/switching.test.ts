@@ -272,7 +272,7 @@ test('LACP over two switches asks for a stack or an MLAG pair', t => {
 	tells(t, unmanaged.reason, ['unmanaged', 'sw1']);
 	for (const key of ['mlag', 'stack']) {
 		const splittable = scattered.replaceAll('spanningTree: none', `${key}: core`);
-		t.like(judged(splittable, id), {status: 'fail', values: {isNote: undefined}});
+		t.like(judged(splittable, id), {status: 'fail', isNote: undefined});
 		tells(t, judged(splittable, id).reason, ['keepalive', 'trunk']);
 		const united = splittable.replaceAll(`${key}: core`, '$&, keepalive: true');
 		t.is(judged(united, id).status, 'pass');

@@ -11,6 +11,7 @@ test('a check awaits exactly what its remedy asks for', t => {
 	const asked = new Map([
 		[askForRun({file: 'design.yaml'}), 'run'],
 		[CONFIRM, 'confirmation'],
+		['First fix what keeps the cluster from forming.', 'repair'],
 	]);
 	const lan = meshDesign(3, null);
 	const guessed = `${lan}unconfirmed: [{kind: guessed, text: Is there one switch?}]`;
@@ -23,7 +24,7 @@ test('a check awaits exactly what its remedy asks for', t => {
 		checks.filter(({awaits, remedy}) => awaits !== asked.get(remedy ?? '')),
 		[],
 	);
-	t.is(new Set(checks.map(({awaits}) => awaits)).size, 3);
+	t.is(new Set(checks.map(({awaits}) => awaits)).size, 4);
 });
 
 test('a split that waits for a fence is marked', t => {

@@ -3,6 +3,7 @@ import test from 'ava';
 import {chaos} from '../../_support/chaos.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
+import {staysFull} from '../../../src/judge/checks/_outcome.ts';
 
 const design = ({
 	rate = '1Gbit',
@@ -45,8 +46,8 @@ test('a test under a rebuild cannot tell where a check says that nodes are reset
 		{link: 'eth1'},
 	]) {
 		const text = design(options);
-		const canReset = ['ring-and-storage', 'ring-under-load'].some(
-			id => outcome(id, networkOf(text)).values['resetsNodes'] === true,
+		const canReset = ['ring-and-storage', 'ring-under-load'].some(id =>
+			staysFull(outcome(id, networkOf(text))),
 		);
 		seen.add(canReset);
 		const found = await outcomeOf(`steps: [${REBUILD}]\nexpect: {membershipsMax: 0}`, text);

@@ -103,10 +103,10 @@ test('an answer that needs the guessed throughput says from which rate it holds'
 	tells(t, assumed(stating(''))?.matters?.text, ['vpn', '1 Gbit/s']);
 	t.is(assumed(stating(', rate: 1Gbit')), undefined);
 	// At home, Ceph below 10 Gbit/s is a note, and below 1 Gbit/s a risk.
-	t.true(checkOf(stating(', rate: 1Gbit'), 'storage-rate')?.values['isNote']);
+	t.true(checkOf(stating(', rate: 1Gbit'), 'storage-rate')?.isNote);
 	t.like(checkOf(stating(', rate: 900Mbit'), 'storage-rate'), {
 		status: 'fail',
-		values: {isNote: undefined},
+		isNote: undefined,
 	});
 });
 

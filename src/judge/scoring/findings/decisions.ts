@@ -1,6 +1,6 @@
 /** Applies `requirements.accept` to the findings of checks, and gives each open finding the entries that would accept it. */
 import type {EntriesToAccept} from '../../checks/_acceptance.schema.ts';
-import {entriesForFailures, entryOfCheck, offer} from '../../checks/_acceptance.ts';
+import {entriesForFailures, offer} from '../../checks/_acceptance.ts';
 import type {Finding} from './schema.ts';
 import {type Flaw, checkOf} from './flaw.ts';
 import type {FlawGroup} from './group.ts';
@@ -9,6 +9,7 @@ import {causeOf} from './causes.ts';
 import {isOpenFinding} from './read.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
 import {omit} from 'es-toolkit/object';
+import {entryOfCheck} from '../../../model/network/failure-ids.ts';
 
 export function decide(finding: Finding, group: FlawGroup, network: Network): Finding {
 	if (!isOpenFinding(finding)) {

@@ -28,10 +28,17 @@ export function groupFlaws(around: Surroundings): readonly FlawGroup[] {
 					? hasCause(other, test) && isCertain(other) && isCertain(own)
 					: test(other, own, around),
 			);
+	// Of two flaws that repeat each other, the gravest or the first leads.
+	const follows =
+		(own: Flaw) =>
+		(other: Flaw): boolean =>
+			relates(own, 'follows')(other) &&
+			(!relates(other, 'follows')(own) ||
+				(gravestFirst(other, own) || flaws.indexOf(other) - flaws.indexOf(own)) < 0);
 	const leadOf: (own: Flaw) => Flaw = memoize(
 		(own: Flaw) =>
 			flaws
-				.filter(relates(own, 'follows'))
+				.filter(follows(own))
 				.map(leadOf)
 				.filter(lead => mayFollow(own, lead))
 				.sort(mostTellingFirst)[0] ?? own,

@@ -5,11 +5,10 @@ import {Paragraph} from '../prose.tsx';
 import {edit} from '../work/editing.ts';
 import {keep, recall} from '../work/saved.ts';
 import type {Finding} from '../../../judge/scoring/findings/read.ts';
-import {coveringFailureId} from '../../../model/network/failure-ids.ts';
+import {coveringFailureId, entryOfCheck} from '../../../model/network/failure-ids.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
 import {Button} from '../button.tsx';
 import type {EntriesToAccept} from '../../../judge/checks/_acceptance.schema.ts';
-import {entryOfCheck} from '../../../judge/checks/_acceptance.ts';
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 

@@ -155,7 +155,9 @@ test('the screen names the limit that decided, and how to replace the default', 
 test('corosync is moved to the tunnel that joins two homes, unless that is too slow', t => {
 	const [fast] = resultOf(2, homes('mean: 1.2ms, max: 1.5ms')).nextSteps;
 	t.is(fast?.change, 'ring-over-tunnel:vpn');
-	const slow = resultOf(2, homes('mean: 15ms, max: 17ms')).nextSteps;
+	const slow = resultOf(2, homes('mean: 15ms, max: 17ms')).nextSteps.filter(
+		({kind}) => kind !== 'question',
+	);
 	t.is(slow.length, 1);
 	tells(t, slow[0]?.text, ['vpn', 'separate cluster']);
 });

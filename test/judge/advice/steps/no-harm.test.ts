@@ -49,12 +49,12 @@ requirements: {purpose: company-ha}`;
 const offerIn = (text: string): string =>
 	resultOf(text).findings.find(({questions}) => questions.includes('latency'))?.acceptance ?? '';
 
-test('an offer to accept a latency names the platform’s limit only if it is beyond that', t => {
-	tells(t, offerIn(pair('20ms', PROXMOX)), ['rtt: p99 <', 'less than 5 ms']);
+test('no latency is offered for acceptance that is beyond what the platform tolerates', t => {
+	t.is(offerIn(pair('20ms', PROXMOX)), '');
+	t.is(offerIn(pair('200ms', UNFENCED)), '');
 	tells(t, offerIn(pair('4ms', PROXMOX)), ['profile: pve-current', 'less than 5 ms']);
-	tells(t, offerIn(pair('200ms', UNFENCED)), ['rtt: p99 <', 'above 300 ms']);
-	t.regex(offerIn(pair('1.2ms', PROXMOX)), /under `requirements`\.$/);
-	t.regex(offerIn(pair('20ms', UNFENCED)), /under `requirements`\.$/);
+	tells(t, offerIn(pair('1.2ms', PROXMOX)), ['rtt: p99 < 2.5ms']);
+	tells(t, offerIn(pair('20ms', UNFENCED)), ['rtt: p99 < 41ms']);
 });
 
 test('the answer names the platform’s limit after a laxer one has replaced it', t => {

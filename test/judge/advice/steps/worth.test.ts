@@ -7,7 +7,8 @@ import {shownSteps} from '../../../../src/report/summary/steps.ts';
 import {tells} from '../../../_support/tells.ts';
 import {brokenLaws} from '../_support/step-laws.ts';
 
-const stepsOf = (text: string) => check(text).result.nextSteps;
+const stepsOf = (text: string) =>
+	check(text).result.nextSteps.filter(({kind}) => kind !== 'question');
 
 const pairOnOneLan = (purpose: string): string => `
 schemaVersion: 2
