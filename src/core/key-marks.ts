@@ -4,50 +4,27 @@
  */
 import * as z from 'zod';
 
-/** What no single failure shows the worth of. `judge/compare/protections.ts` says in which direction each gets weaker. */
-export type Protection =
-	| 'anti-affinity'
-	| 'backup'
-	| 'shutdown-policy'
-	| 'evacuation'
-	| 'replicas'
-	| 'replication-time'
-	| 'ceph-copies'
-	| 'start-retries'
-	| 'encryption'
-	| 'path-wait'
-	| 'peer-keepalive'
-	| 'tie-breaker'
-	| 'storm-control';
+/**
+ * Which edit of a key may do harm in a fault that nothing has tried. It is a lost answer, unless it changes the forecast. A list has the weak
+ * values of a choice or a switch, the weakest last. `lines-unread` is for copied lines, of which the models read only some.
+ */
+export type Weaker = 'higher' | 'lower' | 'lines-unread' | 'never' | readonly (string | boolean)[];
 
-export type KeyMark = {
-	/** No mark is empty, because zod's registry can take an empty one for none. */
-	readonly isExercised?: boolean;
-	readonly isUnmodelled?: true;
-	readonly protections?: readonly Protection[];
-};
+type Direction = {readonly weakerIf?: Weaker};
+
+export type KeyMark = Direction & {readonly isExercised: boolean};
 
 export const keyMarks = z.registry<KeyMark>();
 
-function marked<Schema extends z.ZodType>(schema: Schema, mark: KeyMark): Schema {
-	keyMarks.add(schema, {...keyMarks.get(schema), ...mark});
-	return schema;
-}
+const marking =
+	(isExercised: boolean) =>
+	<Schema extends z.ZodType>(schema: Schema, direction: Direction = {}): Schema => {
+		keyMarks.add(schema, {isExercised, ...direction});
+		return schema;
+	};
 
-/** The forecast or a run of every proof depends on the key. `test/fixtures/keys/edits.yaml` has an edit that shows it. */
-export const exercised = <Schema extends z.ZodType>(schema: Schema): Schema =>
-	marked(schema, {isExercised: true});
+/** The forecast, a run of every proof or a rule for protections depends on the key. `test/fixtures/keys/edits.yaml` has an edit that shows it. */
+export const exercised = marking(true);
 
-/** An edit of the key can weaken these protections. It may be exercised too. */
-export const protecting = <Schema extends z.ZodType>(
-	protections: readonly Protection[],
-	schema: Schema,
-): Schema => marked(schema, {protections});
-
-/** The key changes what the cluster does, but no model reads it. So an edit of it is a lost answer, which a pipeline does not pass. */
-export const unmodelled = <Schema extends z.ZodType>(schema: Schema): Schema =>
-	marked(schema, {isUnmodelled: true});
-
-/** The key only describes the cluster or names a thing, so a comparison just lists its edits as not judged. */
-export const notJudged = <Schema extends z.ZodType>(schema: Schema): Schema =>
-	marked(schema, {isExercised: false});
+/** No forecast reads the key, so a comparison lists its edits as not judged. */
+export const notJudged = marking(false);

@@ -4,7 +4,6 @@ import {openDesign} from '../../src/app/design/design.ts';
 import {simulateAsOneStep} from '../../src/app/prove/fill-in.ts';
 import {plansFor} from '../../src/app/prove/prove.ts';
 import {memoize} from '../../src/core/memoize.ts';
-import {judge} from '../../src/judge/scoring/judge.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
 import type {Network} from '../../src/model/network/network.types.ts';
 
@@ -25,22 +24,6 @@ export function withKeys(design: string, changes: Changes): string {
 }
 
 export const compiled = (design: string): Network => openDesign(design).network;
-
-/** All that a comparison reads of a forecast. */
-export const forecastOf = memoize((network: Network): string => {
-	const {checks, consequences, silentFailures, subjects, latency, findings} = judge({
-		network,
-		runs: [],
-	});
-	return JSON.stringify([
-		checks,
-		consequences,
-		silentFailures,
-		subjects,
-		latency,
-		findings.map(({text}) => text),
-	]);
-});
 
 const plansOf = memoize((network: Network) =>
 	plansFor(network, {scenarios: undefined, every: false, seed: 1, seeds: undefined}).filter(

@@ -64,18 +64,18 @@ test('a faster change of path, and another way to break a tie, lose no protectio
 	t.deepEqual(lost(EVEN, {}, BY_NODE), []);
 });
 
-test('an edit that nothing judged is listed, and no other', t => {
+test('an edit of a key that no forecast reads is listed, and no other', t => {
 	const before = sideOf(PAIR, {});
 	const listed = (changes: Changes) => describeNotJudged(before, sideOf(PAIR, changes));
 	const memory = {'services/vm1/memory': '15GiB'};
-	t.deepEqual(listed({...memory, 'services/vm1/vmid': 700}), [
-		'Changed, and not judged: services.vm1.vmid.',
+	t.deepEqual(listed({...memory, 'stack/clusterName': 'other'}), [
+		'Changed, and not judged: stack.clusterName.',
 	]);
 	t.deepEqual(listed(memory), []);
 	t.deepEqual(listed({title: 'Renamed', 'switches/sw1/price': '900 EUR'}), []);
 	t.deepEqual(listed(KEEPALIVE), []);
-	t.regex(listed({'services/vm1/maxRestart': 5}).join(), /services\.vm1\.maxRestart/);
-	// No switch has a spanning tree, so this key changes nothing here.
-	t.regex(listed({'times/edgePort': '30s'}).join(), /times\.edgePort/);
+	// The models read these keys, and find nothing worse.
+	t.deepEqual(listed({'services/vm1/maxRestart': 5, 'times/edgePort': '30s'}), []);
+	t.deepEqual(listed({'stack/corosync/links/0/mcastport': 5405}), []);
 	t.deepEqual(describeNotJudged(undefined, before), []);
 });

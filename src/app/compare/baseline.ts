@@ -11,7 +11,6 @@ import {
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
-import {listEditsAndRenames} from '../../model/design/differences.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {acceptRegressions, withoutOtherAcceptance} from './accept.ts';
 import {
@@ -37,6 +36,7 @@ import {
 	findWorseExpectations,
 } from '../../judge/compare/tests.ts';
 import type {JudgedDesign} from '../../judge/compare/changes.ts';
+import {listEffectiveEdits} from './edits.ts';
 
 export type BaselineOptions = {
 	readonly baseline: Result;
@@ -153,11 +153,11 @@ function findWorse(changed: Changed, options: BaselineOptions): readonly Regress
 
 /** Whether all edits are of the keys of one part, or of like parts. A test that is new or edited is an edit too. */
 function isOneEdit({result, designText: after}: Changed, {earlier}: BaselineOptions): boolean {
-	const {designText: before, sameTests} = earlier ?? {};
-	if (before === undefined || after === undefined) {
+	if (earlier === undefined || after === undefined) {
 		return false;
 	}
-	const places = listEditsAndRenames(before, after).edits.map(([{path}]) =>
+	const {sameTests} = earlier;
+	const places = listEffectiveEdits(earlier, after).edits.map(({same: [{path}]}) =>
 		path.slice(0, Math.max(2, path.length - 1)).join(),
 	);
 	return (

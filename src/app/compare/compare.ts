@@ -126,7 +126,7 @@ const PAUSE = {
 	limitedBy: null,
 } as const;
 
-function compareFigures(resultA: Result, resultB: Result): readonly FigureComparison[] {
+export function compareFigures(resultA: Result, resultB: Result): readonly FigureComparison[] {
 	const figuresOf = (result: Result) => [
 		...latencyFigures(result).map(({label, when, ms}) => ({
 			kind: 'round-trip' as const,

@@ -1,28 +1,18 @@
 /** Finds what a comparison has not judged, so that “nothing got worse” does not cover it. What may hide harm is a lost answer, and the rest is only listed. */
-import * as z from 'zod';
-import {keyMarks} from '../../core/key-marks.ts';
 import {listed} from '../../core/text.ts';
-import {parseDurationMs} from '../../core/units.ts';
 import {statusCost} from '../../judge/checks/_costs.ts';
 import {findCheck} from '../../judge/checks/index.ts';
-import {type JudgedDesign, listChanges} from '../../judge/compare/changes.ts';
-import {findVanishedFailures} from '../../judge/compare/lost-answers.ts';
+import type {JudgedDesign} from '../../judge/compare/changes.ts';
+import {findVanishedFailures, findVanishedProtection} from '../../judge/compare/lost-answers.ts';
 import {pairTables} from '../../judge/compare/pairing.ts';
 import {isNoted} from '../../judge/scoring/findings/read.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
-import {
-	effectOfKey,
-	isBranch,
-	type KeyDifference,
-	listEditsAndRenames,
-} from '../../model/design/differences.ts';
-import {designSchema} from '../../model/design/schema/design.ts';
-import {declaredAt} from '../../model/design/schema/key-effects.ts';
 import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import type {Regression} from './regressions.ts';
-import {isSameJson} from '../../core/merge-patch.ts';
 import {findById} from '../../core/named-items.ts';
+import {type Standing, judgeEdit} from './edit-alone.ts';
+import {listEffectiveEdits} from './edits.ts';
 
 type Side = JudgedDesign & {readonly result: Result; readonly designText?: string | undefined};
 
@@ -40,9 +30,8 @@ export function listLostAnswers(before: Side | undefined, after: Side): readonly
 	const users = [...pairTables(before.result, after.result).guests].flatMap(([name, {old, now}]) =>
 		old?.isReached === true && !now.isReached ? name : [],
 	);
-	const edits = listUnjudgedEdits(before, after).flatMap(({names, isLost}) =>
-		isLost ? names : [],
-	);
+	const edits = listEditsWith('lost', before, after).flat();
+	const withoutHa = findVanishedProtection(before.result, after.result);
 	const lost = [
 		[
 			'failures',
@@ -54,6 +43,11 @@ export function listLostAnswers(before: Side | undefined, after: Side): readonly
 			'users',
 			users,
 			`The baseline showed how users reach ${listed(users)}, and this design does not.`,
+		],
+		[
+			'guests',
+			withoutHa.gone,
+			`The baseline had HA for ${listed(withoutHa.gone)}, and nothing shows whether that is now ${listed(withoutHa.added)}, without HA.`,
 		],
 		[
 			'edits',
@@ -72,8 +66,8 @@ export function describeNotJudged(before: Side | undefined, after: Side): readon
 	if (before?.designText === undefined || before.designText === after.designText) {
 		return [];
 	}
-	const shown = listUnjudgedEdits(before, after).flatMap(({names: [name, ...same], isLost}) =>
-		isLost ? [] : `${name}${same.length > 0 ? ` (and ${same.length} like it)` : ''}`,
+	const shown = listEditsWith('listed', before, after).map(
+		([name, ...same]) => `${name}${same.length > 0 ? ` (and ${same.length} like it)` : ''}`,
 	);
 	return [
 		...(shown.length === 0 ? [] : [`${listed(shown, EDITS_SHOWN_MAX)}.`]),
@@ -83,59 +77,14 @@ export function describeNotJudged(before: Side | undefined, after: Side): readon
 	].map(text => `Changed, and not judged: ${text}`);
 }
 
-function listUnjudgedEdits(before: Side, after: Side) {
-	const {edits} =
-		before.designText === undefined || after.designText === undefined
-			? {edits: []}
-			: listEditsAndRenames(before.designText, after.designText);
-	if (edits.length === 0) {
-		return [];
-	}
-	const changed = listChanges(before, after, {kinds: ['protection']}).map(
-		({protection}) => protection,
-	);
-	// A key can matter in other designs, and to nothing that was tried in this one.
-	const isUnnoticed =
-		testOutcomeOf(after.result) === null &&
-		evidenceOf(before.result) === evidenceOf(after.result) &&
-		changed.length + listChanges(before, after, {kinds: ['silent']}).length === 0;
-	const isJudged = (path: readonly string[]): boolean => {
-		const {isExercised, protections = []} = markAt(path) ?? {isExercised: true};
-		return (
-			(isExercised === true && !isUnnoticed) || protections.some(name => changed.includes(name))
-		);
-	};
-	const changesCluster = isUnnoticed && !isSameJson(before.network, after.network);
-	return edits.flatMap(same => {
-		const [edit] = same;
-		const isLost =
-			markAt(edit.path)?.isUnmodelled === true || (changesCluster && undoesSetting(edit));
-		const names = same.map(({path}) => path.join('.'));
-		return isLost || !pathsIn(edit).some(isJudged) ? {names, isLost} : [];
-	});
-}
-
-const markAt = (path: readonly string[]) =>
-	declaredAt(designSchema, path, schema => keyMarks.get(schema));
-
-/**
- * Whether an edit removes or changes a written choice, switch or timer of the cluster. Those tell it how to behave, also in faults that nothing has tried,
- * while the forecast sees all that an address or a size does. A setting that is added or switched on takes nothing away.
- */
-function undoesSetting({path, before}: KeyDifference): boolean {
-	const {isExercised, protections} = markAt(path) ?? {};
-	const isChoice = declaredAt(
-		designSchema,
-		path,
-		schema => schema instanceof z.ZodEnum || undefined,
-	);
-	const isTimer = typeof before === 'string' && Number.isFinite(parseDurationMs(before));
-	return (
-		isExercised === true &&
-		protections === undefined &&
-		effectOfKey(path) === undefined &&
-		(before === true || isTimer || (before !== undefined && isChoice === true))
-	);
+/** Lists the edits of this standing, each with the paths of all its parts. */
+function listEditsWith(standing: Standing, before: Side, {designText, result}: Side) {
+	const edits = designText === undefined ? [] : listEffectiveEdits(before, designText).edits;
+	// A pipeline that runs tests proves the design in another step.
+	const isOfTests = testOutcomeOf(result) !== null;
+	return edits
+		.filter(edit => judgeEdit(edit, isOfTests) === standing)
+		.map(({same}) => same.map(({path}) => path.join('.')));
 }
 
 /** Lists the checks that do not pass in either design and differ, but have no costs that say which is worse. */
@@ -155,23 +104,3 @@ const listUnrankedChecks = (before: Result, after: Result): readonly CheckResult
 			JSON.stringify([old.reason, old.values]) !== JSON.stringify([reason, values])
 		);
 	});
-
-const evidenceOf = ({checks, consequences, findings, scenarios}: Result): string =>
-	JSON.stringify([
-		checks.map(({status, reason, values}) => [status, reason, values]),
-		consequences,
-		findings.map(({text}) => text),
-		scenarios,
-	]);
-
-/** The paths of all values in an edit, which may add or remove a whole part. */
-function pathsIn({path, before, after}: KeyDifference): readonly (readonly string[])[] {
-	const entries = [before, after].flatMap(value =>
-		isBranch(value) ? Object.entries(value as object) : [],
-	);
-	return entries.length === 0
-		? [path]
-		: entries.flatMap(([key, value]) =>
-				pathsIn({path: [...path, key], before: value, after: null}),
-			);
-}

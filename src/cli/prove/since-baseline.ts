@@ -8,17 +8,16 @@ import {expandRanges} from '../../core/ranges.ts';
 import {readYaml} from '../../core/yaml.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
-import {
-	type KeyDifference,
-	listDesignDifferences,
-	listEditsAndRenames,
-} from '../../model/design/differences.ts';
+import {type KeyDifference, listDesignDifferences} from '../../model/design/differences.ts';
 import {verdictText} from '../../report/summary/findings.ts';
 import {testMarkOf} from '../../report/test/words.ts';
 import {scoreWords, TONE_MARKS} from '../../report/words.ts';
 import {describeEdit} from '../compare/design-changes.ts';
 import {listGains} from '../../app/compare/gains.ts';
 import {listed} from '../../core/text.ts';
+import type {EarlierDesign} from '../../app/compare/by-seeds.ts';
+import {listEffectiveEdits} from '../../app/compare/edits.ts';
+import {listMovedMargins} from '../../app/compare/margins.ts';
 
 type SinceBaseline = NonNullable<Result['sinceBaseline']>;
 
@@ -45,11 +44,13 @@ export function describeSinceBaseline(
 			placeOf,
 		);
 	});
-	const edits =
-		earlier?.designText === undefined ? undefined : locateDesignEdits(earlier.designText, design);
+	const edits = earlier?.designText === undefined ? undefined : locateDesignEdits(earlier, design);
 	const gains = earlier && !isOfTests ? listGains(earlier, {network: design.network, result}) : [];
 	return {
-		outcomes,
+		outcomes: [
+			...outcomes,
+			...(isOfTests ? [] : listMovedMargins(earlier?.result ?? baseline, result)),
+		],
 		...(gains.length > 0 && {gains}),
 		...(edits && {edits: [...edits, ...ofTests]}),
 	};
@@ -57,10 +58,10 @@ export function describeSinceBaseline(
 
 /** The renames come last, as one edit for each section. They name no part, so that no error is moved to them. */
 function locateDesignEdits(
-	earlierText: string,
+	earlier: EarlierDesign,
 	{text, file}: Design,
 ): NonNullable<SinceBaseline['edits']> {
-	const {edits, renames} = listEditsAndRenames(earlierText, text);
+	const {edits, renames} = listEffectiveEdits(earlier, text);
 	const {placeOf} = expandRanges(readYaml(text, file));
 	const ofRenames = [...groupBy(renames, ({path}) => path.slice(0, -1).join('.'))].flatMap(
 		([section, same]) => {
@@ -69,7 +70,13 @@ function locateDesignEdits(
 			return place ? {text: `${section}: renamed ${listed(pairs)}`, place, names: []} : [];
 		},
 	);
-	return [...locateEdits(edits, placeOf), ...ofRenames];
+	return [
+		...locateEdits(
+			edits.map(({same}) => same),
+			placeOf,
+		),
+		...ofRenames,
+	];
 }
 
 const VERDICT = 'Verdict';

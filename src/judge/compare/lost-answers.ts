@@ -1,4 +1,5 @@
 /** Finds what the earlier design answered, and this one is no longer asked or cannot tell. */
+import {difference, intersection} from 'es-toolkit/array';
 import {cutsPower, dualSuppliedBy} from '../../model/network/queries/power.ts';
 import type {Topic} from '../../outcome/outcome.types.ts';
 import type {Row} from '../../outcome/row.schema.ts';
@@ -7,6 +8,7 @@ import type {WithNetwork} from './change.types.ts';
 import {listHits} from './outcomes.ts';
 import {nameEarlierParts} from './part-names.ts';
 import {findById} from '../../core/named-items.ts';
+import {type WithTable, hasVmids, pairTables} from './pairing.ts';
 
 /**
  * Lists the earlier rows of sites, power feeds and shared risks that are no longer asked about, although their parts remain: the failure has vanished and
@@ -18,16 +20,18 @@ export function findVanishedFailures(before: WithNetwork, after: WithNetwork): r
 		[...after.network.devices, ...after.network.cables].map(({id}) => earlierName(id)),
 	);
 	const [earlier, later] = [listGroups(before), listGroups(after)];
+	const nodes: readonly string[] = before.network.cluster?.members.map(({device}) => device) ?? [];
 	const added = later.filter(({row}) => earlier.every(old => old.row.id !== row.id));
 	return earlier.flatMap(({row, kind, risk, parts}) => {
 		const isGone = later.every(now => now.row.id !== row.id);
 		const asked = (isGone ? added : later).flatMap(now =>
-			now.kind === kind ? now.parts.map(earlierName) : [],
+			now.kind === kind && (isGone || now.row.part === row.part) ? now.parts.map(earlierName) : [],
 		);
 		const isHardware = risk === 'chassis' || risk === 'stack';
-		// Taking a part out of any other shared risk is its repair.
+		// Taking a switch or a cable out of any other shared risk is its repair, but a node has to stand somewhere.
 		const counts = isGone ? !isHardware : kind === 'site' || row.part === 'power feed';
-		return counts && parts.some(part => remaining.has(part) && !asked.includes(part)) ? row : [];
+		const left = counts ? parts : isHardware ? [] : intersection(parts, nodes);
+		return left.some(part => remaining.has(part) && !asked.includes(part)) ? row : [];
 	});
 }
 
@@ -41,6 +45,20 @@ const listGroups = ({network, result}: WithNetwork) =>
 		];
 		return row ? {row, kind, risk, parts} : [];
 	});
+
+/**
+ * Finds the HA guests that are gone while guests without HA have come. One of those may be the same guest with another name and size, unless their
+ * `vmid` tells them apart.
+ */
+export function findVanishedProtection(before: WithTable, after: WithTable) {
+	const pairs = [...pairTables(before, after).guests.values()];
+	const added = pairs.flatMap(({old, now}) => (old || now.highlyAvailable !== false ? [] : now));
+	const gone = difference(
+		before.subjects.guests,
+		pairs.flatMap(({old}) => old ?? []),
+	).filter(old => old.highlyAvailable === true && added.some(now => !hasVmids(old, now)));
+	return {gone: gone.map(({name}) => name), added: added.map(({name}) => name)};
+}
 
 /** Whether a row cannot determine a cost that the other row shows. */
 export const hidesCost = (row: Row | undefined, other: Row | undefined): boolean =>

@@ -120,7 +120,8 @@ function guestRules(before: WithTable, after: WithTable): readonly Rule<PairedGu
 	];
 }
 
-const hasVmids: Rule<PairedGuest> = (old, now) => old.vmid !== undefined && now.vmid !== undefined;
+export const hasVmids: Rule<PairedGuest> = (old, now) =>
+	old.vmid !== undefined && now.vmid !== undefined;
 
 /** A migrated guest without `highlyAvailable` has no known size either. */
 const hasSameShape: Rule<PairedGuest> = (old, now) =>

@@ -1,44 +1,31 @@
 /** Finds the protections that an edit has removed or weakened. No single failure shows what they are for, so the two designs are read directly. */
 import {uniq, uniqBy} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
-import {groupBy} from '../../core/group-by.ts';
-import type {Protection} from '../../core/key-marks.ts';
-import {listed} from '../../core/text.ts';
+import {listed, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Guest, SharedDisk} from '../../model/network/workload.types.ts';
-import {
-	DAY_MS,
-	migrationJob,
-	replicationJob,
-	SHUTDOWN_LIMIT_MS,
-} from '../../model/workload/traffic/jobs.ts';
 import {costOf} from '../checks/_costs.ts';
 import type {Cost} from '../checks/check.types.ts';
 import {listBackupHostsWithDisks} from '../scoring/scope.ts';
 import type {IdentifiedChange, WithNetwork} from './change.types.ts';
+import type {Edit, Loss} from './protection.types.ts';
+import {backupTime, evacuation, rebuildTime, replicationTime} from './transfers.ts';
 import {pairTables} from './pairing.ts';
 import {backupServerOf} from '../checks/_network.ts';
+import {nameEarlierParts} from './part-names.ts';
 
-type Edit = {
-	readonly before: Network;
-	readonly after: Network;
-	/** The guests that both designs have. Removing a guest together with its protection is no regression. */
-	readonly guests: readonly {readonly old: Guest; readonly now: Guest}[];
-};
-
-/** Nothing was lost if there are no costs. `merit` words the protection to follow the name of the design that has it. */
-type Loss = {readonly costs: readonly Cost[]; readonly text: string; readonly merit: string};
-
-/** The rule for each protection that the keys of a design name. */
-export const PROTECTION_RULES: Readonly<Record<Protection, (edit: Edit) => Loss | null>> = {
+/** A rule's name is in the lines that accept a regression. */
+const PROTECTION_RULES: Readonly<Record<string, (edit: Edit) => Loss | null>> = {
 	'anti-affinity': antiAffinity,
 	backup,
 	'shutdown-policy': shutdownPolicy,
 	evacuation,
 	replicas,
 	'replication-time': replicationTime,
+	'rebuild-time': rebuildTime,
+	'backup-time': backupTime,
 	'ceph-copies': cephCopies,
 	'start-retries': startRetries,
 	encryption,
@@ -46,6 +33,7 @@ export const PROTECTION_RULES: Readonly<Record<Protection, (edit: Edit) => Loss 
 	'peer-keepalive': peerKeepalive,
 	'tie-breaker': tieBreaker,
 	'storm-control': stormControl,
+	ups,
 };
 
 export function findLostProtections(
@@ -57,8 +45,9 @@ export function findLostProtections(
 		const now = guestNamed(after.network, name);
 		return old && now ? {old, now} : [];
 	});
+	const earlierName = nameEarlierParts(before)(after);
 	return Object.entries(PROTECTION_RULES).flatMap(([protection, find]) => {
-		const loss = find({before: before.network, after: after.network, guests});
+		const loss = find({before: before.network, after: after.network, guests, earlierName});
 		const status = find === replicationTime ? 'unknown' : 'fail';
 		return loss && loss.costs.length > 0
 			? {...loss, protection, id: `protection:${protection}`, status}
@@ -143,61 +132,6 @@ function shutdownPolicy({before, after}: Edit): Loss | null {
 				merit: `${old === 'migrate' ? 'migrates' : 'restarts'} the HA guests of a node that shuts down`,
 			}
 		: null;
-}
-
-/** The `migrate` policy protects guests only if they have left when the shutdown is forced. */
-function evacuation({before, after, guests}: Edit): Loss | null {
-	if ([before, after].some(({cluster}) => cluster?.haShutdownPolicy !== 'migrate')) {
-		return null;
-	}
-	const [slowBefore, slowNow] = [listSlowEvacuations(before), listSlowEvacuations(after)];
-	const exposed = guests.filter(
-		({old}) => old.highlyAvailable && !slowBefore.some(({subject}) => subject === old.server),
-	);
-	const costs = slowNow.filter(
-		({subject}) =>
-			slowBefore.length < slowNow.length || exposed.some(({now}) => now.server === subject),
-	);
-	const {subject = '', amount = 0} = costs[0] ?? {};
-	return {
-		costs,
-		text:
-			`Evacuating ${subject} takes at least ${formatDurationMs(amount)} by the forecast. ` +
-			`Its shutdown is forced after ${formatDurationMs(SHUTDOWN_LIMIT_MS)}, which stops the guests that have not left.`,
-		merit: 'evacuates a node’s guests before its shutdown is forced',
-	};
-}
-
-const listSlowEvacuations = (network: Network): readonly Cost[] =>
-	[...groupBy(movedGuests(network), ({server}) => server)].flatMap(([node, guests]) => {
-		const {durationMs = 0} = migrationJob(network, node, guests) ?? {};
-		return durationMs > SHUTDOWN_LIMIT_MS ? costOf(node, 'estimate', durationMs) : [];
-	});
-
-/**
- * Finds a replication that may no longer finish in time. No check can judge one whose daily change is unknown. So it is a regression if an edit
- * removes that figure, or if without it the full copy takes more than a day at less than half its former speed.
- */
-function replicationTime({before, after}: Edit): Loss | null {
-	const everyMs = Math.min(
-		...after.workload.services.flatMap(({replication}) => replication?.everyMs ?? []),
-	);
-	const [old, now] = [replicationJob(before), replicationJob(after)];
-	const fullMs = now?.durationMs ?? Infinity;
-	// A job has `repeat` only if its daily change is known.
-	if (old === null || now?.repeat || fullMs <= everyMs) {
-		return null;
-	}
-	const isStarved =
-		now !== null && fullMs > DAY_MS && fullMs / now.bytes > (2 * old.durationMs) / old.bytes;
-	return {
-		costs: old.repeat || isStarved ? [costOf('full copy', 'estimate', fullMs)] : [],
-		text: now
-			? `The replicas may never catch up: a full replication needs at least ${formatDurationMs(fullMs)}, ` +
-				`and the job runs every ${formatDurationMs(everyMs)}. Set \`traffic.changedPerDay\` to have that judged.`
-			: 'It is no longer known whether the replicas catch up. Give each replicated guest its `disk` size.',
-		merit: 'leaves less doubt whether its replicas catch up',
-	};
 }
 
 /** Fewer replicas count unless the cluster has no node left for another. Losing the last replica shows in the table instead. */
@@ -348,5 +282,19 @@ function stormControl({before, after}: Edit): Loss {
 		costs: lostFor(...names),
 		text: `Nothing limits broadcasts at ${listed(names)} any more (\`stormControl\`), so a loop floods the whole network.`,
 		merit: `limits broadcasts at ${listed(names)}`,
+	};
+}
+
+/** A device that has no feed any more is a lost answer instead. */
+function ups({before, after, earlierName}: Edit): Loss {
+	const hasUps = (network: Network, device: string): boolean =>
+		network.power.some(({kind, devices}) => kind === 'ups' && devices.some(id => id === device));
+	const names = uniq(after.power.flatMap(({devices}) => devices)).filter(
+		device => hasUps(before, earlierName(device) ?? '') && !hasUps(after, device),
+	);
+	return {
+		costs: lostFor(...names),
+		text: `No UPS feeds ${listed(names)} any more (\`power\`), so a failure of the grid stops ${oneOrMany(names, 'it', 'them')} at once.`,
+		merit: `has a UPS for ${listed(names)}`,
 	};
 }

@@ -85,7 +85,7 @@ export type Blocker = Pipeline['blockers'][number];
 export const sinceBaselineSchema = z.object({
 	outcomes: z
 		.array(z.object({subject: z.string(), before: z.string(), after: z.string()}))
-		.describe('The verdict, and each answer or test that changed, in words.'),
+		.describe('The verdict, and each answer, test or margin that changed, in words.'),
 	gains: z.array(z.string()).optional().describe('What got better in the design, in words.'),
 	edits: z
 		.array(

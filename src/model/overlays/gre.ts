@@ -1,6 +1,6 @@
 /** Ethernet in GRE between two Open vSwitch bridges: a port of each, without a daemon or a state of its own. */
 import * as z from 'zod';
-import {exercised, notJudged} from '../../core/key-marks.ts';
+import {exercised} from '../../core/key-marks.ts';
 import {bfdColumns, bfdDetectionMs, bfdSchema, resolveBfd} from './_bfd.ts';
 import {
 	backlogQueue,
@@ -28,7 +28,7 @@ const KEY_BYTES = 4;
 
 const shape = {
 	between: required(exercised(twoEnds)),
-	key: notJudged(z.int().min(0).max(4_294_967_295).describe('The GRE key.')),
+	key: exercised(z.int().min(0).max(4_294_967_295).describe('The GRE key.')),
 	bfd: bfdSchema,
 };
 

@@ -44,7 +44,7 @@ const shape = {
 			)
 			.describe('OpenVPN’s `ping-restart`. Default: `60s`.'),
 	),
-	retryPauseMax: exercised(retryPauseMaxKey),
+	retryPauseMax: exercised(retryPauseMaxKey, {weakerIf: 'higher'}),
 };
 
 /** Two ends that name each other, without TLS, encryption or authentication. */

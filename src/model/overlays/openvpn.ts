@@ -1,5 +1,5 @@
 /** OpenVPN 2.6 in server mode over tap devices: a star of layer-2 tunnels over UDP. */
-import {exercised, notJudged, unmodelled} from '../../core/key-marks.ts';
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {Netmask} from 'netmask';
 import * as z from 'zod';
 import {bug} from '../../core/errors.ts';
@@ -60,21 +60,30 @@ const shape = {
 	),
 	port: notJudged(udpPort('The UDP port of the server. Default: 1194.')),
 	keepalive: section('OpenVPN’s `keepalive`, in whole seconds. Default: `10s` and `120s`.', {
-		interval: required(exercised(duration('Time between pings in a quiet tunnel.'))),
+		interval: required(
+			exercised(duration('Time between pings in a quiet tunnel.'), {weakerIf: 'higher'}),
+		),
 		timeout: required(
-			exercised(duration('Silence after which a client restarts; the server waits twice as long.')),
+			exercised(
+				duration('Silence after which a client restarts; the server waits twice as long.'),
+				{weakerIf: 'higher'},
+			),
 		),
 	}),
-	retryPauseMax: exercised(retryPauseMaxKey),
+	retryPauseMax: exercised(retryPauseMaxKey, {weakerIf: 'higher'}),
 	clientToClient: exercised(
 		bool('OpenVPN’s `client-to-client`: whether the server relays between clients. Default: no.'),
+		{weakerIf: 'never'},
 	),
-	multicastRoute: unmodelled(bool('Whether a hook routes 224.0.0.0/4 over the tap. Default: no.')),
+	multicastRoute: notJudged(bool('Whether a hook routes 224.0.0.0/4 over the tap. Default: no.'), {
+		weakerIf: [false],
+	}),
 	cipher: exercised(
 		choice(
 			['AES-256-GCM', 'AES-128-GCM', 'CHACHA20-POLY1305', 'none'],
 			'OpenVPN’s `data-ciphers`; `AES-256-GCM` if not given. With `none` packets are neither encrypted nor authenticated.',
 		),
+		{weakerIf: ['none']},
 	),
 };
 

@@ -60,9 +60,12 @@ const shape = {
 			.describe('tinc’s `ConnectTo`. Default: every server names all others.'),
 	),
 	port: notJudged(udpPort('The TCP and UDP port. Default: 655.')),
-	pingInterval: exercised(wholeSeconds('tinc’s `PingInterval`. Default: `60s`.')),
+	pingInterval: exercised(wholeSeconds('tinc’s `PingInterval`. Default: `60s`.'), {
+		weakerIf: 'higher',
+	}),
 	pingTimeout: exercised(
 		wholeSeconds('tinc’s `PingTimeout`, at most `pingInterval`. Default: `5s`.'),
+		{weakerIf: 'higher'},
 	),
 };
 

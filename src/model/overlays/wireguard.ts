@@ -1,5 +1,5 @@
 /** WireGuard, every member with every other: IP packets only, so neither multicast nor bridges. */
-import {exercised, notJudged, unmodelled} from '../../core/key-marks.ts';
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {bug} from '../../core/errors.ts';
 import {addressBits, bracketed} from '../../core/address-family.ts';
 import {udpPort, wholeSeconds} from '../../core/fields.ts';
@@ -34,7 +34,9 @@ const DEFAULT_PORT = 51_820;
 const shape = {
 	members: required(exercised(memberList)),
 	port: notJudged(udpPort('The UDP port. Default: 51820.')),
-	persistentKeepalive: unmodelled(wholeSeconds('WireGuard’s `PersistentKeepalive`. Default: off.')),
+	persistentKeepalive: exercised(wholeSeconds('WireGuard’s `PersistentKeepalive`. Default: off.'), {
+		weakerIf: 'higher',
+	}),
 };
 
 type WireguardOptions = {

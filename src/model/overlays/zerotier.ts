@@ -1,5 +1,5 @@
 /** ZeroTier One is a virtual switch whose members send frames directly to each other where they can. */
-import {exercised, notJudged, unmodelled} from '../../core/key-marks.ts';
+import {exercised, notJudged} from '../../core/key-marks.ts';
 import {udpPort, wholeNumber} from '../../core/fields.ts';
 import {everyPair, IP_HEADER_BYTES, memberList, peersFrom, UDP_HEADER_BYTES} from './_common.ts';
 import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
@@ -30,11 +30,12 @@ const PEER_CHECK_INTERVAL_MS = 5000;
 const shape = {
 	members: required(exercised(memberList)),
 	port: notJudged(udpPort('ZeroTier’s `primaryPort`. Default: 9993.')),
-	multicastLimit: unmodelled(
+	multicastLimit: notJudged(
 		wholeNumber(
 			'The controller’s `multicastLimit`: how many others get a frame to a group. Default: 32.',
 			{min: 0, max: 1_000_000},
 		),
+		{weakerIf: 'lower'},
 	),
 	relayDelay: exercised(relayDelay('`zerotier-cli peers` shows `RELAY`')),
 };

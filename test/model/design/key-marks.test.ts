@@ -8,8 +8,9 @@ import {keyMarks} from '../../../src/core/key-marks.ts';
 import {memoize} from '../../../src/core/memoize.ts';
 import {designSchema} from '../../../src/model/design/schema/design.ts';
 import {effectAt} from '../../../src/model/design/schema/key-effects.ts';
-import {type Changes, compiled, forecastOf, historyOf, withKeys} from '../../_support/key-edits.ts';
-import {PROTECTION_RULES} from '../../../src/judge/compare/protections.ts';
+import {type Changes, compiled, historyOf, withKeys} from '../../_support/key-edits.ts';
+import {changesForecast} from '../../../src/app/compare/edit-alone.ts';
+import {isSameJson} from '../../../src/core/merge-patch.ts';
 
 type Schema = z.core.$ZodType;
 
@@ -42,7 +43,7 @@ function keysIn(schema: Schema, path: readonly string[]): readonly Key[] {
 const KEYS = keysIn(designSchema, []);
 const markOf = ({schema}: Key) => (schema === null ? undefined : keyMarks.get(schema));
 
-test('every key is marked as exercised, as a protection, or as not judged', t => {
+test('every key is marked as exercised or as not judged', t => {
 	t.true(KEYS.length > 300);
 	t.deepEqual(
 		KEYS.filter(({schema}) => schema === null).map(({name}) => name),
@@ -57,9 +58,20 @@ test('every key is marked as exercised, as a protection, or as not judged', t =>
 	]);
 });
 
-test('the keys name exactly the protections that a comparison has rules for', t => {
-	const named = new Set(KEYS.flatMap(key => markOf(key)?.protections ?? []));
-	t.deepEqual([...named].toSorted(), Object.keys(PROTECTION_RULES).toSorted());
+test('every choice and switch of the cluster says which of its values are the weak ones', t => {
+	for (const key of KEYS.filter(one => markOf(one)?.isExercised === true)) {
+		const {schema} = key;
+		const inner = schema instanceof z.ZodOptional ? schema.unwrap() : schema;
+		const options = inner instanceof z.ZodUnion ? inner.options : [inner];
+		const isChoice = options.some(one => one instanceof z.ZodEnum || one instanceof z.ZodBoolean);
+		const {weakerIf} = markOf(key) ?? {};
+		if (isChoice && effectAt(designSchema, key.name.split('.')) === undefined) {
+			t.not(weakerIf, undefined, key.name);
+		}
+		for (const value of typeof weakerIf === 'object' ? weakerIf : []) {
+			t.true(schema !== null && z.safeParse(schema, value).success, `${key.name}: ${value}`);
+		}
+	}
 });
 
 type Edit = {
@@ -71,25 +83,24 @@ type Edit = {
 
 const EDITS = parse(readFileSync('test/fixtures/keys/edits.yaml', 'utf8')) as Record<string, Edit>;
 
-test('exactly the exercised keys have an edit that shows it', t => {
-	const exercised = KEYS.filter(key => markOf(key)?.isExercised === true);
-	const without = [...groupBy(exercised, ({schema}) => schema).values()].filter(same =>
+test('every key has an edit that shows what reads it', t => {
+	const without = [...groupBy(KEYS, ({schema}) => schema).values()].filter(same =>
 		same.every(({name}) => !Object.hasOwn(EDITS, name)),
 	);
 	t.deepEqual(
 		without.map(([{name}]) => name),
 		[],
 	);
-	t.deepEqual(
-		Object.keys(EDITS).filter(name => exercised.every(key => key.name !== name)),
-		[],
-	);
+	for (const [name, {shows}] of Object.entries(EDITS)) {
+		const marks = KEYS.filter(key => key.name === name).map(key => markOf(key)?.isExercised);
+		t.true(marks.includes(shows !== 'nothing'), name);
+	}
 });
 
 const byBase = groupBy(Object.entries(EDITS), ([, {design}]) => design);
 
 for (const [design, edits] of byBase) {
-	test(`the edits of ${design} change the forecast or a run (long)`, async t => {
+	test(`the edits of ${design} change the forecast, a run or nothing, as their keys say (long)`, async t => {
 		const text = readFileSync(design, 'utf8');
 		const plain = withKeys(text, {});
 		const compiledOnce = memoize((source: {text: string}) => compiled(source.text));
@@ -99,8 +110,12 @@ for (const [design, edits] of byBase) {
 			const [before, edited] = [compiledOnce(source), withKeys(source.text, change)];
 			if (shows === 'refused') {
 				t.throws(() => compiled(edited), {name: 'RingproofError'}, name);
+			} else if (shows === 'nothing') {
+				// The network has the value, so that a comparison tells it from its default.
+				t.false(isSameJson(before, compiled(edited)), name);
+				t.false(changesForecast(before, compiled(edited)), name);
 			} else if (shows === undefined) {
-				t.true(forecastOf(compiled(edited)) !== forecastOf(before), name);
+				t.true(changesForecast(before, compiled(edited)), name);
 			} else {
 				const [was, is] = [
 					await historyOf(before, shows),

@@ -3,8 +3,8 @@ import {CHECKS, isCheckId} from '../../checks/index.ts';
 import {type Flaw, flaw} from '../findings/flaw.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Rule} from './rule.types.ts';
-import {entryOfCheck} from '../../checks/_acceptance.ts';
 import {uniq} from 'es-toolkit/array';
+import {entryOfCheck} from '../../../model/network/failure-ids.ts';
 
 export const namesExist: Rule = {
 	id: 'stray-name',

@@ -18,18 +18,21 @@ export const drbdSchema = section('A DRBD 9 resource: a disk with a copy on seve
 			['A', 'B', 'C'],
 			'When a write is done: `C`: every copy has it; `B`: it has arrived at every node; `A`: it has been sent. Default: `C`.',
 		),
+		{weakerIf: ['B', 'A']},
 	),
 	quorum: exercised(
 		choice(
 			['off', 'majority', 'all'],
 			'How many copies a node must reach to write. Default: `off`.',
 		),
+		{weakerIf: ['off']},
 	),
 	'on-no-quorum': exercised(
 		choice(
 			['suspend-io', 'io-error'],
 			'Whether requests wait or fail while there is no quorum. Default: `suspend-io`.',
 		),
+		{weakerIf: ['io-error']},
 	),
 	fencing: exercised(
 		choice(
@@ -38,12 +41,14 @@ export const drbdSchema = section('A DRBD 9 resource: a disk with a copy on seve
 				'it bars the outdated copy from promotion, and keeps writing meanwhile. `resource-and-stonith`: ' +
 				'it also holds all writes until the peer is barred or powered off. Default: `dont-care`.',
 		),
+		{weakerIf: ['resource-only', 'dont-care']},
 	),
 	'allow-two-primaries': exercised(
 		bool(
 			'Whether two nodes may write at once, as with LVM for all guests on one resource. ' +
 				'Without it each guest has a resource of its own, set up like this one. Default: no.',
 		),
+		{weakerIf: [true]},
 	),
 	'ping-int': exercised(
 		wholeNumber('Seconds of silence until a node is asked. Default: 10.', {

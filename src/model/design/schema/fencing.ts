@@ -20,6 +20,7 @@ export const fencingSchema = section(
 					'sbd without one, where a node without quorum resets itself. Needed unless `stonith-enabled: false`. ' +
 					'The live lab runs the real Pacemaker with `fence_ipmilan`; sbd is simulated only.',
 			),
+			{weakerIf: 'never'},
 		),
 		at: exercised(
 			atEach(reference('Its place.'), 'a switch, router or provider').describe(
@@ -32,6 +33,7 @@ export const fencingSchema = section(
 					'as with a power switch on another feed. ' +
 					'A BMC loses power with its server. Default: no, unless `at` is a provider.',
 			),
+			{weakerIf: [false]},
 		),
 		disk: exercised(reference('`fence_sbd`: the shared disk, a name under `iscsi`.')),
 		pcmk_delay_base: exercised(
@@ -39,6 +41,7 @@ export const fencingSchema = section(
 				'How long the others wait before they fence this node, such as `{db1: 10s}`. ' +
 					'Of two nodes that lose contact, the one with the longer delay survives. Default: 0s.',
 			),
+			{weakerIf: 'lower'},
 		),
 		SBD_WATCHDOG_TIMEOUT: exercised(
 			duration(
@@ -49,20 +52,24 @@ export const fencingSchema = section(
 			duration(
 				'`fence_watchdog`: when the others assume a lost node was reset. Default: twice `SBD_WATCHDOG_TIMEOUT`.',
 			),
+			{weakerIf: 'lower'},
 		),
 		'stonith-enabled': exercised(
 			bool('Whether lost nodes are fenced before others take their guests. Default: yes.'),
+			{weakerIf: [false]},
 		),
 		'stonith-timeout': exercised(
 			duration(
 				'How long an attempt to fence may take before it fails and is retried. Default: 60s.',
 			),
+			{weakerIf: 'lower'},
 		),
 		'no-quorum-policy': exercised(
 			choice(
 				['stop', 'freeze', 'demote', 'suicide', 'ignore'],
 				'What nodes without quorum do with their guests: end them, let them run, reset themselves, or go on as if they had quorum. Default: `stop`.',
 			),
+			{weakerIf: ['freeze', 'ignore']},
 		),
 	},
 );

@@ -1,6 +1,6 @@
 /** The schemas of the hardware: sites, providers, servers, cables and uplinks. */
 import * as z from 'zod';
-import {exercised, unmodelled} from '../../../core/key-marks.ts';
+import {exercised} from '../../../core/key-marks.ts';
 import {choice, length} from '../../../core/fields.ts';
 import {MEDIA} from '../presets/media.ts';
 import {NETWORK_SCOPES, PROVIDER_PRESETS} from '../presets/providers.ts';
@@ -72,7 +72,7 @@ const impairmentShape = {
 		),
 	),
 	mtu: exercised(mtuBytes('The largest packet that passes; larger ones are dropped silently.')),
-	multicast: exercised(bool('Whether frames to multicast groups pass.')),
+	multicast: exercised(bool('Whether frames to multicast groups pass.'), {weakerIf: 'never'}),
 };
 
 const mediumSchema = choice(
@@ -95,6 +95,7 @@ export const providerSchema = section(
 					Object.keys(PROVIDER_PRESETS) as (keyof typeof PROVIDER_PRESETS)[],
 					'Supplies all values that are not given here.',
 				),
+				{weakerIf: 'never'},
 			),
 		),
 		title: asDescription(text('The provider in words.')),
@@ -104,6 +105,7 @@ export const providerSchema = section(
 				['routed', 'switched'],
 				'`routed`: layer 3, every server its own segment; `switched`: one layer-2 network.',
 			),
+			{weakerIf: 'never'},
 		),
 		scope: exercised(
 			choice(
@@ -113,11 +115,13 @@ export const providerSchema = section(
 					'Routed providers that are neither private nor `encrypted` reach each other. ' +
 					'Default: the preset’s, and `internet` for a provider of that name.',
 			),
+			{weakerIf: 'never'},
 		),
 		encrypted: exercised(
 			bool(
 				'Whether it stands for a VPN that encrypts everything between its uplinks, on routers that the design leaves out. Default: no.',
 			),
+			{weakerIf: 'never'},
 		),
 		reliability: reliabilitySchema,
 		price: purchasePrice,
@@ -149,6 +153,7 @@ export const serverSchema = section('A node, or another server that runs daemons
 				'`firewall`: routes between the guests on its network and their users behind its ' +
 				'uplinks (a pair shares an entry under `addresses`); `bystander`: none of these.',
 		),
+		{weakerIf: 'never'},
 	),
 	nodeid: exercised(
 		wholeNumber('corosync’s nodeid. Default: numbered in the order of the file.', {
@@ -160,7 +165,7 @@ export const serverSchema = section('A node, or another server that runs daemons
 	interfaces: required(
 		z.record(interfaceName, interfaceSchema).describe('Its network interfaces.'),
 	),
-	extraStanzas: unmodelled(
+	extraStanzas: exercised(
 		z
 			.array(
 				z
@@ -175,16 +180,19 @@ export const serverSchema = section('A node, or another server that runs daemons
 				'Stanzas of /etc/network/interfaces that Ringproof does not model, such as a bridge for guests only. ' +
 					'`export` writes them unchanged; no verdict covers them.',
 			),
+		{weakerIf: 'lines-unread'},
 	),
 	forwards: exercised(
 		bool(
 			'Whether it routes for others. Then it may be their gateway. Default: only a firewall does.',
 		),
+		{weakerIf: 'never'},
 	),
 	strictArp: exercised(
 		bool(
 			'Whether each NIC answers ARP only for its own addresses (`arp_ignore = 1`, `arp_announce = 2`). Default: no, as in Linux.',
 		),
+		{weakerIf: [false]},
 	),
 	routes: exercised(
 		z
@@ -224,8 +232,9 @@ export const cableSchema = section(
 				['slow', 'fast'],
 				'With `lag`: the LACP rate at both ends. One cable may state it for its whole LAG. Default: `slow` (a dead link is noticed after 90 s).',
 			),
+			{weakerIf: ['slow']},
 		),
-		medium: exercised(mediumSchema),
+		medium: exercised(mediumSchema, {weakerIf: 'never'}),
 		length: exercised(
 			withoutWork(
 				length(
@@ -256,7 +265,7 @@ export const uplinkSchema = section('The line from a server or switch into a pro
 		),
 	),
 	to: required(exercised(reference('A name under `providers`.'))),
-	medium: exercised(mediumSchema),
+	medium: exercised(mediumSchema, {weakerIf: 'never'}),
 	...impairmentShape,
 	reverse: reverseSchema,
 	reliability: reliabilitySchema,

@@ -1,6 +1,6 @@
 /** The schema of a server's interfaces: NICs, and the VLANs, bonds and bridges on them. */
 import * as z from 'zod';
-import {exercised, unmodelled} from '../../../core/key-marks.ts';
+import {exercised} from '../../../core/key-marks.ts';
 import {
 	choice,
 	address,
@@ -19,6 +19,7 @@ import {section} from '../../../core/section.ts';
 export const bridging = {
 	spanningTree: exercised(
 		choice(['none', 'stp', 'rstp'], 'The protocol that blocks loops. Default: `none`.'),
+		{weakerIf: ['stp', 'none']},
 	),
 	priority: exercised(
 		wholeNumber(
@@ -29,9 +30,12 @@ export const bridging = {
 			},
 		),
 	),
-	igmpSnooping: exercised(bool('Whether it forwards multicast only to ports with listeners.')),
+	igmpSnooping: exercised(bool('Whether it forwards multicast only to ports with listeners.'), {
+		weakerIf: 'never',
+	}),
 	igmpQuerier: exercised(
 		bool('Whether it asks for listeners. With snooping and no querier, groups time out.'),
+		{weakerIf: 'never'},
 	),
 };
 
@@ -42,6 +46,7 @@ export const interfaceSchema = section('A network interface of a server.', {
 			['card', 'vlan', 'bond', 'bridge', 'hba'],
 			'`card` is a NIC. A VLAN, bond or bridge is made of other interfaces. `hba`: a Fibre Channel or SAS port, which has no address. Default: `card`.',
 		),
+		{weakerIf: 'never'},
 	),
 	address: exercised(addressWithPrefix('The address with its prefix length.')),
 	moreAddresses: exercised(
@@ -79,18 +84,21 @@ export const interfaceSchema = section('A network interface of a server.', {
 			],
 			'`bond`: how the NICs share the traffic. `broadcast` is for a mesh without a switch: every frame goes out of all NICs, and no server forwards.',
 		),
+		{weakerIf: 'never'},
 	),
 	lacpRate: exercised(
 		choice(
 			['slow', 'fast'],
 			'`bond` with LACP: how often it sends. Default: `slow` (a dead link is noticed after 90 s). With `balance-slb`, a rate turns LACP on.',
 		),
+		{weakerIf: ['slow']},
 	),
 	switchLacpRate: exercised(
 		choice(
 			['slow', 'fast'],
 			'`bond` with LACP: the rate that the switch is set to. Each end times out by its own setting. Default: `lacpRate`.',
 		),
+		{weakerIf: ['slow']},
 	),
 	miimon: exercised(
 		wholeNumber(
@@ -106,12 +114,13 @@ export const interfaceSchema = section('A network interface of a server.', {
 	),
 	implementation: exercised(
 		choice(['linux-bridge', 'openvswitch'], '`bridge`: its software. Default: `linux-bridge`.'),
+		{weakerIf: 'never'},
 	),
 	vlans: z
 		.record(interfaceName, portVlansSchema)
 		.describe('`bridge`: the VLANs of its ports. A port not listed passes all frames unchanged.'),
 	...bridging,
-	extraLines: unmodelled(
+	extraLines: exercised(
 		z
 			.array(
 				z
@@ -127,5 +136,6 @@ export const interfaceSchema = section('A network interface of a server.', {
 				'Further options of its stanza in /etc/network/interfaces, such as `bond-primary eno1`, which `export` writes unless a key contradicts them. ' +
 					'`bond-primary` and those that have a key are modelled. The result names any other that may change a failover.',
 			),
+		{weakerIf: 'lines-unread'},
 	),
 });

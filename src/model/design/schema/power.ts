@@ -1,6 +1,6 @@
 /** Power feeds, and the supplies with which devices are plugged into them. */
 import * as z from 'zod';
-import {notJudged} from '../../../core/key-marks.ts';
+import {exercised} from '../../../core/key-marks.ts';
 import {choice, purchasePrice, reference, text} from './fields.ts';
 import {reliabilitySchema} from './reliability.ts';
 import {asDescription} from './key-effects.ts';
@@ -10,11 +10,12 @@ export const powerFeedSchema = section(
 	'A UPS or a circuit. It fails as the shared risk of its name, such as `shared-risk:ups1`, and takes the devices that have no other feed.',
 	{
 		title: asDescription(text('The feed in words, such as `UPS 1`.')),
-		kind: notJudged(
+		kind: exercised(
 			choice(
 				['ups', 'mains'],
 				'`mains`: a circuit without a UPS. Both fail in the same way. Default: `ups`.',
 			),
+			{weakerIf: 'never'},
 		),
 		price: purchasePrice,
 		reliability: reliabilitySchema,

@@ -12,6 +12,7 @@ export const routingSchema = section('Routes between servers that are cabled to 
 				['static', 'openfabric', 'ospf'],
 				'`openfabric`, `ospf`: FRR finds another way when a cable fails. `static`: a fixed route to each neighbour, and no other way.',
 			),
+			{weakerIf: ['static']},
 		),
 	),
 	over: required(
@@ -32,14 +33,17 @@ export const routingSchema = section('Routes between servers that are cabled to 
 	),
 	helloInterval: exercised(
 		wholeSeconds('Time between hellos. Default: `3s` with OpenFabric, `10s` with OSPF.'),
+		{weakerIf: 'higher'},
 	),
 	helloMultiplier: exercised(
 		wholeNumber('OpenFabric: hellos missed until a silent neighbour counts as lost. Default: 10.', {
 			min: 2,
 			max: 100,
 		}),
+		{weakerIf: 'higher'},
 	),
 	deadInterval: exercised(
 		wholeSeconds('OSPF: silence after which a neighbour counts as lost. Default: four hellos.'),
+		{weakerIf: 'higher'},
 	),
 });

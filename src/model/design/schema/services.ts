@@ -1,6 +1,6 @@
 /** The schemas of floating addresses and guests. */
 import * as z from 'zod';
-import {exercised, notJudged, protecting} from '../../../core/key-marks.ts';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {
 	choice,
 	addressWithPrefix,
@@ -38,6 +38,7 @@ export const floatingAddressSchema = section('An address that one of several ser
 	kind: required(
 		exercised(
 			choice(['keepalived', 'ucarp'], 'The daemon: keepalived speaks VRRP, ucarp speaks CARP.'),
+			{weakerIf: 'never'},
 		),
 	),
 	address: required(
@@ -49,6 +50,7 @@ export const floatingAddressSchema = section('An address that one of several ser
 		bool(
 			'`keepalived`: whether holders advertise by unicast (`unicast_peer`), for hosters that block multicast. Default: no.',
 		),
+		{weakerIf: 'never'},
 	),
 	track: exercised(
 		over(
@@ -60,6 +62,7 @@ export const floatingAddressSchema = section('An address that one of several ser
 			'`keepalived`: a holder also releases the address when the gateway of `track` stops ' +
 				'answering pings (`track_script`), as when a line dies with the link up. Default: no.',
 		),
+		{weakerIf: [false]},
 	),
 	interval: exercised(
 		duration('Time between advertisements, whole seconds for ucarp. Default: 1s.'),
@@ -112,12 +115,9 @@ const replicationSchema = section(
 	'A disk of its server’s own that is copied to others now and then, as `pvesr` does with ZFS: `{to: [pve2], every: 5min}`.',
 	{
 		to: required(
-			protecting(
-				['replicas'],
-				exercised(
-					listOf(deviceName, 'server', 63).describe(
-						'The servers that hold a replica. The guest’s own server is skipped.',
-					),
+			exercised(
+				listOf(deviceName, 'server', 63).describe(
+					'The servers that hold a replica. The guest’s own server is skipped.',
 				),
 			),
 		),
@@ -131,7 +131,7 @@ const replicationSchema = section(
 
 export const serviceSchema = section('A virtual machine or container.', {
 	title: asDescription(text('The guest in words.')),
-	kind: exercised(choice(['vm', 'container'], 'Default: `vm`.')),
+	kind: exercised(choice(['vm', 'container'], 'Default: `vm`.'), {weakerIf: 'never'}),
 	server: required(exercised(deviceName.describe('Where it normally runs.'))),
 	machine: exercised(
 		deviceName.describe(
@@ -152,6 +152,7 @@ export const serviceSchema = section('A virtual machine or container.', {
 	replication: replicationSchema,
 	highlyAvailable: exercised(
 		bool('Whether the cluster starts it elsewhere when its server is lost. Default: no.'),
+		{weakerIf: [false]},
 	),
 	failback: exercised(
 		bool(
@@ -159,6 +160,7 @@ export const serviceSchema = section('A virtual machine or container.', {
 				'Default: yes where the `group` has priorities, otherwise no. ' +
 				'Unless this is `false`, a guest in Proxmox VE also returns after maintenance, and from a server outside its `group`.',
 		),
+		{weakerIf: 'never'},
 	),
 	group: exercised(
 		z
@@ -179,15 +181,15 @@ export const serviceSchema = section('A virtual machine or container.', {
 		bool(
 			'Whether it stays down when none of its `group` is left (`strict`, until Proxmox VE 8 `restricted`); otherwise any other node starts it. Default: yes.',
 		),
+		{weakerIf: [true]},
 	),
-	maxRestart: protecting(
-		['start-retries'],
+	maxRestart: exercised(
 		wholeNumber(
 			'How often Proxmox VE repeats a failed start on the same node (`max_restart`). Default: 1.',
 			{min: 0, max: 1000},
 		),
 	),
-	vmid: notJudged(
+	vmid: exercised(
 		withoutWork(
 			wholeNumber(
 				'Its number in Proxmox VE, by which the HA manager orders the guests that it restarts. Default: the next free one, in the design’s order. ' +
@@ -196,24 +198,20 @@ export const serviceSchema = section('A virtual machine or container.', {
 			),
 		),
 	),
-	maxRelocate: protecting(
-		['start-retries'],
+	maxRelocate: exercised(
 		wholeNumber(
 			'On how many other nodes Proxmox VE tries a start that failed (`max_relocate`). Default: 1.',
 			{min: 0, max: 1000},
 		),
 	),
-	apartFrom: protecting(
-		['anti-affinity'],
-		exercised(
-			z
-				.array(thingName)
-				.max(64)
-				.describe(
-					'Guests that the HA manager keeps on other servers than this one (a negative resource affinity), ' +
-						'such as the second of two databases. Where no such server is left, it stays down.',
-				),
-		),
+	apartFrom: exercised(
+		z
+			.array(thingName)
+			.max(64)
+			.describe(
+				'Guests that the HA manager keeps on other servers than this one (a negative resource affinity), ' +
+					'such as the second of two databases. Where no such server is left, it stays down.',
+			),
 	),
 	togetherWith: exercised(
 		z

@@ -1,6 +1,6 @@
 /** The cluster stack: corosync's own keys are spelt as in corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
 import * as z from 'zod';
-import {exercised, notJudged, protecting, unmodelled} from '../../../core/key-marks.ts';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {STACK_PRESETS} from '../presets/stacks.ts';
 import {
 	choice,
@@ -45,6 +45,7 @@ const timerMs = (description: string) =>
 const totemSchema = section('corosync.conf’s `totem` section.', {
 	transport: exercised(
 		choice(['udp', 'udpu', 'knet'], '`udp`: multicast; `udpu`: unicast; `knet`: kronosnet links.'),
+		{weakerIf: 'never'},
 	),
 	token: exercised(timerMs('Token timeout, before the coefficient.')),
 	token_coefficient: exercised(
@@ -72,6 +73,7 @@ const totemSchema = section('corosync.conf’s `totem` section.', {
 	),
 	link_mode: exercised(
 		choice(['passive', 'active', 'rr'], 'How knet uses several links. Default: `passive`.'),
+		{weakerIf: 'never'},
 	),
 	knet_mtu: exercised(
 		wholeNumber('The largest IP packet that knet sends. Default: it discovers the path’s MTU.', {
@@ -79,10 +81,9 @@ const totemSchema = section('corosync.conf’s `totem` section.', {
 			max: 65_535,
 		}),
 	),
-	secauth: protecting(
-		['encryption'],
-		exercised(corosyncFlag('Whether messages are encrypted and authenticated.')),
-	),
+	secauth: exercised(corosyncFlag('Whether messages are encrypted and authenticated.'), {
+		weakerIf: [false],
+	}),
 });
 
 const linkSchema = section('One corosync link (ring).', {
@@ -105,7 +106,7 @@ const linkSchema = section('One corosync link (ring).', {
 			max: 127,
 		}),
 	),
-	knet_ping_precision: unmodelled(
+	knet_ping_precision: notJudged(
 		wholeNumber('Heartbeats over which the latency is averaged. Default: 2048.', {
 			min: 1,
 			max: 1_000_000,
@@ -124,18 +125,14 @@ const deviceSchema = section('corosync.conf’s `quorum.device` section.', {
 	),
 	net: required(
 		section('corosync.conf’s `net` subsection: the QDevice (qnetd).', {
-			host: required(
-				protecting(
-					['tie-breaker'],
-					exercised(reference('The QDevice: a server with `role: arbiter`.')),
-				),
-			),
+			host: required(exercised(reference('The QDevice: a server with `role: arbiter`.'))),
 			address: exercised(address('Its address, if it has several.')),
 			algorithm: exercised(
 				choice(
 					['ffsplit', 'lms'],
 					'Default: `ffsplit` for an even number of nodes, `lms` for an odd one.',
 				),
+				{weakerIf: ['lms']},
 			),
 			tie_breaker: exercised(
 				z
@@ -146,11 +143,11 @@ const deviceSchema = section('corosync.conf’s `quorum.device` section.', {
 			),
 			keep_active_partition_tie_breaker: exercised(
 				corosyncFlag('Whether the side that had quorum before wins. Default: yes.'),
+				{weakerIf: [false]},
 			),
-			tls: protecting(
-				['encryption'],
-				corosyncFlag('Whether nodes and QDevice use TLS. Default: no.'),
-			),
+			tls: exercised(corosyncFlag('Whether nodes and QDevice use TLS. Default: no.'), {
+				weakerIf: [false],
+			}),
 		}),
 	),
 });
@@ -162,12 +159,13 @@ const quorumSchema = section('corosync.conf’s `quorum` section (votequorum).',
 			max: 100_000,
 		}),
 	),
-	two_node: exercised(corosyncFlag('Quorum of one for two nodes.')),
-	wait_for_all: exercised(corosyncFlag('No quorum after a start until all nodes were seen once.')),
-	auto_tie_breaker: protecting(
-		['tie-breaker'],
-		exercised(corosyncFlag('Whether one side of an even split keeps quorum.')),
-	),
+	two_node: exercised(corosyncFlag('Quorum of one for two nodes.'), {weakerIf: [true]}),
+	wait_for_all: exercised(corosyncFlag('No quorum after a start until all nodes were seen once.'), {
+		weakerIf: [false],
+	}),
+	auto_tie_breaker: exercised(corosyncFlag('Whether one side of an even split keeps quorum.'), {
+		weakerIf: 'never',
+	}),
 	auto_tie_breaker_node: exercised(
 		z
 			.union(
@@ -176,10 +174,13 @@ const quorumSchema = section('corosync.conf’s `quorum` section (votequorum).',
 			)
 			.describe('Whose side that is. Default: `lowest`.'),
 	),
-	last_man_standing: exercised(corosyncFlag('Whether expected votes fall as nodes leave.')),
+	last_man_standing: exercised(corosyncFlag('Whether expected votes fall as nodes leave.'), {
+		weakerIf: [true],
+	}),
 	last_man_standing_window: exercised(timerMs('Time until they fall.')),
 	allow_downscale: exercised(
 		corosyncFlag('Whether expected votes fall when a node shuts down cleanly.'),
+		{weakerIf: [true]},
 	),
 	device: deviceSchema,
 });
@@ -203,6 +204,7 @@ export const stackSchema = section('The cluster stack that the servers run.', {
 				Object.keys(STACK_PRESETS) as (keyof typeof STACK_PRESETS)[],
 				'Supplies all values that are not given here.',
 			),
+			{weakerIf: 'never'},
 		),
 	),
 	clusterName: notJudged(
@@ -212,6 +214,7 @@ export const stackSchema = section('The cluster stack that the servers run.', {
 		bool(
 			'Whether a node with highly available guests resets itself when it loses quorum. Default: yes with Proxmox VE, otherwise no.',
 		),
+		{weakerIf: [false]},
 	),
 	fencing: fencingSchema,
 	haScheduler: exercised(
@@ -220,9 +223,9 @@ export const stackSchema = section('The cluster stack that the servers run.', {
 			'How the HA manager chooses a guest’s new node (datacenter.cfg, `crs: ha=…`). `basic`, the default: the one with the fewest guests. ' +
 				'`static`, from Proxmox VE 7.3 on: by the `memory` and `cpuCores` of nodes and guests.',
 		),
+		{weakerIf: ['basic']},
 	),
-	haShutdownPolicy: protecting(
-		['shutdown-policy'],
+	haShutdownPolicy: exercised(
 		choice(
 			['conditional', 'freeze', 'failover', 'migrate'],
 			'What happens to HA guests when their server shuts down cleanly (datacenter.cfg, `ha: ' +
@@ -230,6 +233,7 @@ export const stackSchema = section('The cluster stack that the servers run.', {
 				'`failover`: they stop, and start elsewhere a minute later. `freeze`: they stop until it is back. ' +
 				'`conditional`, the default: `freeze` for a reboot, `failover` for a shutdown.',
 		),
+		{weakerIf: 'never'},
 	),
 	corosync: corosyncSchema,
 	routing: routingSchema,

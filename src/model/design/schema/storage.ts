@@ -1,6 +1,6 @@
 /** Storage that servers share: Ceph, Gluster, disks on a SAN, shares and sanlock, with the daemons' own keys where they have any. */
 import * as z from 'zod';
-import {exercised, notJudged, protecting} from '../../../core/key-marks.ts';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {
 	choice,
 	address,
@@ -34,10 +34,7 @@ export const cephSchema = section('Ceph: its monitors, and where its data lies.'
 			'The memory of each OSD. Default: 4GiB, which is an assumption; Proxmox recommends 8GiB.',
 		),
 	),
-	size: protecting(
-		['ceph-copies'],
-		exercised(wholeNumber('Copies of every object. Default: 3.', {min: 1, max: 10})),
-	),
+	size: exercised(wholeNumber('Copies of every object. Default: 3.', {min: 1, max: 10})),
 	min_size: exercised(
 		wholeNumber('Copies without which nothing is written. Default: `size` − ⌊`size`/2⌋.', {
 			min: 1,
@@ -57,6 +54,7 @@ export const cephSchema = section('Ceph: its monitors, and where its data lies.'
 				'`osd`: all copies may be on one server. ' +
 				'`site`: a name under `sites`, for CRUSH’s `rack`, `room` or `datacenter`. Default: `host`.',
 		),
+		{weakerIf: ['host', 'osd']},
 	),
 	tiebreaker_mon: exercised(
 		deviceName.describe(
@@ -71,6 +69,7 @@ export const cephSchema = section('Ceph: its monitors, and where its data lies.'
 				'`classic`: the lowest rank; two that lose contact while a third hears both elect forever. ' +
 				'`connectivity`: the one that most others reach. Default: `classic`, in stretch mode `connectivity`.',
 		),
+		{weakerIf: ['classic']},
 	),
 });
 
@@ -89,12 +88,14 @@ const glusterOptions = section('Options as `gluster volume set` takes them.', {
 			min: 1,
 			max: 86_400,
 		}),
+		{weakerIf: 'lower'},
 	),
 	'cluster.quorum-type': exercised(
 		choice(
 			['none', 'auto', 'fixed'],
 			'How many bricks a client needs for a write. `auto`: more than half, or half with the first. Default: `none` for two bricks, `auto` for more.',
 		),
+		{weakerIf: ['fixed', 'none']},
 	),
 	'cluster.quorum-count': exercised(
 		wholeNumber('`fixed`: the bricks that a write needs.', {
@@ -107,6 +108,7 @@ const glusterOptions = section('Options as `gluster volume set` takes them.', {
 			['none', 'server'],
 			'`server`: a glusterd without a majority of the pool stops its bricks. Default: `none`.',
 		),
+		{weakerIf: ['none']},
 	),
 });
 
@@ -118,6 +120,7 @@ const glusterVolumeSchema = section('A replicated volume.', {
 	),
 	arbiter: exercised(
 		bool('Whether the last brick holds names only (replica 3 arbiter 1). Default: no.'),
+		{weakerIf: 'never'},
 	),
 	clients: exercised(
 		servers('The servers that mount it. Default: those with data or with guests on it.'),
@@ -139,8 +142,7 @@ export const glusterSchema = section('GlusterFS with replicated volumes.', {
 });
 
 const multipathSchema = section('multipath.conf, for a disk with several paths.', {
-	no_path_retry: protecting(
-		['path-wait'],
+	no_path_retry: exercised(
 		z
 			.union([z.enum(['fail', 'queue']), z.int().min(1).max(86_400)], {
 				error: '`fail`, `queue` or a number of path checks',
@@ -148,6 +150,7 @@ const multipathSchema = section('multipath.conf, for a disk with several paths.'
 			.describe(
 				'What becomes of requests once no path is left: an error at once, waiting until a path is back, or waiting for that many path checks. Default: `fail`.',
 			),
+		{weakerIf: 'never'},
 	),
 	polling_interval: exercised(
 		wholeNumber('Seconds between two checks of a path. Default: 5.', {
@@ -212,6 +215,7 @@ const diskShape = {
 			['none', 'leases', 'cluster-lvm', 'single-user'],
 			'What keeps two servers from writing to the same place: sanlock’s leases, cluster locks over LVM, or use by one server only. Default: `none`.',
 		),
+		{weakerIf: ['none']},
 	),
 };
 
@@ -221,6 +225,7 @@ const keepsTrying = exercised(
 			'Without that, Linux logs in only at boot, and deletes an NVMe/TCP path after `ctrl_loss_tmo`. ' +
 			'Default: no, except where Proxmox VE’s iSCSI storage logs in again by itself. The runbook leaves the retries out only for `false`.',
 	),
+	{weakerIf: [false]},
 );
 
 export const iscsiSchema = section('A disk that several servers see over iSCSI.', {
@@ -232,14 +237,12 @@ export const iscsiSchema = section('A disk that several servers see over iSCSI.'
 			['open-iscsi', 'libiscsi'],
 			'open-iscsi in the kernel, or libiscsi inside qemu. Default: `open-iscsi`.',
 		),
+		{weakerIf: 'never'},
 	),
-	replacement_timeout: protecting(
-		['path-wait'],
-		exercised(
-			wholeNumber(
-				'open-iscsi: seconds that requests wait for a lost session before they fail. Default: 120.',
-				{min: 0, max: 86_400},
-			),
+	replacement_timeout: exercised(
+		wholeNumber(
+			'open-iscsi: seconds that requests wait for a lost session before they fail. Default: 120.',
+			{min: 0, max: 86_400},
 		),
 	),
 });
@@ -247,14 +250,11 @@ export const iscsiSchema = section('A disk that several servers see over iSCSI.'
 export const nvmeSchema = section('A namespace over NVMe/TCP, with the kernel’s own multipath.', {
 	...diskShape,
 	keepsTrying,
-	ctrl_loss_tmo: protecting(
-		['path-wait'],
-		exercised(
-			wholeNumber(
-				'Seconds that requests wait without any path before they fail; -1: forever. ' +
-					'Default: 600. The export writes it as `fast_io_fail_tmo`, unless `keepsTrying` is false.',
-				{min: -1, max: 86_400},
-			),
+	ctrl_loss_tmo: exercised(
+		wholeNumber(
+			'Seconds that requests wait without any path before they fail; -1: forever. ' +
+				'Default: 600. The export writes it as `fast_io_fail_tmo`, unless `keepsTrying` is false.',
+			{min: -1, max: 86_400},
 		),
 	),
 });
@@ -309,12 +309,14 @@ export const sanlockSchema = section(
 		),
 		watchdog: exercised(
 			bool('Whether wdmd resets a host that cannot renew its lease. Default: yes.'),
+			{weakerIf: [false]},
 		),
-		fixedHostNames: notJudged(
+		fixedHostNames: exercised(
 			bool(
 				'Whether each host has `our_host_name` in sanlock.conf, as the runbook asks. ' +
 					'Without it, a host that has crashed first waits out its own old lease. Default: no.',
 			),
+			{weakerIf: [false]},
 		),
 	},
 );

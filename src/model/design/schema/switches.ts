@@ -1,5 +1,5 @@
 /** The schema of switches, with their stacks and MLAG pairs. */
-import {exercised, notJudged, protecting, unmodelled} from '../../../core/key-marks.ts';
+import {exercised, notJudged} from '../../../core/key-marks.ts';
 import {
 	choice,
 	bool,
@@ -42,13 +42,13 @@ export const switchSchema = section('A layer-2 switch.', {
 			'The pair that it belongs to (MLAG, vPC, VLT): two switches that are one for bonds, and restart one at a time.',
 		),
 	),
-	keepalive: protecting(
-		['peer-keepalive'],
+	keepalive: exercised(
 		bool(
 			'Whether its pair or stack has a heartbeat apart from the peer link (peer keepalive, ' +
 				'backup IP, dual-active detection). If the peer link fails, ' +
 				'the switch that is listed second then shuts its MLAG ports; without it both stay active. Default: no.',
 		),
+		{weakerIf: [false]},
 	),
 	initDelay: exercised(
 		duration(
@@ -56,30 +56,32 @@ export const switchSchema = section('A layer-2 switch.', {
 				'while its peer runs (reload delay, delay restore). Default: 180s, as on Cumulus Linux.',
 		),
 	),
-	reloadTimer: unmodelled(
+	reloadTimer: exercised(
 		duration(
 			'How long it keeps them down after a boot if its peer does not appear. Default: 300s, as on Cumulus Linux.',
 		),
+		{weakerIf: 'higher'},
 	),
 	lacpIdFallback: exercised(
 		bool(
 			'Whether the secondary of an MLAG pair uses its own LACP system id while the primary is dead, as Cumulus Linux does. ' +
 				'All bonds then renegotiate, and forward nothing for 2 s. It needs `keepalive`. Default: no.',
 		),
+		{weakerIf: [true]},
 	),
 	corosyncPriority: exercised(
 		bool(
 			'Whether it sends corosync’s frames ahead of all others (a strict priority queue), so that bulk traffic on its cables does not delay them. Default: no.',
 		),
+		{weakerIf: [false]},
 	),
 	stormControl: section('Limits above which the switch drops frames.', {
-		broadcast: protecting(
-			['storm-control'],
-			packetsPerSecond('Broadcast frames a second and port.'),
-		),
+		broadcast: exercised(packetsPerSecond('Broadcast frames a second and port.')),
 		multicast: exercised(packetsPerSecond('Multicast frames a second and port.')),
 	}),
-	multicast: exercised(bool('Whether it forwards frames to multicast groups. Default: yes.')),
+	multicast: exercised(bool('Whether it forwards frames to multicast groups. Default: yes.'), {
+		weakerIf: 'never',
+	}),
 	mtu: exercised(
 		mtuBytes(
 			'The largest IP packet that its ports pass. Subtract the Ethernet header if the vendor counts it, as Juniper does. Default: 1500.',

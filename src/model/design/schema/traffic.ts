@@ -1,5 +1,5 @@
 /** What a design adds to the traffic that follows from its guests and storage. */
-import {exercised, protecting} from '../../../core/key-marks.ts';
+import {exercised} from '../../../core/key-marks.ts';
 import {choice, bool, duration, over, rateLimit, ratio, reference, wholeNumber} from './fields.ts';
 import {required, section} from '../../../core/section.ts';
 
@@ -11,16 +11,13 @@ const migrationSchema = section('Live migration (datacenter.cfg, `migration` and
 		),
 	),
 	limit: exercised(rateLimit('Bandwidth limit of each migration.')),
-	workers: protecting(
-		['evacuation'],
-		exercised(
-			wholeNumber(
-				'How many migrations, or starts of HA guests, run at once on a node (`max_workers`). Default: 4.',
-				{
-					min: 1,
-					max: 1000,
-				},
-			),
+	workers: exercised(
+		wholeNumber(
+			'How many migrations, or starts of HA guests, run at once on a node (`max_workers`). Default: 4.',
+			{
+				min: 1,
+				max: 1000,
+			},
 		),
 	),
 });
@@ -36,28 +33,27 @@ const replicationSchema = section('ZFS replication of the guests that have `repl
 
 const backupSchema = section('A backup job for all guests. All nodes run it at the same time.', {
 	to: required(
-		protecting(
-			['backup'],
-			exercised(
-				reference('The backup server: an entry under `servers`, usually with `role: bystander`.'),
-			),
+		exercised(
+			reference('The backup server: an entry under `servers`, usually with `role: bystander`.'),
 		),
 	),
 	over: exercised(
 		reference('Its interface that takes the backups. Default: the first one that a node reaches.'),
 	),
-	every: protecting(['backup'], exercised(duration('Time between backups. Default: 1d.'))),
+	every: exercised(duration('Time between backups. Default: 1d.')),
 	limit: exercised(rateLimit('Bandwidth limit of each node (`bwlimit` of the backup job).')),
 	incremental: exercised(
 		bool(
 			'Whether only changed data is sent after the first backup, as with Proxmox Backup Server. Default: no.',
 		),
+		{weakerIf: 'never'},
 	),
 	changeDetection: exercised(
 		choice(
 			['legacy', 'data', 'metadata'],
 			'`pbs-change-detection-mode`. Only with `metadata` does an incremental backup skip reading a container’s unchanged files. Default: `legacy`.',
 		),
+		{weakerIf: 'never'},
 	),
 });
 
@@ -70,13 +66,10 @@ export const trafficSchema = section(
 		guests: section('The guests’ own traffic.', {
 			limit: exercised(rateLimit('Bandwidth limit of each guest’s NIC (`rate`).')),
 		}),
-		changedPerDay: protecting(
-			['replication-time'],
-			exercised(
-				ratio(
-					'The share of each guest’s disk that is rewritten in a day. Without it, replications and incremental backups are timed as full copies ' +
-						'and not judged, and lost data rests on a guess of 5 %.',
-				),
+		changedPerDay: exercised(
+			ratio(
+				'The share of each guest’s disk that is rewritten in a day. Without it, replications and incremental backups are timed as full copies ' +
+					'and not judged, and lost data rests on a guess of 5 %.',
 			),
 		),
 	},

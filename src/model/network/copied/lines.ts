@@ -6,7 +6,7 @@
  *   untested    It may change a failover, and is not modelled. The result names it.
  */
 import type {DesignSpec, ServerSpec} from '../../design/design.types.ts';
-import {type InterfaceSettings, mayChangeFailover, readSetting} from './settings.ts';
+import {type InterfaceSettings, isHarmless, isOfLayerTwo, readSetting} from './settings.ts';
 import {interfaceLinesOf, ovsWordsOf, spelledAlike} from './syntax.ts';
 
 type CopiedLines = {
@@ -14,6 +14,8 @@ type CopiedLines = {
 	/** The lines without their overruled settings. */
 	readonly lines: readonly string[];
 	readonly untested: readonly string[];
+	/** The settings that no model reads, and that are not known to be harmless. They include the untested ones. */
+	readonly unread: readonly string[];
 };
 
 /** Returns the design with its copied settings as keys, and the untested ones, each with its interface. */
@@ -47,7 +49,7 @@ export function readCopiedLines({interfaces, extraStanzas}: ServerSpec, name: st
 	);
 	let settings: InterfaceSettings =
 		bridge === undefined ? spec : {...spec, isOvs: true, hasLacp: runsLacp(spec, copied, name)};
-	const untested: string[] = [];
+	const unread: string[] = [];
 	const isKept = (text: string): boolean => {
 		const setting = spelledAlike(text);
 		const meaning = readSetting(setting, settings, bridge?.vlans?.[name]);
@@ -55,8 +57,8 @@ export function readCopiedLines({interfaces, extraStanzas}: ServerSpec, name: st
 			return false;
 		}
 		settings = {...settings, ...meaning};
-		if (meaning === null && mayChangeFailover(setting)) {
-			untested.push(text.trim());
+		if (meaning === null && !isHarmless(setting)) {
+			unread.push(text.trim());
 		}
 		return true;
 	};
@@ -68,8 +70,33 @@ export function readCopiedLines({interfaces, extraStanzas}: ServerSpec, name: st
 		const kept = words.filter(isKept);
 		return kept.length === 0 ? [] : [head, ...kept].join(' ');
 	});
-	return {settings, lines, untested};
+	return {
+		settings,
+		lines,
+		unread,
+		untested: unread.filter(text => isOfLayerTwo(spelledAlike(text))),
+	};
 }
+
+/** Lists all copied text whose effect is unknown, each with its server. A bridge without ports or addresses has none. */
+export const listUnreadLines = ({servers}: DesignSpec): readonly string[] =>
+	Object.entries(servers).flatMap(([id, server]) => {
+		const names = Object.keys(server.interfaces);
+		const stanzas = (server.extraStanzas ?? []).filter(text => {
+			const stanza = interfaceLinesOf(text);
+			return (
+				stanza === null ||
+				!(names.includes(stanza.name) || stanza.options.map(spelledAlike).every(isOfLoneBridge))
+			);
+		});
+		const lines = names.flatMap(name =>
+			readCopiedLines(server, name).unread.map(text => `${name} ${text}`),
+		);
+		return [...lines, ...stanzas].map(text => `${id} ${text}`);
+	});
+
+const isOfLoneBridge = (setting: string): boolean =>
+	isHarmless(setting) || /^bridge-(ports none|stp (off|no))$/.test(setting);
 
 const contradicts = (known: Record<string, unknown>, meaning: InterfaceSettings): boolean =>
 	Object.entries(meaning).some(([key, value]) => (known[key] ?? value) !== value);

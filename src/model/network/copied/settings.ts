@@ -118,5 +118,6 @@ const OF_LAYER_2 =
 const HARMLESS =
 	/^(bridge-(vlan-aware|vids|pvid|access|allow-untagged|maxwait|waitport|hw|fd 0)|bond-(xmit-hash-policy|min-links [01]|updelay \d{1,3})|link-type)\b/;
 
-export const mayChangeFailover = (setting: string): boolean =>
-	OF_LAYER_2.test(setting) && !HARMLESS.test(setting);
+export const isHarmless = (setting: string): boolean => HARMLESS.test(setting);
+
+export const isOfLayerTwo = (setting: string): boolean => OF_LAYER_2.test(setting);
