@@ -82,6 +82,7 @@ import {zoning} from './storage/zoning.ts';
 import type {RootCause} from '../../outcome/causes.ts';
 import {isCheckId} from '../checks/index.ts';
 import type {CheckId} from '../../model/network/check-id.types.ts';
+import {moreWorkers} from './guests/more-workers.ts';
 
 /** The changes that can be offered without a specific problem. Settings come before purchases. */
 const GENERAL: readonly RepairKind[] = [
@@ -192,7 +193,7 @@ const BY_CAUSE: Readonly<Record<RootCause, readonly RepairKind[]>> = {
 	'not-restarted': ANOTHER_HOST,
 	affinity: [haRules, guestDisks, ...SPLIT_RISK, anotherNode],
 	memory: [spreadReplicas, haRules, placeGuests, moreMemory, anotherNode],
-	workers: [],
+	workers: [moreWorkers],
 	subnet: [failoverAddress],
 	users: [failoverAddress, ...ANOTHER_WAY_IN],
 	address: ANOTHER_WAY_IN,
@@ -286,6 +287,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly RepairKind[]>>> = {
 	'stretch-sites-redundant': [stretchSitesRepair],
 	'disks-fit': [moreDisk],
 	// The checks below report risks.
+	'ha-workers-suffice': [moreWorkers],
 	'even-votes': [witness, balanceVotes],
 	'qdevice-reachable': [passFrames],
 	'arbiter-independence': [witness],

@@ -92,6 +92,7 @@ import {cephOsdsEven} from './storage/ceph-osds-even.ts';
 import {stretchSitesRedundant} from './storage/stretch-sites-redundant.ts';
 import {coldStartOrder} from './recovery/cold-start-order.ts';
 import type {CheckId} from '../../model/network/check-id.types.ts';
+import {haWorkersSuffice} from './recovery/ha-workers-suffice.ts';
 
 export const CHECKS: readonly Check[] = [
 	importConfirmed,
@@ -177,6 +178,7 @@ export const CHECKS: readonly Check[] = [
 	servicesOutliveTheirStorage,
 	diskPathsIndependent,
 	leasesMove,
+	haWorkersSuffice,
 	hungStorageVsWatchdog,
 	capacityWithOneNodeDown,
 	disksFit,

@@ -31,6 +31,7 @@ export type CheckId =
 	| 'firewalls-take-over'
 	| 'guests-fit-in-memory'
 	| 'ha-rules-valid'
+	| 'ha-workers-suffice'
 	| 'hung-storage-vs-watchdog'
 	| 'import-confirmed'
 	| 'jobs-finish-in-time'

@@ -8,7 +8,7 @@ import type {Guest} from '../network/workload.types.ts';
 import {resourceId} from './guest-ids.ts';
 
 /** Each release counts with its last packages. pve-ha-manager has nine passes since 3.3-2 in Proxmox VE 7, and is fair since 5.2.6 in Proxmox VE 9. */
-function workersOf(network: Network): Workers | null {
+export function workersOf(network: Network): Workers | null {
 	const {cluster, traffic} = network;
 	if (cluster === null || haManagerOf(network) !== 'pve-ha-manager') {
 		return null;

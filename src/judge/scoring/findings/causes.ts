@@ -122,6 +122,7 @@ export const CAUSES: Readonly<Partial<Record<CauseKind, Cause>>> = {
 	'sbd-settings': {...findsRoot('unfenced'), denies: ['users']},
 	'cold-start-order': {...findsRoot('circular'), harm: 'every-guest'},
 	'path-mtu': findsRoot('mtu'),
+	'ha-workers-suffice': {...findsRoot('workers'), bearsOn: ['users'], denies: []},
 	'monitors-odd': findsRoot('monitors'),
 	'services-outlive-their-storage': {...findsRoot('storage-host'), harm: 'every-guest'},
 	'disk-paths-independent': findsRoot('storage-path'),
