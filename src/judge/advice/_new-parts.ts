@@ -13,7 +13,7 @@ import {
 	writtenCablesAndUplinks,
 	writtenNodes,
 } from '../../model/edit/spec.ts';
-import {serverRateAt, switchRate} from '../../model/edit/speeds.ts';
+import {serverRateAt, fastestRateAt} from '../../model/edit/speeds.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
 import {groupByMovedAddress, needsPublicSubnet} from '../../model/workload/public-addresses.ts';
@@ -94,9 +94,9 @@ const onePiece = (kind: PartToBuy['kind'], rateBps = 0): PartToBuy => ({
 const fastestAt = (lines: readonly CableOrUplink[], end: string): number =>
 	Math.max(0, ...lines.filter(({ends}) => ends.includes(end)).map(rateOf));
 
-/** The speed at which a switch of this design has to be bought, or 0 if the design states none. */
+/** The speed at which a switch of this design has to be bought, so that it has ports for all its cables. It is 0 if the design states none. */
 export const switchRateBps = (spec: DesignSpec, name: string): number =>
-	writtenRateBps(switchRate(spec, [name]));
+	writtenRateBps(fastestRateAt(spec, [name]));
 
 function buyMachines({before, after, newMachines}: Difference): readonly PartToBuy[] {
 	const arrays = listEntries(after.arrays);

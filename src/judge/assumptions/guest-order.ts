@@ -1,4 +1,5 @@
 /** Whether the guests still fit after a failure if the HA manager recovers them in another order than assumed. */
+import {intersection} from 'es-toolkit/array';
 import {maxOf} from '../../core/lists.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {joined, listed} from '../../core/text.ts';
@@ -8,9 +9,10 @@ import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
 import {haGuests} from '../../model/workload/ha-rules.ts';
 import {isNumbered, overflowsInAnyOrder} from '../../model/workload/other-orders.ts';
 import {fatesWithout, lacksMemory} from '../../model/workload/placement.ts';
-import {isStatic, unstatedSizes} from '../../model/workload/scheduler.ts';
+import {isStatic, unstatedSizes, withStaticScheduler} from '../../model/workload/scheduler.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {judgedLosses} from './host-memory.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
 
 const GIB = 2 ** 30;
 
@@ -30,7 +32,7 @@ export function findGuestOrderThreshold(network: Network): AssumptionThreshold |
 			// What overflows in the assumed order is part of that failure's cost.
 			return found.length === 0 || lacksMemory(fatesWithout(network, lost))
 				? []
-				: found.map(overflow => ({...overflow, lost}));
+				: found.map(overflow => ({...overflow, lost: intersection(lost, memberIds(network))}));
 		})
 		.sort((a, b) => b.lackingBytes - a.lackingBytes);
 	const [worst] = overflows;
@@ -63,7 +65,22 @@ function questionOf(network: Network): string {
 	if (unstated !== null) {
 		return `Write \`${unstated.key}\` for ${listed(nameRanges(unstated.names))}. The static scheduler goes by it.`;
 	}
+	if (fitsWithStaticScheduler(network)) {
+		return 'Let HA place guests by their size: write `haScheduler: static` under `stack` (`crs: ha=static` in datacenter.cfg). That is free.';
+	}
 	return haManagerOf(network) === 'pacemaker' || haGuests(network).every(isNumbered)
 		? 'Add that memory, or rank the nodes in each guest’s `group`.'
 		: 'Write each HA guest’s `vmid`. Number new guests in the design’s order, as the forecast does.';
+}
+
+function fitsWithStaticScheduler(network: Network): boolean {
+	const changed = withStaticScheduler(network);
+	return (
+		changed !== null &&
+		judgedLosses(changed).every(
+			lost =>
+				overflowsInAnyOrder(changed, lost).length === 0 &&
+				!lacksMemory(fatesWithout(changed, lost)),
+		)
+	);
 }

@@ -36,9 +36,11 @@ export const serverRateAt = (spec: DesignSpec, switches: readonly string[]): str
 			.map(({rate}) => rate),
 	);
 
-/** The speed at which these switches are bought: that of their servers' ports, or of their fastest cable if they only join other switches. */
+/** The usual speed of a cable at these switches: that of their servers' ports, or of their fastest cable if they only join other switches. */
 export const switchRate = (spec: DesignSpec, switches: readonly string[]): string | undefined =>
-	serverRateAt(spec, switches) ??
+	serverRateAt(spec, switches) ?? fastestRateAt(spec, switches);
+
+export const fastestRateAt = (spec: DesignSpec, switches: readonly string[]): string | undefined =>
 	fastestOf(
 		Object.values(spec.cables ?? {})
 			.filter(({ends}) => intersects(ends, switches))

@@ -7,6 +7,7 @@ import {movedGuests} from '../network/queries/moved-guests.ts';
 import {serverMemory} from './capacity.ts';
 import {coresOf} from './cpus.ts';
 import {unmanagedGuests} from './ha-rules.ts';
+import {hasStaticScheduler} from '../design/presets/stacks.ts';
 
 export const isStatic = ({cluster}: Network): boolean => cluster?.haScheduler === 'static';
 
@@ -54,3 +55,11 @@ export const staticScheduler = memoize((network: Network): StaticScheduler | nul
 	}
 	return {nodes, guests};
 });
+
+export function withStaticScheduler(network: Network): Network | null {
+	const {cluster} = network;
+	const isAvailable = cluster !== null && hasStaticScheduler(cluster.preset) && !isStatic(network);
+	return isAvailable && unstatedSizes(network) === null
+		? {...network, cluster: {...cluster, haScheduler: 'static'}}
+		: null;
+}

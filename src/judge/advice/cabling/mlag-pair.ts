@@ -3,19 +3,20 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isSwitch, trunksAt} from './_cabling.ts';
-import type {RepairKind, Repair} from '../_change.ts';
+import type {RepairKind, Repair, DesignAsWritten} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {mlagCondition} from './_other-switch.ts';
+import {mlagCondition, isWithinReach} from './_other-switch.ts';
 import {listWrittenBonds} from './_bond.ts';
 import {hasId} from '../../../core/named-items.ts';
 import {listEntries, setKeys} from '../_sections.ts';
 import {REPAIRS} from '../_repair-names.ts';
 
 /** Makes an MLAG pair of a stack, or of two independent switches. The switches of a stack restart together, those of a pair one at a time. */
-export const mlagPair: RepairKind = ({spec}, {cause, losses}) => {
+export const mlagPair: RepairKind = (design, {cause, losses}) => {
+	const {spec} = design;
 	const switches = listEntries(spec.switches);
 	if (cause === 'bonds-meet-one-switch') {
-		return proposeNewPair(spec);
+		return proposeNewPair(design);
 	}
 	const stacks = [...groupBy(switches, ([, {stack}]) => stack)].filter(
 		([stack, members]) => members.length === 2 && hasId(losses, `shared-risk:stack-${stack ?? ''}`),
@@ -43,8 +44,9 @@ export const mlagPair: RepairKind = ({spec}, {cause, losses}) => {
 	];
 };
 
-/** Pairs two independent switches that an aggregating bond, such as one with LACP, is cabled to. */
-function proposeNewPair(spec: DesignSpec): readonly Repair[] {
+/** Pairs two independent switches that an aggregating bond, such as one with LACP, is cabled to. A pair stands at one site. */
+function proposeNewPair(design: DesignAsWritten): readonly Repair[] {
+	const {spec} = design;
 	const spans = listWrittenBonds(spec)
 		.filter(({mode}) => mode !== 'active-backup')
 		.map(({farEnds}) => uniq(farEnds));
@@ -52,7 +54,13 @@ function proposeNewPair(spec: DesignSpec): readonly Repair[] {
 		const {mlag, stack, kind} = spec.switches?.[name] ?? {};
 		return isSwitch(spec, name) && (mlag ?? stack) === undefined && kind !== 'unmanaged';
 	};
-	const [first, second] = spans.find(span => span.length === 2 && span.every(canBePaired)) ?? [];
+	const [first, second] =
+		spans.find(
+			span =>
+				span.length === 2 &&
+				span.every(canBePaired) &&
+				isWithinReach(design, span[0] ?? '', span[1] ?? ''),
+		) ?? [];
 	if (first === undefined || second === undefined) {
 		return [];
 	}

@@ -2,7 +2,6 @@
 import {difference, uniqBy} from 'es-toolkit/array';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {hasStaticScheduler} from '../../../model/design/presets/stacks.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -11,7 +10,7 @@ import {largestFirst, togetherSets} from '../../../model/workload/ha-rules.ts';
 import {pilesUpInRollingReboot, withGuestsAt} from '../../../model/workload/maintenance.ts';
 import {overflowsInAnyOrder} from '../../../model/workload/other-orders.ts';
 import {fatesWithout, lacksMemory, loadsAfter} from '../../../model/workload/placement.ts';
-import {isStatic, unstatedSizes} from '../../../model/workload/scheduler.ts';
+import {isStatic, withStaticScheduler} from '../../../model/workload/scheduler.ts';
 import {forecastResetNodes} from '../../../outcome/forecast/guests.ts';
 import {listRestartLosses} from '../../impact/memory-left.ts';
 import {buildImpactTable} from '../../impact/table.ts';
@@ -125,14 +124,6 @@ const fitsWhereverSent = (network: Network, lost: Lost, targets: Goal['targets']
 /** Only a guest without failback stays away after its node's reboot. */
 const pilesUp = (network: Network): boolean =>
 	network.workload.services.some(guest => guest.isFailbackOff) && pilesUpInRollingReboot(network);
-
-function withStaticScheduler(network: Network): Network | null {
-	const {cluster} = network;
-	const isAvailable = cluster !== null && hasStaticScheduler(cluster.preset) && !isStatic(network);
-	return isAvailable && unstatedSizes(network) === null
-		? {...network, cluster: {...cluster, haScheduler: 'static'}}
-		: null;
-}
 
 type Goal = {
 	readonly losses: readonly Lost[];

@@ -21,11 +21,12 @@ import {observationsOf, type ObservedFault} from '../../../outcome/history/singl
 import {recoveryMsOf, reformMsOf} from '../../../engines/readings/recovery.ts';
 import {maxBy} from 'es-toolkit/array';
 import {hasHaFencing} from '../_network.ts';
+import {asNote} from '../_vendor-rules.ts';
 
 const TEXT = {
-	longest: ({run, regained, keepsQuorum, outageMs}: ObservedFault, required: string) =>
+	outage: ({run, regained, keepsQuorum, outageMs}: ObservedFault) =>
 		`In ${nameTests([run])}, the cluster had no working quorum ${keepsQuorum ? 'for' : 'until the repair, and then for'} ${formatDurationMs(outageMs)}` +
-		`${regained ? '' : ', and none at its end'}; required: ${required}.`,
+		`${regained ? '' : ', and none at its end'}`,
 	tested: (faults: number, lasting: number) =>
 		`${counted(faults, 'fault')} tested${lasting === 0 ? '' : `; in ${lasting}, quorum is lost until the repair, and only the time after it counts`}.`,
 };
@@ -75,8 +76,12 @@ function judgeOutages(
 			observations.map(({run, outageMs}) => [OF_RUN + run.id, roundedMs(outageMs)]),
 		),
 	};
-	const reason = TEXT.longest(longest, formatRequirementLimit(requirement));
+	const reason = `${TEXT.outage(longest)}; required: ${formatRequirementLimit(requirement)}.`;
 	const remedy = remedyFor(network, longestMs);
+	if (!isMet(requirement, longestMs) && isOfUnarmedWatchdog(network, requirement)) {
+		const harmless = `${TEXT.outage(longest)}. No guest has HA, so that resets no node.`;
+		return asNote(failed({reason: harmless, remedy, gate: false}, values, evidence));
+	}
 	if (!isMet(requirement, longestMs)) {
 		return failed({reason, remedy}, values, evidence);
 	}
@@ -111,6 +116,10 @@ function judgeOutages(
 		...(evidence === 'measured' && {awaits: 'simulator'}),
 	};
 }
+
+/** The platform's limit is that of the watchdog, which only HA arms. A design without guests does not show that it has none. */
+const isOfUnarmedWatchdog = (network: Network, {origin}: Requirement): boolean =>
+	origin === 'proxmox' && network.workload.services.length > 0 && !hasHaFencing(network);
 
 /** Blames the timers that can account for half of the outage: a tunnel's first, then corosync's. If none can, it advises a second link. */
 function remedyFor({overlays, cluster}: Network, outageMs: number): string {

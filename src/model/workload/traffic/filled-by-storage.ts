@@ -24,8 +24,23 @@ export const cablesFilledByStorage = memoize((network: Network): ReadonlySet<Cab
 		const sides = [all.map(({a}) => a), all.map(({b}) => b)];
 		return sides.every(ways => arrivingBps(ways, rateOf) >= leastBps);
 	});
-	return new Set(filled.map(([cable]) => cable));
+	// A path crosses one cable of a LAG, but the flows take them all.
+	const lags = new Set(
+		filled.map(([cable]) => lagOf(network, cable)).filter(lag => lag !== undefined),
+	);
+	const others = network.cables.filter(({id}) => lags.has(lagOf(network, id) ?? ''));
+	return new Set([...filled.map(([cable]) => cable), ...others.map(({id}) => id)]);
 });
+
+/** The name of a LAG between switches, which both members of an MLAG pair use. */
+function lagOf(network: Network, id: CableId): string | undefined {
+	const {a, b} = cableOf(network, id);
+	const [lag, other] = [a, b].map(end => {
+		const over = masterOf(network, end)?.over;
+		return over?.kind === 'bond' ? over.lag : undefined;
+	});
+	return lag === other ? lag : undefined;
+}
 
 /** Each cable of a path, with the cables that lead to its ends `a` and `b`. */
 function crossingsOf(network: Network, path: Path) {
