@@ -70,3 +70,57 @@ test('compare shows what faster cables buy', t => {
 		sendingMs(600, 25),
 	]);
 });
+
+/** Guests of n1 that are replicated to n2. */
+const replicated = (count: number, guest: string, more = '') =>
+	outcome(
+		'jobs-finish-in-time',
+		networkOf(`schemaVersion: 2
+name: replicas
+servers:
+  n1..3: {interfaces: {eth0: {address: 10.0.0.$n/24}}}
+switches: {sw: {}}
+cables:
+  c1..3: {ends: [n$n.eth0, sw], rate: 1Gbit}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}
+services:
+  vm1..${count}: {server: n1, ${guest}}
+${more}
+`),
+	);
+
+const every = (interval: string): string => `replication: {to: [n2], every: ${interval}}`;
+
+test('a job that takes longer than its interval fails, whatever is known about its data', t => {
+	const statuses = (time: string) =>
+		[
+			['disk: 100GB, ', 'traffic: {changedPerDay: 5%}'],
+			['disk: 100GB, ', ''],
+			['', ''],
+		].map(
+			([disk, traffic]) =>
+				replicated(2, `${disk}${every('15min')}`, `${traffic}\ntimes: {replicationJob: ${time}}`)
+					.status,
+		);
+	t.deepEqual(statuses('20min'), ['fail', 'fail', 'fail']);
+	t.deepEqual(statuses('7min'), ['pass', 'not-applicable', 'not-applicable']);
+});
+
+test('forty jobs do not fit into a minute, and five do', t => {
+	const jobs = (count: number) =>
+		replicated(count, `disk: 144GB, ${every('1min')}`, 'traffic: {changedPerDay: 1%}');
+	// Each job sends 1 MB, which takes 8 ms.
+	t.like(jobs(40), {status: 'fail', values: {replicationRepeatMs: 40 * 3008}});
+	t.like(jobs(5), {status: 'pass', values: {replicationRepeatMs: 5 * 3008}});
+});
+
+test('the jobs’ own time and their sending add up', t => {
+	// Each of the two jobs sends for 20 s.
+	const status = (time: string) =>
+		replicated(
+			2,
+			`disk: 3600GB, ${every('1min')}`,
+			`traffic: {changedPerDay: 100%}\ntimes: {replicationJob: ${time}}`,
+		).status;
+	t.deepEqual([status('9s'), status('11s')], ['pass', 'fail']);
+});

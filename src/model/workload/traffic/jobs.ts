@@ -1,7 +1,9 @@
 /**
  * Calculates how long the network needs at least for each large transfer: with nothing else running, disks that keep
- * up, and flows that spread evenly over a bond's members. One connection uses one member only.
+ * up, and flows that spread evenly over a bond's members. One connection uses one member only. A repeat of
+ * the replication also takes the time that its jobs need besides sending.
  */
+import {maxBy} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -10,11 +12,13 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {distinctServers} from '../../network/queries/distinct-failures.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
+import {timeMs} from '../../network/times.ts';
 import type {Flow} from '../../network/traffic.types.ts';
 import type {Guest} from '../../network/workload.types.ts';
 import {findStore} from '../storage/index.ts';
 import {lanesOf, type RouteChannel} from './channels.ts';
 import {flowsOf, flowTo, guestsByNode, migrationTargets} from './flows.ts';
+import {idleRoundMs, type PickTime} from './idle-round.ts';
 import {cephRebuild} from './rebuild.ts';
 
 export const JOB_KINDS = ['migration', 'rebuild', 'backup', 'replication'] as const;
@@ -25,10 +29,16 @@ export type TrafficJob = Bound & {
 	readonly title: string;
 	readonly bytes: number;
 	/**
-	 * The duration and interval of a repeat. It is `null` if the job does not repeat, or the design does not say how
-	 * much changes.
+	 * The duration and interval of a repeat. It is `null` if the job does not repeat, or if the design does not say how
+	 * much changes and the job may fit.
 	 */
-	readonly repeat: (Bound & {readonly everyMs: number}) | null;
+	readonly repeat: Repeat | null;
+};
+
+type Repeat = Bound & {
+	readonly everyMs: number;
+	/** The node whose replication jobs take so long, and the part of the duration that no network shortens. */
+	readonly idle?: {readonly node: DeviceId; readonly durationMs: number};
 };
 
 type Bound = {
@@ -45,14 +55,17 @@ export const DAY_MS = 86_400_000;
 export const SHUTDOWN_LIMIT_MS = 1_800_000;
 
 /** Returns the longest job of each kind that the design has and gives sizes for. */
-export function listLongestJobs(network: Network): readonly TrafficJob[] {
+export function listLongestJobs(
+	network: Network,
+	pickTimeMs: PickTime = timeMs,
+): readonly TrafficJob[] {
 	const nodes = [...guestsByNode(network)];
 	const hosts = (network.workload.ceph?.osdHosts ?? []).map(({device}) => device);
 	return [
 		nodes.map(([node, guests]) => migrationJob(network, node, guests)),
 		distinctServers(network, hosts).map(host => rebuildJob(network, host)),
 		[backupJob(network)],
-		[replicationJob(network)],
+		[replicationWithOwnTime(network, pickTimeMs)],
 	].flatMap(jobs => longest(jobs.filter(job => job !== null)) ?? []);
 }
 
@@ -122,7 +135,7 @@ function backupJob(network: Network): TrafficJob | null {
 		return job;
 	}
 	const {everyMs, isIncremental, readsContainersWhole} = backup;
-	const ratio = isIncremental ? Math.min(1, ((changedPerDayRatio ?? 0) * everyMs) / DAY_MS) : 1;
+	const ratio = isIncremental ? changedRatio(network, everyMs) : 1;
 	// A virtual machine has a bitmap of its changed blocks; a container has none (pve-docs, vzdump, Change Detection Mode).
 	const readRatioOf = ({kind}: Guest) => (kind !== 'vm' && readsContainersWhole ? 1 : ratio);
 	const repeat = ratio === 1 ? job : (longest(bounds(ratio, readRatioOf)) ?? NO_BOUND);
@@ -175,19 +188,24 @@ export const replicationTransfers = (network: Network) =>
 			return {flow, guests, bytes: diskBytesOf(guests)};
 		});
 
-/** Estimates the replication. A node runs its jobs one after the other (pve-manager, API2/Replication.pm, run_jobs). */
+/** How long each node needs to send its guests' whole disks, one after the other. */
+const fullRoundsOf = memoize((network: Network) =>
+	[...groupBy(replicationTransfers(network), ({flow}) => flow.from.device)].map(([node, sent]) => {
+		const bounds = sent.map(transfer => streamBound(network, transfer));
+		const durationMs = sum(bounds.map(bound => bound.durationMs));
+		return {node, durationMs, bottleneck: longest(bounds)?.bottleneck ?? null, sent};
+	}),
+);
+
+const REPLICATION = {kind: 'replication', title: 'A full replication'} as const;
+
+/** Estimates the replication's time on the network alone. */
 export function replicationJob(network: Network): TrafficJob | null {
-	const transfers = replicationTransfers(network);
-	const inTurn = [...groupBy(transfers, ({flow}) => flow.from.device).values()].map(
-		nodeTransfers => {
-			const bounds = nodeTransfers.map(transfer => streamBound(network, transfer));
-			const durationMs = sum(bounds.map(bound => bound.durationMs));
-			return {durationMs, bottleneck: longest(bounds)?.bottleneck ?? null, sent: nodeTransfers};
-		},
-	);
+	const inTurn = fullRoundsOf(network);
+	const transfers = inTurn.flatMap(({sent}) => sent);
 	const bytes = sum(transfers.map(transfer => transfer.bytes));
 	const shared = cableBound(network, transfers);
-	const job = jobOf({kind: 'replication', title: 'A full replication', bytes}, [
+	const job = jobOf({...REPLICATION, bytes}, [
 		shared,
 		...inTurn.map(({durationMs, bottleneck}) => ({durationMs, bottleneck})),
 	]);
@@ -201,17 +219,40 @@ export function replicationJob(network: Network): TrafficJob | null {
 	// If their whole disks change within it, other guests may lag although these do not.
 	const everyMs =
 		changedPerDayRatio * ownMs < DAY_MS ? ownMs : shortestIntervalMs(network.workload.services);
-	const ratio = Math.min(1, (changedPerDayRatio * everyMs) / DAY_MS);
-	return {
-		...job,
-		repeat: {everyMs, durationMs: job.durationMs * ratio, bottleneck: job.bottleneck},
-	};
+	const durationMs = job.durationMs * changedRatio(network, everyMs);
+	return {...job, repeat: {everyMs, durationMs, bottleneck: job.bottleneck}};
 }
+
+/** The replication with the repeat that fills most of its interval: a round of one node's jobs, or what all nodes send over one cable. */
+function replicationWithOwnTime(network: Network, pickTimeMs: PickTime): TrafficJob | null {
+	const job = replicationJob(network);
+	const rounds = fullRoundsOf(network).map(({node, durationMs, bottleneck, sent}): Repeat => {
+		const everyMs = shortestIntervalMs(sent.flatMap(({guests}) => guests));
+		const idle = {node, durationMs: idleRoundMs(network, node, pickTimeMs)};
+		const sentMs = durationMs * changedRatio(network, everyMs);
+		return {everyMs, durationMs: idle.durationMs + sentMs, bottleneck, idle};
+	});
+	const sending = job?.repeat ?? null;
+	const repeat = maxBy(
+		sending === null ? rounds : [sending, ...rounds],
+		({durationMs, everyMs}) => durationMs / everyMs,
+	);
+	// Without sizes or `changedPerDay`, a repeat is known only if it is late with nothing to send.
+	if (repeat === undefined || (sending === null && repeat.durationMs <= repeat.everyMs)) {
+		return job;
+	}
+	const {durationMs, bottleneck} = repeat;
+	return {...(job ?? {...REPLICATION, bytes: 0, durationMs, bottleneck}), repeat};
+}
+
+/** The share of a disk that is known to change in this time. */
+const changedRatio = ({traffic}: Network, ms: number): number =>
+	Math.min(1, ((traffic.changedPerDayRatio ?? 0) * ms) / DAY_MS);
 
 const shortestIntervalMs = (guests: readonly Guest[]): number =>
 	Math.min(...guests.flatMap(({replication}) => replication?.everyMs ?? []));
 
-/** Whether a repeat of the replication takes longer than its interval, so that replicas never catch up. */
+/** Whether guests change more than the network carries, so that replicas never catch up. Jobs that are late by their own time only run less often. */
 export const replicasLag = memoize((network: Network): boolean => {
 	const repeat =
 		network.traffic.changedPerDayRatio === null ? null : replicationJob(network)?.repeat;

@@ -14,6 +14,7 @@ import {fastestMs, slowestMs, timeMs} from '../../network/times.ts';
 import type {Guest} from '../../network/workload.types.ts';
 import {lanesOf} from './channels.ts';
 import {guestsByNode} from './flows.ts';
+import {idleRoundMs, type PickTime} from './idle-round.ts';
 import {DAY_MS, replicasLag, replicationTransfers, sendingMs} from './jobs.ts';
 
 /** The scheduler looks for jobs that are due once a minute (pve-manager, Service/pvescheduler.pm). */
@@ -24,7 +25,7 @@ export type JobGuess = {
 	/** The share of a disk that changes in a day. */
 	readonly changedPerDayRatio: number;
 	/** Picks the time that a job takes however little has changed from its range. */
-	readonly pickTimeMs: typeof timeMs;
+	readonly pickTimeMs: PickTime;
 	/** The least time for a node's jobs, apart from sending the disks whose size is known, if some size is not. */
 	readonly unsizedMs: number;
 };
@@ -67,9 +68,7 @@ export function jobRoundMs(network: Network, guest: Guest, sender: Sender): numb
 	const ratio = network.traffic.changedPerDayRatio ?? guess.changedPerDayRatio;
 	const senders = [...new Set([guest.server, node])];
 	const loads = senders.flatMap(from => loadsOf(network)(from));
-	const fixedMs =
-		guess.pickTimeMs(network, 'replication-job') *
-		sum(senders.map(from => countJobs(network, from)));
+	const fixedMs = sum(senders.map(from => idleRoundMs(network, from, guess.pickTimeMs)));
 	let timesMs = loads.map(() => 0);
 	let [lastMs, roundMs] = [-1, fixedMs];
 	while (roundMs - lastMs >= 1) {
@@ -93,8 +92,7 @@ export function describeJobGuesses(network: Network, guests: readonly Guest[]): 
 	const {changedPerDayRatio, unsizedMs} = JOB_GUESSES.usual;
 	// The guess for guests without a size includes the jobs' own time, as far as it has room for that.
 	const isCovered = (node: DeviceId): boolean =>
-		hasUnsizedJobs(network, node) &&
-		countJobs(network, node) * slowestMs(network, 'replication-job') <= unsizedMs;
+		hasUnsizedJobs(network, node) && idleRoundMs(network, node, slowestMs) <= unsizedMs;
 	const guesses = [
 		network.traffic.changedPerDayRatio === null &&
 			nodes.some(node => loadsOf(network)(node).some(({fullMs}) => fullMs > 0)) &&
@@ -113,14 +111,6 @@ export function listLostDataGuesses(network: Network, guests: readonly Guest[]):
 	const guess = describeJobGuesses(network, guests);
 	return guess === null ? [] : [`Lost data rests on ${guess}.`];
 }
-
-/** A guest has one job for each node that holds a replica. */
-const countJobs = (network: Network, node: DeviceId): number =>
-	sum(
-		(guestsByNode(network).get(node) ?? []).map(
-			({replication}) => replication?.devices.filter(to => to !== node).length ?? 0,
-		),
-	);
 
 const hasUnsizedJobs = (network: Network, node: DeviceId): boolean =>
 	(guestsByNode(network).get(node) ?? []).some(

@@ -2,7 +2,7 @@
 import {WATCHDOG_CLIENT_MS} from '../../cluster/ha/times.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {TrafficKind} from '../../network/traffic.types.ts';
-import {listLongestJobs} from './jobs.ts';
+import {listLongestJobs, replicationJob} from './jobs.ts';
 import {judgedLoadsOf, type Load} from './loads.ts';
 
 /** Returns the judged loads without the short jobs. */
@@ -25,7 +25,8 @@ function usualRunsMs(network: Network): Partial<Record<TrafficKind, number>> {
 	);
 	return {
 		migration: knownMs.get('migration') ?? 0,
-		replication: knownMs.get('replication') ?? 0,
+		// A job fills a link only while it sends.
+		replication: replicationJob(network)?.repeat?.durationMs ?? 0,
 		backup:
 			knownMs.get('backup') ?? (network.traffic.backup?.isIncremental === true ? 0 : Infinity),
 	};

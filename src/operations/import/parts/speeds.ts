@@ -54,7 +54,9 @@ const slowCables = (
 	[
 		'jobs-finish-in-time',
 		listLongestJobs(network).flatMap(({repeat}) =>
-			repeat !== null && repeat.durationMs > repeat.everyMs
+			repeat !== null &&
+			repeat.durationMs > repeat.everyMs &&
+			(repeat.idle?.durationMs ?? 0) < repeat.everyMs
 				? [repeat.bottleneck?.cable ?? null]
 				: [],
 		),
