@@ -3,11 +3,12 @@
  * only the cables' jitter and the daemons' processing make one round trip slower than the next, so any further spread is the host's.
  */
 import {listFaultFreeProbes} from '../checks/_probes.ts';
+import {cableSpreadMs} from '../../engines/interface/cable-spread.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {RttPair} from '../../engines/interface/probe.types.ts';
 import {atLeast, withPairs} from '../../engines/interface/round-trip-bounds.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {Impairment, Network} from '../../model/network/network.types.ts';
+import type {Network} from '../../model/network/network.types.ts';
 
 /** Through OpenVPN on a quiet machine, the p99 at real speed is 0.27 ms above the median. */
 const PROCESSING_SPREAD_MS = 0.3;
@@ -17,7 +18,8 @@ export function withoutHostTails(
 	network: Network,
 	runs: readonly ScenarioRun[],
 ): readonly ScenarioRun[] {
-	const spreadMs = PROCESSING_SPREAD_MS + cableSpreadMs(network);
+	const spreadMs =
+		PROCESSING_SPREAD_MS + cableSpreadMs(network.cables.map(({impairment}) => impairment));
 	const measured = runs.filter(({evidence}) => evidence === 'measured');
 	const trimmed = (pair: RttPair): RttPair =>
 		pair.slowMotion === undefined ? capTail(pair, spreadMs) : atLeast(pair);
@@ -46,30 +48,6 @@ export function certainRoundTrips(run: ScenarioRun): ScenarioRun {
 		.filter(event => event.kind === 'probe' && idle.has(event.result))
 		.map(event => withPairs(event, pair => ({...atLeast(pair), sent: pair.received})));
 	return {...run, events};
-}
-
-/** Returns an upper bound on the cables' jitter. A round trip through a hub crosses a cable twice in each direction. */
-function cableSpreadMs({cables}: Network): number {
-	const lines = cables.flatMap(({impairment}) => [impairment.aToB, impairment.bToA]);
-	return lines.some(mayHoldFramesBack)
-		? Infinity
-		: 2 * lines.reduce((sum, {jitterMs}) => sum + jitterMs, 0);
-}
-
-/** Below this rate, one full frame of a daemon ahead of a probe takes longer than the processing spread. */
-const SLOW_BPS = 40e6;
-
-/**
- * Whether a cable can delay frames beyond its jitter. Loss counts, because a tunnel over TCP retransmits while later
- * frames wait.
- */
-function mayHoldFramesBack(line: Impairment): boolean {
-	const {lossRatio, burstLoss, corruptRatio, reorderRatio, rateBps} = line;
-	return (
-		lossRatio + corruptRatio + reorderRatio > 0 ||
-		burstLoss !== null ||
-		(rateBps ?? Infinity) < SLOW_BPS
-	);
 }
 
 function capTail(pair: RttPair, spreadMs: number): RttPair {

@@ -18,6 +18,7 @@ import {
 	separated,
 } from '../../../src/engines/docker/probes/slow-motion-figures.ts';
 import {
+	certainJitterMs,
 	probeFrameBits,
 	slowMotionScale,
 	tunnelMsUnder,
@@ -64,17 +65,18 @@ const round = (samples?: Samples, lateUs = 0): SlowMotionRound => ({
 });
 
 /** `lateUs` is how late the lab saw itself at real speed. */
-function figures(real: Samples, rounds: readonly SlowMotionRound[], lateUs = 0) {
+function measurement(real: Samples, rounds: readonly SlowMotionRound[], lateUs = 0) {
 	const atRealSpeed = {
 		trips: trips(1, real),
 		work: {allowedUs: LAB_US, mostUs: 2 * LAB_US},
 		lateUs: {p50: 0, p99: lateUs, max: lateUs},
 		isOverloaded: false,
 	};
-	return given(
-		separated({atRealSpeed: [atRealSpeed], rounds, factor: FACTOR, tunnelMs: () => 0.2})[0],
-	);
+	return {atRealSpeed: [atRealSpeed], rounds, factor: FACTOR, jitterMs: 2, tunnelMs: () => 0.2};
 }
+
+const figures = (...samples: Parameters<typeof measurement>) =>
+	given(separated(measurement(...samples))[0]);
 
 test('the lab’s own work is divided by the factor and not in the lower bound, and the assumed cost of the tunnel is added', t => {
 	t.like(figures({}, [round(), round()]), {
@@ -158,8 +160,10 @@ test('hand-overs that waited for a processor do not pass for work', t => {
 
 test('a result that is longer than the round trips at real speed is refused', t => {
 	const heldBack = {cablesUs: () => 2500};
-	t.false(contradictsRealSpeed(figures({}, [round(), round()])));
-	t.true(contradictsRealSpeed(figures({}, [round(heldBack), round(heldBack)])));
+	t.false(contradictsRealSpeed(measurement({}, [round(), round()])));
+	t.true(contradictsRealSpeed(measurement({}, [round(heldBack), round(heldBack)])));
+	const mostlyHeld = round({cablesUs: index => (index % 4 === 0 ? 1500 : 2500)});
+	t.true(contradictsRealSpeed({...measurement({}, [mostlyHeld, mostlyHeld]), jitterMs: 0}));
 });
 
 test('rounds are chosen by how late the lab was, and not by what they measured', t => {
@@ -193,6 +197,20 @@ test('the time that a probe needs on a slow wire is slowed down too', t => {
 		scale,
 	);
 	t.true(Math.abs((oneWayDelayMs + onWireMs) / scale.slowdown - (0.4 + onWireMs)) < 1e-9);
+});
+
+test('jitter counts only if the cables have it, and never on a starved host', t => {
+	const steady = loadNetwork(latencyDesign({kind: 'tinc', oneWayDelayMs: 0.4}), 'steady.yaml');
+	const jitter: Effect = {
+		kind: 'impair',
+		cable: given(steady.cables[0]).id,
+		direction: 'both',
+		settings: {jitterMs: 0.5},
+	};
+	t.is(certainJitterMs(steady, [], false), 0);
+	// A relay's cable is crossed four times, each time up to 0.5 ms early or late.
+	t.is(certainJitterMs(steady, [jitter], false), 4);
+	t.is(certainJitterMs(steady, [jitter], true), 0);
 });
 
 test('a detour through a third node costs two tunnels', t => {

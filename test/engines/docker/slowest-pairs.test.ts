@@ -26,6 +26,7 @@ const tripsOf = (us: number, count: number, lost = 0): PairRoundTrips => ({
 /** Pairs with these round trips. The first loses `lost` of them. */
 const measured = (rttsUs: readonly number[], count: number, lost = 0): SlowMotionMeasurement => ({
 	factor: FACTOR,
+	jitterMs: 0,
 	tunnelMs: () => 0,
 	atRealSpeed: rttsUs.map(us => ({
 		trips: tripsOf(us, 50),

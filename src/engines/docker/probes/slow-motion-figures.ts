@@ -16,6 +16,8 @@ export type SlowMotionMeasurement = {
 	readonly atRealSpeed: readonly RealSpeed[];
 	readonly rounds: readonly SlowMotionRound[];
 	readonly factor: number;
+	/** The most by which a lower bound may exceed the fastest round trip in slow motion (`certainJitterMs`). */
+	readonly jitterMs: number;
 	readonly tunnelMs: (pair: PairRoundTrips) => number;
 };
 
@@ -32,6 +34,7 @@ export function separated({
 	atRealSpeed,
 	rounds,
 	factor,
+	jitterMs,
 	tunnelMs,
 }: SlowMotionMeasurement): readonly RttPair[] {
 	return atRealSpeed.map((real, index) => {
@@ -41,6 +44,7 @@ export function separated({
 		const pair = separatedPair(real.trips, slowed, {
 			factor,
 			lateUs,
+			jitterMs,
 			tunnelMs: tunnelMs(real.trips),
 		});
 		const cablesUs = slowed.flatMap(({rttsUs}) => rttsUs.map(us => us / factor));
@@ -55,10 +59,11 @@ const MEDIAN_SLACK = 1.05;
  * Whether slow motion has changed the network: the cables cannot take longer than a whole round trip at real speed did. A tunnel
  * that has fallen back to TCP, for example, waits for its congestion window when the delay jumps.
  */
-export function contradictsRealSpeed({slowMotion}: RttPair): boolean {
-	const cablesMs = (slowMotion?.atLeast.p50Ms ?? 0) - (slowMotion?.tunnelMs ?? 0);
-	return cablesMs > MEDIAN_SLACK * (slowMotion?.realSpeed?.p50Ms ?? 0);
-}
+export const contradictsRealSpeed = (measurement: SlowMotionMeasurement): boolean =>
+	separated({...measurement, jitterMs: Infinity}).some(({slowMotion}) => {
+		const cablesMs = (slowMotion?.atLeast.p50Ms ?? 0) - (slowMotion?.tunnelMs ?? 0);
+		return cablesMs > MEDIAN_SLACK * (slowMotion?.realSpeed?.p50Ms ?? 0);
+	});
 
 function separatedPair(
 	real: PairRoundTrips,
@@ -66,8 +71,9 @@ function separatedPair(
 	{
 		factor,
 		lateUs,
+		jitterMs,
 		tunnelMs,
-	}: {readonly factor: number; readonly lateUs: number; readonly tunnelMs: number},
+	}: Readonly<Record<'factor' | 'lateUs' | 'jitterMs' | 'tunnelMs', number>>,
 ): RttPair {
 	const slowedUs = rounds.flatMap(({rttsUs}) => rttsUs);
 	const labUs = unslowedUs(real.rttsUs, slowedUs, factor);
@@ -81,15 +87,18 @@ function separatedPair(
 	if (pair.minMs === null) {
 		return pair;
 	}
+	const fastestMs = designUs(minOf(slowedUs) - labUs) / 1000;
 	// Jitter shows in every round and grows with the factor. What only some rounds have, or what real speed has too, may be the host's.
+	// So may anything beyond the cables' jitter: a switch or a tunnel's daemon can wait for a processor in every round, unseen by the lab.
 	const atLeastMs = (percent: number, knownLateUs: number): number => {
 		const lowestUs = minOf(
 			rounds.filter(({rttsUs}) => rttsUs.length > 0).map(({rttsUs}) => percentile(rttsUs, percent)),
 		);
 		const waitedUs = percentile(real.rttsUs, percent) - percentile(real.rttsUs, 0);
-		return designUs(lowestUs - labUs - Math.max(waitedUs, knownLateUs)) / 1000;
+		const inEveryRoundMs = designUs(lowestUs - labUs - Math.max(waitedUs, knownLateUs)) / 1000;
+		return Math.min(inEveryRoundMs, fastestMs + jitterMs);
 	};
-	const p50Ms = Math.max(designUs(minOf(slowedUs) - labUs) / 1000, atLeastMs(50, 0));
+	const p50Ms = Math.max(fastestMs, atLeastMs(50, 0));
 	const p95Ms = Math.max(p50Ms, atLeastMs(95, lateUs));
 	const p99Ms = Math.max(p95Ms, atLeastMs(99, lateUs));
 	const maxMs = Math.max(p99Ms, atLeastMs(100, lateUs));

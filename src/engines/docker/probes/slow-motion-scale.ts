@@ -5,6 +5,7 @@ import {removal, type Removal, tunnelName} from '../../../model/network/queries/
 import {tunnelCost} from '../../../model/network/queries/tunnel-cost.ts';
 import {bfdDetectionMs} from '../../../model/overlays/_bfd.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {cableSpreadMs} from '../../interface/cable-spread.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveCable, partedPeers} from '../../interface/effective.ts';
 import {FULL_SCALE, PROBE_BITS, type Scale} from '../traffic/scale.ts';
@@ -66,6 +67,20 @@ function harmlessRttMs(network: Network): number {
 		cluster === null ? Infinity : cluster.totem.effectiveTokenMs / (5 * cluster.members.length),
 		...overlays.flatMap(({bfd}) => (bfd === null ? [] : bfdDetectionMs(bfd) / 3)),
 	]);
+}
+
+/**
+ * How much of the spread of round trips may count as the cables'. On a starved host none does, because the lab cannot tell their
+ * jitter from the waits of its switches and tunnels.
+ */
+export function certainJitterMs(
+	network: Network,
+	active: readonly Effect[],
+	isStarved: boolean,
+): number {
+	const cables = network.cables.map(cable => effectiveCable(network, cable, active));
+	// The fastest round trip is as far below the median as the slowest is above it.
+	return isStarved ? 0 : 2 * cableSpreadMs(cables);
 }
 
 /** Calculates what the tunnels add to a pair's round trips. A detour around a fault can cross more of them than the usual path. */

@@ -11,6 +11,7 @@
  */
 import {maxOf} from '../../../core/lists.ts';
 import type {StackEnd} from '../../../model/network/workload.types.ts';
+import {notesOnTopic} from '../../interface/events.ts';
 import {roundTripIntervalMs} from '../../interface/probe-pairs.ts';
 import type {Probe, RttPair} from '../../interface/probe.types.ts';
 import {beyondCablesMs, hostDoubtMs} from '../../interface/round-trip-bounds.ts';
@@ -38,7 +39,7 @@ import {
 	type SlowMotionRound,
 	separated,
 } from './slow-motion-figures.ts';
-import {slowMotionScale, tunnelMsUnder} from './slow-motion-scale.ts';
+import {certainJitterMs, slowMotionScale, tunnelMsUnder} from './slow-motion-scale.ts';
 import {countForAll, findSlowest, withFurtherRounds} from './slowest-pairs.ts';
 
 type Pairs = readonly (readonly [StackEnd, StackEnd])[];
@@ -86,8 +87,8 @@ export async function measureInSlowMotion(
 	const realSpeedOf = realSpeedReader(lab, answered);
 	const slowed = await atScale(lab, scale, () => measureSlowed(lab, realSpeedOf([first]), probe));
 	const realRounds = [first];
-	const figures = () => separated({...slowed, atRealSpeed: realSpeedOf(realRounds)});
-	let measured = figures();
+	const soFar = () => ({...slowed, atRealSpeed: realSpeedOf(realRounds)});
+	let measured = separated(soFar());
 	// More round trips tell a delay that stays from a stall of the host. Every one of them counts.
 	const untilMs = lab.journal.nowMs() + REAL_SPEED.extraMs;
 	while (
@@ -96,9 +97,9 @@ export async function measureInSlowMotion(
 		lab.journal.nowMs() < untilMs
 	) {
 		realRounds.push(await askPunctualRound(lab, pairs, realProbe));
-		measured = figures();
+		measured = separated(soFar());
 	}
-	if (measured.some(contradictsRealSpeed)) {
+	if (contradictsRealSpeed(soFar())) {
 		return null;
 	}
 	lab.journal.record({
@@ -141,10 +142,14 @@ function realSpeedReader(
 				trips,
 				work: labWork(pace, handOvers[index] ?? 0),
 				lateUs: pace.lateUs,
-				isOverloaded: isOverloaded(lab.machine),
+				isOverloaded: isStarved(lab),
 			}));
 	};
 }
+
+/** Whether a process on the probes' path may wait for a processor far longer than the probers and the patch panel do. */
+const isStarved = ({machine, journal}: Lab): boolean =>
+	isOverloaded(machine) || notesOnTopic(journal.history(), 'real-time-lost').length > 0;
 
 async function atScale<Result>(
 	lab: Lab,
@@ -205,6 +210,7 @@ async function measureRounds(
 	const measurement = {
 		atRealSpeed,
 		factor: lab.traffic.scale.slowdown,
+		jitterMs: certainJitterMs(lab.network, lab.active(), isStarved(lab)),
 		tunnelMs: tunnelMsUnder(lab.network, lab.active()),
 	};
 	const untilMs = lab.journal.nowMs() + extraMs;

@@ -59,5 +59,9 @@ export function withFurtherRounds(
 			(real, index) => trips[places.indexOf(index)] ?? {...real.trips, sent: 0, rttsUs: []},
 		),
 	}));
-	return {...all, rounds: [...all.rounds, ...rounds]};
+	return {
+		...all,
+		jitterMs: Math.min(all.jitterMs, further.jitterMs),
+		rounds: [...all.rounds, ...rounds],
+	};
 }
