@@ -67,13 +67,19 @@ test('a split brain is bad news in the picture, the headline and the events', as
 });
 
 test('copies that diverge are a split brain in the headline, and on their servers', async t => {
-	const {end} = await play(
+	const {at, end, lines} = await play(
 		shippedText('dedibox-gluster'),
 		[...atOnce('switch-down', 'switch:rpn'), {atMs: 60_000, step: {heal: 'b1'}}],
 		70_000,
 	);
-	t.regex(end.text, /Split brain: the storage/);
-	t.like(end.cards.get('dedi1'), {tone: 'bad', word: 'split brain'});
+	for (const {text, cards} of [at(30_000), ...[60_100, 61_000, 62_000, 64_000].map(at), end]) {
+		t.regex(text, /Split brain: the storage/);
+		t.like(cards.get('dedi1'), {tone: 'bad', word: 'split brain'});
+	}
+	t.deepEqual(
+		lines.filter(({tone}) => tone === 'good'),
+		[],
+	);
 });
 
 test('both holders of an address are marked, and taking it is no good news', async t => {

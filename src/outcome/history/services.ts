@@ -15,7 +15,10 @@ import {latestEndMs} from './slowest-timing.ts';
 import type {Cause} from '../cause.types.ts';
 import type {FloatingAddress} from '../../model/network/workload.types.ts';
 import {ofKind} from '../../core/of-kind.ts';
-import {uniqBy} from 'es-toolkit/array';
+import {uniq} from 'es-toolkit/array';
+import {clamp} from 'es-toolkit/math';
+import {sharedStores} from '../../model/workload/storage/index.ts';
+import {listWrittenApart} from './spans/written-apart.ts';
 
 export function readStores(reading: Reading): readonly Disruption[] {
 	const {network, run, within} = reading;
@@ -56,19 +59,32 @@ export function readStores(reading: Reading): readonly Disruption[] {
 	});
 }
 
-/** Copies are seen to have diverged only when they reconnect, which may be after the repair. */
+/**
+ * Copies diverge from the moment that both sides write. Their daemons report it only when they meet again, which may be after the
+ * repair. Copies that meet without such a report have not diverged.
+ */
 export function readDivergence(reading: Reading): readonly Disruption[] {
-	const {run, within} = reading;
-	const reports = ofKind(run.events, 'storage').filter(
+	const {network, run, within} = reading;
+	const reports = inTimeOrder(ofKind(run.events, 'storage')).filter(
 		({state, atMs}) => state === 'split-brain' && atMs >= within.fromMs,
 	);
-	return uniqBy(inTimeOrder(reports), ({store}) => store).map(({store, atMs}) => ({
-		subject: 'store',
-		ids: [store],
-		state: 'diverged',
-		...timesOf(reading, {fromMs: Math.min(atMs, within.toMs), toMs: Infinity}),
-		cause: {kind: 'copies-diverge'},
-	}));
+	const atRisk = sharedStores(network).flatMap(({name, mayDiverge}) => (mayDiverge ? name : []));
+	return uniq([...reports.map(({store}) => store), ...atRisk]).flatMap((name): Disruption | [] => {
+		const reportMs = reports.find(({store}) => store === name)?.atMs;
+		const begun = listWrittenApart(network, run, name).findLast(({fromMs, toMs}) =>
+			reportMs === undefined ? toMs === Infinity : fromMs >= within.fromMs && fromMs <= reportMs,
+		);
+		const fromMs = begun?.fromMs ?? reportMs;
+		return fromMs === undefined
+			? []
+			: {
+					subject: 'store',
+					ids: [name],
+					state: 'diverged',
+					...timesOf(reading, {fromMs: clamp(fromMs, within.fromMs, within.toMs), toMs: Infinity}),
+					cause: {kind: 'copies-diverge'},
+				};
+	});
 }
 
 /** A holder serves only while some machine can reach it. To harm another holder, it need only be heard, because its ARP draws the users away. */
