@@ -38,7 +38,7 @@ This page is generated: change the limit where it stands and run \`npm run gener
 const TEXTS = `## Every file
 
 A file may be in UTF-8, UTF-16 with its byte order mark, or Windows-1252, with any line ends. A design that Ringproof edits is written as UTF-8. If that changes its encoding, the earlier file is kept as a \`.bak\` file.
-Save a file in any other encoding as UTF-8 first. Most are refused as \`unreadable-encoding\`, as is a mix of two, but some code pages pass for Windows-1252 and give wrong letters. Node.js 20 cannot read the euro sign, dashes and curly quotes in Windows-1252, so they are refused there too.
+Save a file in any other encoding as UTF-8 first. Most are refused as \`unreadable-encoding\`, as is a mix of two, but some code pages pass for Windows-1252 and give wrong letters.
 A design, scenario or report in RTF is refused as \`rich-text\`.
 A pasted design or scenario may have a prompt, line numbers, colour codes, a code fence or a forum’s tags.
 

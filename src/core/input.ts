@@ -28,12 +28,18 @@ export const JSON_LIMITS = {
 } as const;
 
 /** Reads UTF-8, UTF-16 with its byte order mark, or else Windows-1252. ASCII comes out right from any code page. */
-export const decodeText = (bytes: Uint8Array): string => ensureString(bytes);
+export function decodeText(bytes: Uint8Array): string {
+	const text = ensureString(bytes);
+	// Node.js 20 takes Windows-1252 for Latin-1 unless it streams, and so makes control characters of dashes, curly quotes and the euro sign.
+	return text.length === bytes.length && /[\u0080-\u009F]/.test(text)
+		? new TextDecoder('windows-1252').decode(bytes, {stream: true})
+		: text;
+}
 
 /** What no Western text has, and what is left where other bytes were taken for Windows-1252. */
 const GARBLED = new RegExp(
 	[
-		// Control characters. Node.js 20 also makes them of the euro sign, dashes and curly quotes.
+		// Control characters.
 		String.raw`[\u0080-\u009F]`,
 		// UTF-8 in a file that also has other bytes.
 		String.raw`[ÂÃ][\u00A0-¿]|â[€”]`,

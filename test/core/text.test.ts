@@ -14,6 +14,11 @@ const SAVED: readonly (readonly [how: string, text: string, bytes: Buffer])[] = 
 	['UTF-16 as PowerShell writes it', WIDE, Buffer.from(`\uFEFF${WIDE}`, 'utf16le')],
 	['UTF-16, big end first', WIDE, Buffer.from(`\uFEFF${WIDE}`, 'utf16le').swap16()],
 	['Windows-1252', TEXT, Buffer.from(TEXT, 'latin1')],
+	[
+		'Windows-1252 with its own signs',
+		'a: “4 €” – b\n',
+		Buffer.from('a: \x934 \x80\x94 \x96 b\n', 'latin1'),
+	],
 	['nothing', '', Buffer.alloc(0)],
 ];
 
@@ -53,12 +58,6 @@ for (const [what, line, bytes] of REFUSED) {
 		t.regex(problems[0]?.remedy ?? '', /UTF-8/);
 	});
 }
-
-test('the euro sign of Windows-1252 is read or refused, as the version of Node.js allows', t => {
-	const read = () => readText(Buffer.of(0x34, 0x80), 'a.yaml');
-	if (new TextDecoder('windows-1252').decode(Buffer.of(0x80)) === '€') t.is(read(), '4€');
-	else t.throws(read, {instanceOf: RingproofError});
-});
 
 test('valid UTF-8 is never refused for what it says', t => {
 	t.is(readText(Buffer.from('BÃ¼ro Ìîñêâà \u0085'), 'a.yaml'), 'BÃ¼ro Ìîñêâà \u0085');
