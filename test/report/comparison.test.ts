@@ -296,3 +296,12 @@ test('every format says so if the goals differ', t => {
 	}
 	t.regex(other.text, /Goal +company +home/);
 });
+
+test('a single switch is not harmless when it hangs, and the designs keep their names', t => {
+	const draft = (network: 'single' | 'redundant') =>
+		init({nodes: 3, where: 'room', network, storage: 'ceph', purpose: 'company-ha'}).text;
+	const {text, page} = compared(draft('single'), draft('redundant'), true);
+	t.regex(text, /a switch, with its links up\s+\S a\.yaml:? +As when it fails outright\./);
+	t.regex(page, /A switch, with its links up *\|[^|]*As when it fails outright\./);
+	t.notRegex(text, /^ *(?:first|second)\b|the (?:first|second) figure/m);
+});

@@ -16,15 +16,16 @@ export function listDifferingFailures(
 	const toItem = (
 		text: string,
 		outcomes: readonly (Outcome | null)[],
-		describeMissing: (result: Result) => string,
+		describeMissing: (result: Result) => Pick<ListItem, 'text' | 'tone'>,
 	): ListItem => ({
 		text,
 		details: [
 			list(
 				pair.map(({result}, side) => ({
-					tone: outcomes[side] ? shortTone(outcomes[side].tone) : null,
 					label: names[side],
-					text: outcomes[side]?.effect ?? describeMissing(result),
+					...(outcomes[side]
+						? {tone: shortTone(outcomes[side].tone), text: outcomes[side].effect}
+						: {tone: null, ...describeMissing(result)}),
 				})),
 			),
 		],
@@ -47,7 +48,7 @@ export function listDifferingFailures(
 		});
 		const isAlike = outcomes[0]?.effect === outcomes[1]?.effect;
 		const detail = isAlike ? ' (alike at worst, but not in every detail)' : '';
-		return toItem(failuresText(failures, []) + detail, outcomes, () => 'not there');
+		return toItem(failuresText(failures, []) + detail, outcomes, () => ({text: 'not there'}));
 	});
 	const outside = outsideKindsOf(pair).map(({part, outcomes}) =>
 		toItem(part, outcomes, result => describeMissingLine(part, result)),

@@ -72,7 +72,7 @@ export function comparisonDocument(
 		title: `${headline}. ${reasons}`,
 		blocks: [
 			table(['', ...names], [...quoteRows(comparison), ...figureRows(comparison, results, all)]),
-			aside(notesOf(comparison, all).join(' ')),
+			aside(notesOf(comparison, names, all).join(' ')),
 			section('Guessed', list(guessItems(ranked, names))),
 			...answerSections(results, names),
 			...findings.map((sideFindings, side) =>
@@ -87,7 +87,13 @@ export function comparisonDocument(
 			section('When this fails', list(failures.inVerdict, max)),
 			section('Rarer failures', list(failures.outside)),
 			section('Beyond single failures', list(merits, max)),
-			section('Checks', list(shown.map(checkItem), max)),
+			section(
+				'Checks',
+				list(
+					shown.map(check => checkItem(check, names)),
+					max,
+				),
+			),
 			tradeOff === undefined ? null : section('Hardware', list(hardwareTexts(tradeOff), max)),
 			section('Changed in the design', list(changes, max)),
 			aside(describeGaps(pair, names)),
@@ -186,7 +192,7 @@ function figureRow(
 	return [title, ...cells];
 }
 
-function notesOf(comparison: Comparison, all: boolean): readonly string[] {
+function notesOf(comparison: Comparison, names: Side<string>, all: boolean): readonly string[] {
 	const {tradeOff, figures} = comparison;
 	const [first, second] = tradeOff === undefined ? [] : comparedDowntime(tradeOff.downtime).texts;
 	const hasTransfers = figures.some(
@@ -194,7 +200,7 @@ function notesOf(comparison: Comparison, all: boolean): readonly string[] {
 	);
 	return [
 		...(tradeOff !== undefined && (all || first !== second)
-			? downtimeNotes(tradeOff.downtime)
+			? downtimeNotes(tradeOff.downtime, names)
 			: []),
 		...latencyNotes(comparison, all),
 		...(hasTransfers ? ['Transfers take at least this long.'] : []),
@@ -219,9 +225,12 @@ function latencyNotes(comparison: Comparison, all: boolean): readonly string[] {
 	];
 }
 
-function checkItem({title, status, reason, change, gate}: CheckComparison): ListItem {
+function checkItem(
+	{title, status, reason, change, gate}: CheckComparison,
+	names: Side<string>,
+): ListItem {
 	const words = status.map(word => (word === null ? 'not asked' : CHECK_STATUS_WORDS[word]));
-	const reasons = ['first', 'second'].map((label, side) => ({label, text: reason[side] ?? ''}));
+	const reasons = names.map((label, side) => ({label, text: reason[side] ?? ''}));
 	const worse = status[1] === 'unknown' ? 'unknown' : gate ? 'fail' : 'risk';
 	return {
 		tone: ({better: 'pass', worse, other: null, same: null} as const)[change],

@@ -7,7 +7,7 @@ import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {toneRank} from '../summary/row-marks.ts';
-import {isAllowedByPurpose} from '../summary/findings.ts';
+import {isAllowedByPurpose, shortTone} from '../summary/findings.ts';
 import {isHardware} from '../summary/line-names.ts';
 import {type ShortLine, shortTable} from '../summary/short-table.ts';
 import {BUYER_STATUS_WORDS} from '../words.ts';
@@ -34,13 +34,33 @@ export type ComparedFailureKind = {
 
 const CARD = 'a network card';
 
-/** What stands beside a `~` line that only the other design has. */
-export function describeMissingLine(part: string, result: Result): string {
-	const {cards} = result;
+const WITH_LINKS_UP = {
+	switch: 'a switch, with its links up',
+	cable: 'a cable, with its link up',
+} as const;
+
+/**
+ * What stands beside a `~` line that only the other design has. A part without such a line does as much harm with its links up as with
+ * its links down, and that may be more than the other design's line has.
+ */
+export function describeMissingLine(
+	part: string,
+	result: Result,
+): {readonly text: string; readonly tone?: Tone} {
+	const {cards, consequences} = result;
 	const isOpen = part === CARD && (cards === undefined || cards.areUnknown === true);
-	return isOpen || shortTable(result).lines.length === 0 || isAccessUnchecked(result)
-		? 'Not judged.'
-		: 'Its result shows no extra harm.';
+	if (isOpen || shortTable(result).lines.length === 0 || isAccessUnchecked(result)) {
+		return {text: 'Not judged.'};
+	}
+	const kind = (['switch', 'cable'] as const).find(one => WITH_LINKS_UP[one] === part);
+	const rows = kind === undefined ? [] : consequences.filter(({id}) => isOfKind(id, kind));
+	const usual = rows.length === 0 ? null : outcomeOf(rows, result);
+	return usual === null
+		? {text: 'Its result shows no extra harm.'}
+		: {
+				text: `As when it fails outright. ${usual.effect}`,
+				...(usual.tone !== 'pass' && {tone: shortTone(usual.tone)}),
+			};
 }
 
 export const describeOutcome = ({effect, status}: Outcome): string =>
@@ -123,7 +143,5 @@ function nameOutsideKind({isSilent, rows}: ShortLine): string {
 	if (!isSilent) {
 		return CARD;
 	}
-	return rows.some(({id}) => isOfKind(id, 'switch'))
-		? 'a switch, with its links up'
-		: 'a cable, with its link up';
+	return WITH_LINKS_UP[rows.some(({id}) => isOfKind(id, 'switch')) ? 'switch' : 'cable'];
 }

@@ -181,12 +181,12 @@ const isTelling = ({outcomes: [first, second]}: ComparedFailureKind): boolean =>
 	(first !== null && second !== null && first.effect !== second.effect);
 
 function failureTable(kinds: readonly ComparedFailureKind[], pair: Pair): TableBlock {
-	const toRow = ({part, outcomes}: ComparedFailureKind, missing?: readonly string[]): TableRow =>
+	const toRow = ({part, outcomes}: ComparedFailureKind, missing?: readonly Cell[]): TableRow =>
 		rowOf(
 			capital(part),
 			outcomes.map((outcome, side) =>
 				outcome === null
-					? {text: missing?.[side] ?? NOTHING.text}
+					? (missing?.[side] ?? NOTHING)
 					: {tone: shortTone(outcome.tone), text: describeOutcome(outcome)},
 			),
 		);

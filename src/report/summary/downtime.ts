@@ -90,22 +90,28 @@ export function comparedDowntime([first, second]: Pair): ComparedDowntime {
 const countedKinds = ({covers, range}: YearlyDowntime): readonly string[] =>
 	range === undefined ? covers : uniq(['site', ...covers]);
 
+type Names = readonly [string, string];
+
 /** Explains what the two figures mean and leave out. There are no notes if neither design has a figure. */
-export function downtimeNotes([first, second]: Pair): readonly string[] {
+export function downtimeNotes([first, second]: Pair, designs?: Names): readonly string[] {
+	const names: Names =
+		designs === undefined
+			? ['the first figure', 'the second figure']
+			: [`the figure of ${designs[0]}`, `the figure of ${designs[1]}`];
 	if (first === null && second === null) {
 		return [];
 	}
 	return [
 		'Downtime is that of the worst-hit guest, forecast from single failures.',
-		...unratedNotes([first, second]),
+		...unratedNotes([first, second], names),
 		...(first === null || second === null
 			? []
-			: [...onlyCounted('first', first, second), ...onlyCounted('second', second, first)]),
+			: [...onlyCounted(names[0], first, second), ...onlyCounted(names[1], second, first)]),
 	];
 }
 
 /** Names the parts that a figure leaves out, once if both leave out the same. */
-function unratedNotes(pair: Pair): readonly string[] {
+function unratedNotes(pair: Pair, names: Names): readonly string[] {
 	const [first, second] = pair.map(side =>
 		side === null || side.unrated.length === 0 ? null : formatNameList(side.unrated),
 	);
@@ -113,7 +119,7 @@ function unratedNotes(pair: Pair): readonly string[] {
 		parts === null ? [] : [`Not counted${where}, for lack of a failure rate: ${parts}.`];
 	return first === second
 		? note('', first)
-		: [...note(' in the first figure', first), ...note(' in the second figure', second)];
+		: [...note(` in ${names[0]}`, first), ...note(` in ${names[1]}`, second)];
 }
 
 /** Names the kinds of failure that only one figure counts. A real uplink can fail even if the design does not name it. */
@@ -124,7 +130,4 @@ const onlyCounted = (
 ): readonly string[] =>
 	countedKinds(downtime)
 		.filter(kind => !countedKinds(other).includes(kind))
-		.map(
-			kind =>
-				`Only the ${which} figure counts the failures of ${kind}s: the other design names none.`,
-		);
+		.map(kind => `Only ${which} counts the failures of ${kind}s: the other design names none.`);
