@@ -159,18 +159,22 @@ test.serial('without scripts everything but the slider is there', async t => {
 	t.is(await page.locator('#scenarios .timeline').count(), 2);
 });
 
-test.serial('on a phone nothing is wider than the screen', async t => {
-	for (const page of Object.values(drawn)) {
-		const options = {html: await page, viewport: PHONE};
-		const {page: opened} = await openPage(t, browser, options);
-		await opened.evaluate(UNFOLD_ALL);
-		const width = await opened.evaluate('document.documentElement.scrollWidth');
-		t.is(width, PHONE.width);
-		for (const picture of await opened.locator('#plan svg.topology').all()) {
-			t.true(((await picture.boundingBox())?.width ?? Infinity) <= PHONE.width);
+test.serial(
+	'on a phone the page is as wide as the screen, and the picture scrolls rather than shrinks',
+	async t => {
+		for (const page of Object.values(drawn)) {
+			const options = {html: await page, viewport: PHONE};
+			const {page: opened} = await openPage(t, browser, options);
+			await opened.evaluate(UNFOLD_ALL);
+			const width = await opened.evaluate('document.documentElement.scrollWidth');
+			t.is(width, PHONE.width);
+			for (const picture of await opened.locator('#plan svg.topology').all()) {
+				const drawnWidth = Number(await picture.getAttribute('width'));
+				t.true(((await picture.boundingBox())?.width ?? 0) >= drawnWidth - 1);
+			}
 		}
-	}
-});
+	},
+);
 
 test.serial('it prints on A4', async t => {
 	const {page} = await openPage(t, browser, {html: await drawn.sample});

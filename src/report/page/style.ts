@@ -223,7 +223,6 @@ const NARROW_SCREENS = `@media screen and (max-width: 62rem) {
 	#costs :is(td, thead th) { overflow-wrap: normal; }
 }
 @media screen and (max-width: 40rem) {
-	#plan .topology { width: 100%; }
 	.matrix tbody th { min-width: 8.5rem; white-space: normal; }
 	.verdict { flex-direction: column; align-items: start; > :is(:first-child, :last-child) { max-width: 100%; } }
 	.sheet .verdict, .facts { grid-template-columns: minmax(0, 1fr); } #prices tbody { columns: 1; }
