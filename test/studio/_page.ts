@@ -1,5 +1,6 @@
 /** What a visitor does on the studio's page. */
 import {readFile} from 'node:fs/promises';
+import {deflateRawSync} from 'node:zlib';
 import type {Locator, Page} from 'playwright-core';
 
 export const button = (page: Page, name: string | RegExp): Locator =>
@@ -15,6 +16,10 @@ export async function chooseFiles(
 	await button(page, 'Open').click();
 	await page.getByLabel('Choose files').setInputFiles(files);
 }
+
+/** The end of a link that opens this design with its clicks. */
+export const fragmentOf = (shared: object): string =>
+	`#cluster=${deflateRawSync(JSON.stringify(shared)).toString('base64url')}`;
 
 /** Types into a field and leaves it. */
 export async function enter(page: Page, label: string, text: string): Promise<void> {

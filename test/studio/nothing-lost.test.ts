@@ -1,13 +1,13 @@
 /** The ways in which a visitor could lose work, each tried in Chromium. */
 import {readFileSync} from 'node:fs';
-import {deflateRawSync, inflateRawSync} from 'node:zlib';
+import {inflateRawSync} from 'node:zlib';
 import test from 'ava';
 import type {Browser, Locator, Page} from 'playwright-core';
 import {specOf} from '../../src/model/design/load-design.ts';
 import {PAUSE_MS_MAX} from '../../src/studio/play/pauses.ts';
 import {startBrowser} from '../_support/browser.ts';
 import {arrive, type Site, startSite, visit} from '../_support/site.ts';
-import {button, chooseFiles, designOf, downloaded, enter, showTab} from './_page.ts';
+import {button, chooseFiles, designOf, downloaded, enter, fragmentOf, showTab} from './_page.ts';
 
 const START = readFileSync('src/studio/designs/three-servers.yaml', 'utf8');
 
@@ -53,8 +53,7 @@ async function listedTitles(page: Page): Promise<readonly string[]> {
 	return titles;
 }
 
-const linkTo = (shared: object): string =>
-	`${site.address}#cluster=${deflateRawSync(JSON.stringify(shared)).toString('base64url')}`;
+const linkTo = (shared: object): string => site.address + fragmentOf(shared);
 
 test.serial(
 	'a file with a mistake is a design of its own, and leaves the open one alone',

@@ -1,12 +1,15 @@
 /** What a newcomer meets first: outage examples, the form for a new cluster, and the page on a phone. */
 import {readFileSync} from 'node:fs';
-import test from 'ava';
-import type {Browser} from 'playwright-core';
+import test, {type ExecutionContext} from 'ava';
+import type {Browser, Page} from 'playwright-core';
+import {init} from '../../src/app/init/init.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
+import type {Click} from '../../src/studio/play/clicks.ts';
 import {startBrowser, violations} from '../_support/browser.ts';
 import {withKeys} from '../_support/key-edits.ts';
+import {shippedText} from '../_support/networks.ts';
 import {arrive, type Site, startSite, visit} from '../_support/site.ts';
-import {button, chooseFiles, designOf, enter, flaws, showTab} from './_page.ts';
+import {button, chooseFiles, designOf, enter, flaws, fragmentOf, showTab} from './_page.ts';
 
 let browser: Browser;
 let site: Site;
@@ -18,6 +21,18 @@ test.before(async () => {
 test.after.always(async () => {
 	await Promise.all([browser.close(), site.close()]);
 });
+
+const THREE = readFileSync('src/studio/designs/three-servers.yaml', 'utf8');
+
+const openDesign = (page: Page, text: string): Promise<void> =>
+	chooseFiles(page, {name: 'a.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text)});
+
+type Shared = {readonly design: string; readonly clicks: readonly Click[]; readonly atMs: number};
+
+async function playLink(t: ExecutionContext, shared: Shared): Promise<Page> {
+	const address = site.address + fragmentOf(shared);
+	return (await arrive(t, browser, {address})).page;
+}
 
 test.serial('a click repairs what an outage example broke (long)', async t => {
 	const {page, incidents} = await arrive(t, browser, site);
@@ -60,13 +75,12 @@ test.serial(
 	'a price stays in its field after a change of the part, and can be edited (long)',
 	async t => {
 		const {page} = await visit(t, browser, site);
-		const design = readFileSync('src/studio/designs/three-servers.yaml', 'utf8');
-		const priced = withKeys(design, {
+		const priced = withKeys(THREE, {
 			'servers/node1/price': '10000 EUR + 1 × NIC port',
 			'servers/node2/price': '10000 EUR',
 			'servers/node3/price': '10000 EUR',
 		});
-		await chooseFiles(page, {name: 'a.yaml', mimeType: 'text/yaml', buffer: Buffer.from(priced)});
+		await openDesign(page, priced);
 		await showTab(page, 'Prices');
 		await page.getByText('Changed since this price, in all: + 1 × NIC port').waitFor();
 		t.is(await page.getByLabel('3 × Cluster node').inputValue(), '10,000 EUR');
@@ -74,6 +88,95 @@ test.serial(
 		await page.getByText('30,600 EUR').waitFor();
 	},
 );
+
+test.serial('added NIC ports have a price field, which completes the total (long)', async t => {
+	const {page, incidents} = await visit(t, browser, site);
+	await openDesign(
+		page,
+		withKeys(THREE, {
+			'servers/node1/price': '10000 EUR + 2 × NIC port + 64 GiB of memory',
+			'servers/node2/price': '10000 EUR + 1 × NIC port',
+			'servers/node3/price': '10000 EUR',
+		}),
+	);
+	await showTab(page, 'Prices');
+	await enter(page, 'One NIC port', '80 USD');
+	await page.getByRole('alert').getByText('Write this one in EUR').waitFor();
+	await enter(page, 'One NIC port', '80');
+	await page.getByText('30,240 EUR').waitFor();
+	t.is(await page.getByLabel('One NIC port').count(), 0);
+	t.deepEqual(
+		Object.values(specOf(await designOf(page)).servers).map(({price}) => price),
+		['10160 EUR + 64 GiB of memory', '10080 EUR', '10000 EUR'],
+	);
+	t.deepEqual([await flaws(page), incidents], [[], []]);
+});
+
+test.serial('Gluster’s split brain is in the headline before any repair (long)', async t => {
+	const page = await playLink(t, {
+		design: shippedText('dedibox-gluster'),
+		clicks: [{atMs: 0, step: {fault: 'switch-down', target: 'switch:rpn', id: 'b1'}}],
+		atMs: 30_000,
+	});
+	await page.locator('.situation.bad').getByText('Split brain: the storage').waitFor();
+	t.deepEqual(await page.locator('.story li.good').allInnerTexts(), []);
+});
+
+test.serial('a later failure leaves the earlier events as they were (long)', async t => {
+	const page = await playLink(t, {
+		design: THREE,
+		clicks: [
+			{atMs: 0, step: {fault: 'cable-cut', target: 'cable:node3-switch1', id: 'b1'}},
+			{atMs: 300_000, step: {heal: 'b1'}},
+		],
+		atMs: 400_000,
+	});
+	const events = page.locator('.story li');
+	await page.locator('.story li.repaired').waitFor();
+	await page.locator('.situation.good').waitFor();
+	const before = await events.allInnerTexts();
+	t.true(before.some(text => text.includes('are down')));
+	await button(page, /^switch switch1/).press('Enter');
+	await events.getByText('No node has quorum').waitFor();
+	await page.locator('.situation').getByText(/down/).waitFor();
+	const after = await events.allInnerTexts();
+	t.deepEqual(
+		before.filter(text => !after.includes(text)),
+		[],
+	);
+});
+
+test.serial(
+	'the headline says that a node is off, and a shutdown is no loss of power (long)',
+	async t => {
+		const page = await playLink(t, {
+			design: THREE,
+			clicks: [{atMs: 0, step: {fault: 'node-stop', target: 'node:node1', id: 'b1'}}],
+			atMs: 300_000,
+		});
+		await page.locator('.situation').getByText('node1 is off.').waitFor();
+		t.is(await button(page, /^node node1: shut down/).count(), 1);
+	},
+);
+
+test.serial('a guest’s address stays with the hoster of its own node (long)', async t => {
+	const {text} = init({
+		nodes: 3,
+		where: 'rented',
+		hoster: ['hetzner', 'ovh', 'hetzner'],
+		vpn: 'wireguard',
+		network: 'single',
+		storage: 'zfs',
+		purpose: 'company-ha',
+	});
+	const page = await playLink(t, {
+		design: text,
+		clicks: [{atMs: 0, step: {fault: 'node-kill', target: 'node:node2', id: 'b1'}}],
+		atMs: 400_000,
+	});
+	const line = page.locator('.story li').getByText('keeps routing the address').first();
+	t.regex(await line.innerText(), /ovh\w* keeps routing/i);
+});
 
 test.serial('after Enter on a row of the table, the headline has the focus (long)', async t => {
 	const {page, incidents} = await visit(t, browser, site);
@@ -111,7 +214,7 @@ test.serial(
 );
 
 test.serial(
-	'on a phone the picture and the slider keep their place, and a key moves by a second (long)',
+	'on a phone the whole headline shows, the picture and the slider keep their place, and a key moves by a second (long)',
 	async t => {
 		const viewport = {width: 390, height: 800};
 		const {page} = await visit(t, browser, {
@@ -122,10 +225,16 @@ test.serial(
 		});
 		const [slider, headline] = [page.getByLabel('Look back'), page.locator('.situation')];
 		await button(page, /^node node3: quorate/).waitFor();
-		const [calm, running] = [await headline.boundingBox(), await slider.boundingBox()];
+		const pictureTop = "document.querySelector('.picture').getBoundingClientRect().top + scrollY";
+		const [calm, running] = [await page.evaluate(pictureTop), await slider.boundingBox()];
 		await button(page, /^switch switch1/).click();
 		await headline.getByText(/No node has quorum/).waitFor();
-		t.is((await headline.boundingBox())?.height, calm?.height);
+		t.is(await page.evaluate(pictureTop), calm);
+		const {y = 0, height = Infinity} = (await headline.boundingBox()) ?? {};
+		t.true(y + height <= viewport.height + 1);
+		const hiddenPx =
+			"(({scrollHeight, clientHeight}) => scrollHeight - clientHeight)(document.querySelector('.situation'))";
+		t.is(await page.evaluate(hiddenPx), 0);
 		await slider.press('Home');
 		await slider.press('ArrowRight');
 		t.is(await page.getByLabel('Time since the beginning').innerText(), '0:01');

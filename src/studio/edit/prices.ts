@@ -1,5 +1,5 @@
 /** Turns what was typed into a price field into an edit of all the equal parts that it stands for. */
-import {parsePrice} from '../../core/money.ts';
+import {parsePrice, type Price, times, withUnpriced} from '../../core/money.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {refuseEdit} from '../../model/edit/spec.ts';
 import type {StudioEdit} from './edit.types.ts';
@@ -62,6 +62,40 @@ export function priceEdit(
 			...setAtFirst(rentable, 'monthlyPriceEur', rent?.amount),
 		];
 	});
+	return {kind: 'set', settings};
+}
+
+/**
+ * Puts a price on hardware that was added to these parts or taken from them since they were priced. The text is the price of
+ * one `unit`, such as a NIC port. `prices` has the present price of each place.
+ * @throws RingproofError that says how to write it
+ */
+export function changePriceEdit(
+	prices: Readonly<Record<string, Price>>,
+	{pieces, unit}: {readonly pieces: Pieces; readonly unit: string},
+	{text, currency}: TypedPrice,
+): StudioEdit {
+	const each = readAmount(text, currency);
+	const settings = pieces
+		.flatMap(({places}) => places)
+		.flatMap(place => {
+			const price = prices[place];
+			const {[unit]: count, ...others} = price?.unpriced ?? {};
+			if (price === undefined || count === undefined) {
+				return [];
+			}
+			if (each.currency !== price.currency) {
+				refuseEdit(
+					`The part’s price is in ${price.currency}. Write this one in ${price.currency} too.`,
+				);
+			}
+			const amount = Number((price.amount + times(each, count).amount).toFixed(2));
+			if (amount < 0) {
+				refuseEdit('What was removed cannot cost more than the whole part did.');
+			}
+			const path = place === 'quote.total' ? ['quote'] : place.split('.');
+			return {path: [...path, 'price'], value: withUnpriced(`${amount} ${price.currency}`, others)};
+		});
 	return {kind: 'set', settings};
 }
 

@@ -4,7 +4,7 @@ import {priceText, sumUnpriced, withUnpriced} from '../../../core/money.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {orderOf} from '../../../report/summary/order.ts';
 import {equalPieces, hardwareOf, priceOfPiece} from '../../../report/summary/hardware.ts';
-import {priceEdit} from '../../edit/prices.ts';
+import {changePriceEdit, priceEdit} from '../../edit/prices.ts';
 import type {DrawnDesign} from '../store.ts';
 import {common, TextField} from './fields.tsx';
 
@@ -16,10 +16,7 @@ export function Prices({spec, network}: DrawnDesign) {
 	const kinds = equalPieces(network).map(pieces => ({
 		pieces,
 		// The field has only the amount, so that it can be edited.
-		change: withUnpriced(
-			'',
-			sumUnpriced(pieces.map(piece => priceOfPiece(network, piece).unpriced)),
-		),
+		change: sumUnpriced(pieces.map(piece => priceOfPiece(network, piece).unpriced)),
 		each: pieces.map(piece => {
 			const {monthlyEur = null} = piece;
 			const {price} = priceOfPiece(network, piece);
@@ -54,11 +51,20 @@ export function Prices({spec, network}: DrawnDesign) {
 									.filter(Boolean)
 									.join(': ')}
 							</p>
-							{change !== '' && (
-								<p class="hint">
-									Changed since this price, in all:{change}. Enter the new price of one piece.
-								</p>
-							)}
+							{Object.entries(change).map(([unit, count]) => (
+								<div key={unit} class="changed">
+									<TextField
+										title={`One ${unit.replace('× ', '')}`}
+										placeholder="no price"
+										value=""
+										toEdit={text => changePriceEdit(prices, {pieces, unit}, {text, currency})}
+									/>
+									<p class="hint">
+										Changed since this price, in all:{withUnpriced('', {[unit]: count})}. What you
+										enter here goes into the price above.
+									</p>
+								</div>
+							))}
 						</li>
 					);
 				})}
