@@ -56,7 +56,7 @@ test('a replication fails when guests change more than its limit lets through', 
 			.status;
 	};
 	// 10 Mbit/s carry 108 GB a day, and a node has 300 GB.
-	t.deepEqual([status('35%'), status('37%')], ['pass', 'fail']);
+	t.deepEqual([status('34%'), status('37%')], ['pass', 'fail']);
 });
 
 test('compare shows what faster cables buy', t => {
@@ -110,7 +110,9 @@ test('forty jobs do not fit into a minute, and five do', t => {
 	const jobs = (count: number) =>
 		replicated(count, `disk: 144GB, ${every('1min')}`, 'traffic: {changedPerDay: 1%}');
 	// Each job sends 1 MB, which takes 8 ms.
-	t.like(jobs(40), {status: 'fail', values: {replicationRepeatMs: 40 * 3008}});
+	t.deepEqual([jobs(10).status, jobs(30).status], ['unknown', 'unknown']);
+	tells(t, jobs(40).remedy, ['replication.every']);
+	t.like(jobs(40), {status: 'fail', gate: false, values: {replicationRepeatMs: 40 * 3008}});
 	t.like(jobs(5), {status: 'pass', values: {replicationRepeatMs: 5 * 3008}});
 });
 

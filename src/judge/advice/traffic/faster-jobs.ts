@@ -25,14 +25,17 @@ const MARGIN = 1.25;
 /** Speeds up a backup or replication that takes longer than its interval, with a higher limit, another network or faster cables. */
 export const fasterJobs: RepairKind = design =>
 	listLongestJobs(design.network).flatMap(({kind, bottleneck, repeat}) => {
+		// No network shortens the time that jobs take besides sending.
+		const idleMs = repeat?.idle?.durationMs ?? 0;
 		if (
 			(kind !== 'backup' && kind !== 'replication') ||
 			!repeat ||
-			repeat.durationMs <= repeat.everyMs
+			repeat.durationMs <= repeat.everyMs ||
+			idleMs >= repeat.everyMs
 		) {
 			return [];
 		}
-		const factor = (MARGIN * repeat.durationMs) / repeat.everyMs;
+		const factor = (MARGIN * (repeat.durationMs - idleMs)) / (repeat.everyMs - idleMs);
 		// Without a bottleneck, the job's own limit is what slows it.
 		if (bottleneck === null) {
 			return [higherLimit(design, kind, factor)];

@@ -2,8 +2,14 @@ import {uniq} from 'es-toolkit/array';
 import {formatBytes} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {fastestMs, slowestMs} from '../../../model/network/times.ts';
 import {guestsByNode} from '../../../model/workload/traffic/flows.ts';
-import {listLongestJobs, type TrafficJob} from '../../../model/workload/traffic/jobs.ts';
+import type {PickTime} from '../../../model/workload/traffic/idle-round.ts';
+import {
+	listLongestJobs,
+	replicasLag,
+	type TrafficJob,
+} from '../../../model/workload/traffic/jobs.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {asNote} from '../_vendor-rules.ts';
@@ -16,11 +22,35 @@ const TEXT = {
 	fullIsLate: ({durationMs}: TrafficJob, everyMs: number) =>
 		`A full backup needs at least ${formatDurationMs(durationMs)} and backups run every ${formatDurationMs(everyMs)}, so it depends on how much data changes.`,
 	takes: ({kind, repeat}: RepeatedJob) =>
-		`Each ${kind} needs at least ${formatDurationMs(repeat.durationMs)}, ` +
-		`limited by ${describeBottleneck(repeat.bottleneck)}, and runs every ${formatDurationMs(repeat.everyMs)}.`,
-	remedy: ({kind, repeat: {bottleneck}}: RepeatedJob) =>
-		`${fasterText(kind, bottleneck)}${kind === 'backup' ? '; or back up incrementally or less often' : ''}.`,
+		repeat.idle !== undefined && 2 * repeat.idle.durationMs > repeat.durationMs
+			? `A round of the replication jobs on ${repeat.idle.node} takes ${formatDurationMs(repeat.durationMs)}, ` +
+				`most of it besides sending, and they run every ${formatDurationMs(repeat.everyMs)}.`
+			: `Each ${kind} needs at least ${formatDurationMs(repeat.durationMs)}, ` +
+				`limited by ${describeBottleneck(repeat.bottleneck)}, and runs every ${formatDurationMs(repeat.everyMs)}.`,
+	remedy: ({kind, repeat: {bottleneck, everyMs, idle}}: RepeatedJob) =>
+		(idle?.durationMs ?? 0) >= everyMs
+			? 'Replicate less often (`replication.every`), or spread the guests over more nodes.'
+			: `${fasterText(kind, bottleneck)}${kind === 'backup' ? '; or back up incrementally or less often' : ''}.`,
 };
+
+const isLate = (job: TrafficJob): job is RepeatedJob =>
+	job.repeat !== null && job.repeat.durationMs > job.repeat.everyMs;
+
+const findLateReplication = (network: Network, pickTimeMs: PickTime): RepeatedJob | undefined =>
+	listLongestJobs(network, pickTimeMs)
+		.filter(isLate)
+		.find(({kind}) => kind === 'replication');
+
+/** Leaves the check open if it depends on the guess of a job's own time whether the replication fits. */
+function unlessGuessed(network: Network, outcome: CheckOutcome): CheckOutcome {
+	const slowest = findLateReplication(network, slowestMs);
+	return slowest === undefined || outcome.status === 'fail'
+		? outcome
+		: unknown(
+				`If each job takes ${formatDurationMs(slowestMs(network, 'replication-job'))}, the replication does not fit. ${TEXT.takes(slowest)}`,
+				'Set `times.replicationJob` to the duration of an idle guest’s job in `pvesr status`.',
+			);
+}
 
 const describeBottleneck = (bottleneck: TrafficJob['bottleneck']): string =>
 	bottleneck === null ? 'its bandwidth limit' : channelTitle(bottleneck);
@@ -45,14 +75,14 @@ export const jobsFinishInTime: Check = {
 	},
 	category: 'storage',
 	source:
-		'The guests’ sizes over the rates of the cables and tunnels on the way. Disks and CPUs can only make a job slower, and are not modelled.',
+		'The guests’ sizes over the rates of the cables and tunnels on the way, and `times.replicationJob`. Disks and CPUs, not modelled, only make a job slower.',
 	gate: false,
 	figures: listJobCosts,
 	costs: network => listMissingPathCosts(network, 'jobs-finish-in-time'),
 	judge({network}) {
 		const jobs = listLongestJobs(network);
 		const values = jobs.flatMap(job => Object.entries(valuesOf(job)));
-		const timed = judgeJobs(network, jobs);
+		const timed = unlessGuessed(network, judgeJobs(network, jobs));
 		const missing = timed.gate === true ? null : missingPathOutcome(network, 'jobs-finish-in-time');
 		const outcome = missing === null ? timed : {...missing, title: 'Guests are never backed up'};
 		return {...outcome, values: {...Object.fromEntries(values), ...outcome.values}};
@@ -64,11 +94,15 @@ function judgeJobs(network: Network, jobs: readonly TrafficJob[]): CheckOutcome 
 	const nodes = backup === null ? [] : [...guestsByNode(network).keys()];
 	const senders = nodes.filter(node => node !== backupServerOf(network));
 	const repeated = jobs.filter((job): job is RepeatedJob => job.repeat !== null);
-	const late = repeated.filter(({repeat}) => repeat.durationMs > repeat.everyMs);
+	const late = repeated
+		.filter(isLate)
+		.filter(
+			({kind}) => kind !== 'replication' || findLateReplication(network, fastestMs) !== undefined,
+		);
 	if (late.length > 0) {
 		const [reason, remedy] = [late.map(TEXT.takes).join(' '), late.map(TEXT.remedy).join(' ')];
 		const isReading = late.some(({kind}) => kind === 'backup') && readsUnchangedFiles(network);
-		const lags = late.some(({kind}) => kind === 'replication');
+		const lags = replicasLag(network);
 		return failed({
 			reason: lags
 				? `${reason} The replicas never catch up, so a failover may lose any amount of data.`
@@ -119,7 +153,7 @@ function judgeByFullCopy(
 			);
 }
 
-/** Only the network is timed, and only for the jobs whose size is known. */
+/** Disks are not timed, nor are jobs whose size is not known. */
 function describePass(jobs: readonly TrafficJob[], sentences: readonly string[]): CheckOutcome {
 	const kinds = uniq(jobs.map(({kind}) => `${kind}s`));
 	return withOutcomeTitle(
