@@ -33,6 +33,7 @@ export function readFlags(check: CheckResult): CheckResult {
 		...(flaw !== undefined && {flaw}),
 		...(isSet('isNote') && {isNote: true}),
 		...(isSet('isUntested') && {awaits: 'repair'}),
+		...(isSet('untrusted') && {awaits: 'trusted-run'}),
 		...(isSet('simulatorOnly') && {awaits: 'simulator'}),
 		...(typeof failures === 'string' && {failures: failures.split(', ').filter(Boolean)}),
 		values: {...values, ...figuresIn(values)},

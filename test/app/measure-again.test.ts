@@ -97,7 +97,7 @@ test('a run that failed while the host stalled is measured again unasked, also o
 	const stalled = liveEngine(steady, 2500);
 	const {ran, result} = await again(stalled, busy(), false);
 	const doubted = judge({network, runs: ran.runs}).checks.filter(
-		({values}) => values['untrusted'] === true,
+		({awaits}) => awaits === 'trusted-run',
 	);
 	t.not(doubted.length, 0);
 	t.regex(result.notes[0] ?? '', /second run .*: steady-state/);

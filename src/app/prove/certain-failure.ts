@@ -1,7 +1,6 @@
 /** Finds the failures of a run on a busy host that a second run must not overrule. The judge has already allowed for the host's load in them. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {readCheckFigures} from '../../judge/checks/_figures.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {assessRun, isTest} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -26,7 +25,7 @@ const isLastingDamage = (event: HistoryEvent): boolean =>
 export function listMissesExcusedByLoad(network: Network, run: ScenarioRun): readonly string[] {
 	if (!isTest(run)) {
 		return judge({network, runs: [run]}).checks.flatMap(check =>
-			readCheckFigures(check).untrusted === true ? `the check ${check.id}` : [],
+			check.awaits === 'trusted-run' ? `the check ${check.id}` : [],
 		);
 	}
 	// The run is judged as if simulated, because no allowance for host load is made then.

@@ -5,7 +5,6 @@ import {counted, listed} from '../../core/text.ts';
 import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {readCheckFigures} from '../../judge/checks/_figures.ts';
 import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {isTest} from '../../judge/scoring/tests/assess-run.ts';
@@ -121,7 +120,7 @@ function leavesDoubt(network: Network, {runs, stalled}: Runs): boolean {
 	const isNew = ({id, state}: (typeof known)[number]): boolean =>
 		known.every(other => other.id !== id || other.state !== state);
 	return (
-		withAllRuns.checks.some(check => readCheckFigures(check).untrusted === true) ||
+		withAllRuns.checks.some(check => check.awaits === 'trusted-run') ||
 		listOpenFindings(withAllRuns).some(finding => finding.unanswered !== true && isNew(finding))
 	);
 }

@@ -37,7 +37,7 @@ export function limitAboveMs(rttMs: number): number {
 
 const KEYS_NAMED_MAX = 5;
 
-export function describeEntries({
+function describeEntries({
 	accept = [],
 	survive = {},
 	lines = [],

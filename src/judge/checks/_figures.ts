@@ -17,8 +17,6 @@ export type Figures = {
 	/** The longest round trip that the platform tolerates in a cluster of this size, although it is above the platform's limit. */
 	readonly toleratedMs?: number;
 	readonly hostWasBusy?: boolean;
-	/** The check has no answer, because the lab may have caused what it saw. */
-	readonly untrusted?: boolean;
 	/** The round trip on the slowest path that corosync is left with after one failure. */
 	readonly ringRttMsMax?: number | null;
 	/** The round trip on the fallback link under load. */

@@ -73,8 +73,11 @@ export type CheckOutcome = {
 	readonly isNote?: true | undefined;
 	/** The rows of the impact table in which the flaw shows. */
 	readonly failures?: readonly string[] | undefined;
-	/** What a check without an answer needs, if that is only a run, the simulator, the confirmation of an import's guess, or the repair of another flaw. */
-	readonly awaits?: 'run' | 'simulator' | 'confirmation' | 'repair' | undefined;
+	/**
+	 * What a check without an answer needs, if that is only a run, the simulator, a run that the lab has not skewed, the confirmation of an import's
+	 * guess, or the repair of another flaw.
+	 */
+	readonly awaits?: 'run' | 'simulator' | 'trusted-run' | 'confirmation' | 'repair' | undefined;
 	readonly request?: RoundTripRequest | undefined;
 	/** The end of the remedy: how to accept the risk instead. */
 	readonly acceptance?: string;

@@ -53,9 +53,9 @@ const checkSchema = z.object({
 	remedy: z.string().nullable().describe('What to change; null where nothing has to.'),
 	request: requestSchema.optional(),
 	awaits: z
-		.enum(['run', 'simulator', 'confirmation', 'repair'])
+		.enum(['run', 'simulator', 'trusted-run', 'confirmation', 'repair'])
 		.describe(
-			'What a check without an answer needs: only a run, the simulator, the confirmation of an import’s guess, or the repair of another flaw.',
+			'What a check without an answer needs: only a run, the simulator, one that the lab has not skewed, the confirmation of a guess, or another flaw’s repair.',
 		)
 		.optional(),
 	flaw: z

@@ -8,7 +8,6 @@ import {busySigns} from '../../engines/interface/busyness.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
-import {figures} from '../checks/_figures.ts';
 import {withRemedy} from '../checks/_outcome.ts';
 
 const REMEDY = 'Re-run on an idle host, or use `prove --retry-busy`.';
@@ -46,7 +45,7 @@ export function askAboutBusyHost(
 				status: 'unknown',
 				// The reason of a latency check is a figure, which is no result now.
 				reason: `${category === 'latency' ? '' : `${outcome.reason} `}Not conclusive: ${doubt}.`,
-				values: {...outcome.values, ...figures({untrusted: true})},
+				awaits: 'trusted-run',
 			};
 }
 

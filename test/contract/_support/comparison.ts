@@ -92,7 +92,7 @@ function verdictsOfBoth({network, measured, simulated}: PairedRuns): readonly Ve
 			why: check.reason,
 			leftOpen:
 				check.status === 'unknown' &&
-				(check.values['untrusted'] === true || check.awaits === 'simulator'),
+				(check.awaits === 'trusted-run' || check.awaits === 'simulator'),
 			simulated: model[index]?.status ?? 'no answer',
 		}))
 		.filter(({measured: a, simulated: b}) => [a, b].some(word => DECIDED.includes(word)));

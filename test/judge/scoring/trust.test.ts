@@ -51,7 +51,7 @@ test('a failure that only spoilt runs show is unknown, with the sign and what to
 	t.is(status, 'unknown');
 	t.regex(reason, /^Not conclusive.* late: .*900 µs late/);
 	t.regex(remedy ?? '', /--retry-busy/);
-	t.deepEqual(values, {tookMs: 9, untrusted: true});
+	t.deepEqual(values, {tookMs: 9});
 });
 
 test('a failure that a good run shows too, or the design alone, stands', t => {
@@ -157,10 +157,10 @@ test('a likely miss that a busy host may have caused is not held against the des
 		return discountBusyHost('latency', ringLatency.judge(input), {input, ask: ringLatency.judge});
 	};
 	const doubtful = outcomeWith(0.569);
-	t.like(doubtful, {status: 'unknown', values: {untrusted: true}});
+	t.like(doubtful, {status: 'unknown', awaits: 'trusted-run'});
 	t.regex(doubtful.remedy ?? '', /idle host/);
 	const certain = outcomeWith(2.1);
-	t.like(certain, {status: 'unknown', flaw: 'likely-too-slow', values: {untrusted: undefined}});
+	t.like(certain, {status: 'unknown', flaw: 'likely-too-slow', awaits: undefined});
 	t.regex(certain.remedy ?? '', /ping.*one switch/);
 });
 

@@ -241,7 +241,8 @@ function judgeProbes(
 				`Run \`${formatCommand('prove', network)} --engine simulator\` too, or measure on the real switches.`,
 				evidence,
 			),
-			values: {...values, ...figures({untrusted: true})},
+			awaits: 'trusted-run',
+			values,
 		};
 	}
 	const reason = `${figure}.${parts}`;

@@ -84,7 +84,7 @@ export const sameRequest: Test = (other, own) =>
 	(other.request?.question ?? other.remedy) === (own.request?.question ?? own.remedy);
 
 /** Makes a test apply only between flaws that are certain. The one that explains may be a note. */
-export const symptom =
+const symptom =
 	(test: Test): Test =>
 	(other, own, around) =>
 		checkOf(own)?.status === 'fail' && isKnown(other) && test(other, own, around);

@@ -22,6 +22,7 @@ import {findDecidingTraffic, quoteFlaw, flawKindOf} from './reasons.ts';
 import type {Reason} from '../../../../outcome/words/form-values.ts';
 import {type Basis, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import {maxBy} from 'es-toolkit/array';
+import {findById} from '../../../../core/named-items.ts';
 
 type Said = Pick<StatementOn<'latency'>, 'word' | 'cause' | 'remarks'>;
 
@@ -118,8 +119,10 @@ function stateIdle(latencyCase: LatencyCase): Said {
 }
 
 function stateUnconfirmed(latencyCase: LatencyCase): Said {
-	const {hostWasBusy, untrusted} = findCheckFigures(latencyCase.judged.checks, 'ring-latency');
-	const reason = hostWasBusy === true || untrusted === true ? 'busy-host' : 'unconfirmed';
+	const {checks} = latencyCase.judged;
+	const {hostWasBusy} = findCheckFigures(checks, 'ring-latency');
+	const isSkewed = findById(checks, 'ring-latency')?.awaits === 'trusted-run';
+	const reason = hostWasBusy === true || isSkewed ? 'busy-host' : 'unconfirmed';
 	const idle = {...latencyCase.answer.idle, basis: findIdleBasis(latencyCase)};
 	const slower = listSlowerFigures(latencyCase.answer, idle, idle.basis).map(({text}) => text);
 	return {
