@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="131" failures="2" errors="0" time="2.000">
+<testsuites name="ringproof: openvpn-two-node" tests="132" failures="2" errors="0" time="2.000">
 	<testsuite name="Questions" tests="4" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -410,7 +410,7 @@ samples: 2000</system-out>
 			<skipped message="Node IDs keep the token path short: All nodes are at one site, or the design names no sites."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Recovery" tests="22" failures="1" errors="0" skipped="18" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Recovery" tests="23" failures="1" errors="0" skipped="19" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -504,6 +504,9 @@ readyMs: 0</system-out>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="leases-move" time="0.000">
 			<skipped message="Leased guests restart where the disk is reachable: No guest runs under a lease."/>
+		</testcase>
+		<testcase classname="ringproof.Recovery" name="ha-workers-suffice" time="0.000">
+			<skipped message="The HA manager gets to every guest of a node: No guest has the HA of Proxmox VE."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="hung-storage-vs-watchdog" time="0.000">
 			<skipped message="Hung I/O fails before the watchdog fires: No watchdog guards leases on a shared disk."/>
