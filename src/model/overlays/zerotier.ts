@@ -30,12 +30,11 @@ const PEER_CHECK_INTERVAL_MS = 5000;
 const shape = {
 	members: required(exercised(memberList)),
 	port: notJudged(udpPort('ZeroTier’s `primaryPort`. Default: 9993.')),
-	multicastLimit: notJudged(
+	multicastLimit: exercised(
 		wholeNumber(
 			'The controller’s `multicastLimit`: how many others get a frame to a group. Default: 32.',
 			{min: 0, max: 1_000_000},
 		),
-		{weakerIf: 'lower'},
 	),
 	relayDelay: exercised(relayDelay('`zerotier-cli peers` shows `RELAY`')),
 };

@@ -115,13 +115,16 @@ test('a ready design with unknown latency scores below 80 everywhere, and the sc
 		terminalSummary(result, {width: 120, colour: false, reportPath: null}),
 		/Exit code 2: latency is unknown/,
 	);
-	t.regex(explainScoreCap(result) ?? '', /below 80 while latency is unknown/);
+	t.regex(
+		explainScoreCap(result) ?? '',
+		/below 80 while latency and the answer on guests are unknown/,
+	);
 	t.is(judge({network, runs}).score, result.score);
 	t.is((await advise(text, {seed: 1})).advice.score, result.score);
 });
 
 test('only a risk or a doubt in an answer caps the score (long)', async t => {
-	const {result} = await proveWithoutAdvice(twoLinks({}), {seed: 1});
+	const {result} = await proveWithoutAdvice(shippedText('tap-overlay'), {seed: 1});
 	t.is(explainScoreCap(result), null);
 	for (const question of ['latency', 'quorum', 'guests'] as const) {
 		for (const mark of ['pass', 'accepted', 'risk', 'unknown'] as const) {

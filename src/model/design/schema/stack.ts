@@ -140,6 +140,7 @@ const deviceSchema = section('corosync.conf’s `quorum.device` section.', {
 						error: '`lowest`, `highest` or a nodeid',
 					})
 					.describe('Whose side wins an even split. Default: `lowest`.'),
+				{weakerIf: 'never'},
 			),
 			keep_active_partition_tie_breaker: exercised(
 				corosyncFlag('Whether the side that had quorum before wins. Default: yes.'),
@@ -173,6 +174,7 @@ const quorumSchema = section('corosync.conf’s `quorum` section (votequorum).',
 				{error: '`lowest`, `highest`, a nodeid or a list of nodeids'},
 			)
 			.describe('Whose side that is. Default: `lowest`.'),
+		{weakerIf: 'never'},
 	),
 	last_man_standing: exercised(corosyncFlag('Whether expected votes fall as nodes leave.'), {
 		weakerIf: [true],
