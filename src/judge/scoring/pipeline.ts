@@ -100,7 +100,8 @@ function decide(result: Result, strict: boolean): Pipeline {
 	if (result.verdict === 'inconclusive') {
 		return {rule, exitCode: EXIT.inconclusive, blockers: foundOrVerdict('unknown')};
 	}
-	const undecided = listUndecided(result);
+	// A saved run keeps its exit code, and before version 5 only the verdict decided that.
+	const undecided = (result.migrated?.from ?? Infinity) < 5 ? [] : listUndecided(result);
 	const countsRisks = strict && result.verdict === 'ready-with-risks';
 	if (undecided.length === 0) {
 		return countsRisks
