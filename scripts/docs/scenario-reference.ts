@@ -27,6 +27,7 @@ import {
 	type Schema,
 	withoutRepeats,
 } from './reference-page.ts';
+import {exampleOf} from './fault-examples.ts';
 import {SHOWN_BY_SCENARIO} from '../../src/judge/scoring/predicted-harm.ts';
 
 const introduction = (quantities: string): string => `# Scenario files
@@ -94,11 +95,12 @@ function blindSpotTable(): string {
 function faultSection({kind, description, accepts, params}: Fault): string {
 	const targets = accepts.map(word => `\`${word}\``).join(', ');
 	const opening = `### \`fault: ${kind}\`\n\n${description} Takes: ${targets}.`;
-	if (Object.keys(params.shape).length === 0) return `${opening}\n`;
+	const example = `\n\n    - ${exampleOf(kind) ?? ''}\n`;
+	if (Object.keys(params.shape).length === 0) return opening + example;
 	const keys = keyTable(jsonSchema(params));
 	const first = FAULTS.find(other => keyTable(jsonSchema(other.params)) === keys)?.kind ?? kind;
-	if (first === kind) return `${opening}\n\n${keys}`;
-	return `${opening} It has the keys of [\`${first}\`](#fault-${first}).\n`;
+	if (first === kind) return `${opening}${example}\n${keys}`;
+	return `${opening} It has the keys of [\`${first}\`](#fault-${first}).${example}`;
 }
 
 function otherSection(schema: z.ZodType): string {
