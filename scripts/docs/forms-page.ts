@@ -29,7 +29,12 @@ const EXAMPLES: {readonly [Name in keyof typeof FORMS]: Parameters<(typeof FORMS
 	anyKind: {survives: 'it holds', kinds: ['node', 'cable'], isOutright: false},
 	culprit,
 	guestsLost: {count, causes: ['memory'], culprit},
-	restartWithPart: {...restart, part: 'node', bootFollows: true},
+	restartWithPart: {
+		...restart,
+		culprit: {...culprit, name: 'their node'},
+		bootFollows: true,
+		isOutright: false,
+	},
 	worstPause: {...pause, isOutright: false},
 	fullLink: {traffic: 'ceph'},
 	reason: 'no-guest-network',

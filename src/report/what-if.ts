@@ -98,6 +98,8 @@ const secondsText = (ms: number): string =>
 const unlessUnseen = (text: string, isUnseen: boolean): string =>
 	isUnseen ? `unknown (here: ${text})` : text;
 
+const LOST = {state: 'without-quorum'} as const;
+
 function describeQuorum(asked: Asked): string {
 	const {network, outcomes} = asked;
 	if (network.cluster === null) {
@@ -117,8 +119,8 @@ function describeQuorum(asked: Asked): string {
 		const isLost = all.flat().some(entry => entry.state === 'without-quorum' && isNoticed(entry));
 		const lengthsMs = (isLost ? lostMs : stalledMs).filter(ms => ms > 0);
 		// The range takes the place of this run's time.
-		const why = describeDisruption(network, {...worst, toMs: null});
-		return `lost${isLasting(worst) ? '' : ` for ${rangeOf(lengthsMs, secondsText)}`}${some}: ${why}`;
+		const why = describeDisruption(network, {...worst, toMs: null, ...(isLost && LOST)});
+		return `${isLost ? 'lost' : 'stalled'}${isLasting(worst) ? '' : ` for ${rangeOf(lengthsMs, secondsText)}`}${some}: ${why}`;
 	}
 	const stall =
 		maxOf(stalledMs) > 0

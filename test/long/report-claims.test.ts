@@ -10,6 +10,7 @@ import {LAWS_BY_TRIAL} from '../report/_support/claims/by-trial.ts';
 import {AWKWARD_DESIGNS} from '../report/_support/claims/designs.ts';
 import {LAWS_OF_ANSWERS} from '../report/_support/claims/of-answers.ts';
 import {LAWS_OF_ROWS} from '../report/_support/claims/of-rows.ts';
+import {LAWS_OF_SUMMARIES} from '../report/_support/claims/of-summaries.ts';
 import {writeReport} from '../report/_support/claims/reported.ts';
 import {DRAWS} from './_draws.ts';
 
@@ -19,6 +20,7 @@ const LAWS = {
 	...LAWS_BY_TRIAL,
 	...LAWS_OF_ROWS,
 	...LAWS_OF_ANSWERS,
+	...LAWS_OF_SUMMARIES,
 };
 
 // Each design takes up to two proofs, so this draws a fifth as many as the other tests.
@@ -27,8 +29,8 @@ const drawn = Array.from({length: Math.ceil(DRAWS / 5)}, (_, index) => 701 + ind
 );
 
 // Only sound designs get a plain yes, or a line with nothing but a pause.
-const shipped = ['drbd-pair', 'san-two-controllers'].map(
-	name => [name, shippedText(`gallery/${name}`)] as const,
+const shipped = ['gallery/drbd-pair', 'gallery/san-two-controllers', 'tap-overlay'].map(
+	name => [name, shippedText(name)] as const,
 );
 
 const applied = new Set<string>();

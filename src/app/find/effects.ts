@@ -49,9 +49,13 @@ export function listOutcomeEffects(network: Network, outcome: Outcome): readonly
 		diffOutcomes(other.outcome ?? NO_OUTCOME, outcome),
 	);
 	const isEveryNodeReset = listResetNodes(outcome).length === nodeIds(network).length;
-	const effects = uniqBy([...ofNodes, ...harmed], kindOf).map(entry => ({
-		id: kindOf(entry),
-		text: describeKind(network, entry),
+	const isQuorumLost = about(outcome.disruptions, 'quorum').some(
+		entry => entry.state === 'without-quorum' && freezesCluster(entry),
+	);
+	const shownStateOf = (entry: Disruption) => (isQuorumLost ? stateOf(entry) : entry.state);
+	const effects = uniqBy([...ofNodes, ...harmed], entry => kindOf(entry)).map(entry => ({
+		id: kindOf(entry, shownStateOf(entry)),
+		text: describeKind(network, entry, shownStateOf(entry)),
 		evidence: entry.evidence,
 		rank: rankOf(entry),
 		isNoWorseThan: (other: Reading): boolean => {
@@ -90,20 +94,20 @@ function rankOf(entry: Disruption): number {
 
 const hasOwnCause = (entry: Disruption): boolean => entry.subject === 'guest' && isLasting(entry);
 
-/** A stall becomes a loss of quorum when the nodes notice it, and a what-if calls both lost. */
+/** A stall and the loss of quorum that follows it are one kind of harm. */
 const stateOf = (entry: Disruption): Disruption['state'] =>
 	freezesCluster(entry) ? 'without-quorum' : entry.state;
 
-const kindOf = (entry: Disruption): string =>
+const kindOf = (entry: Disruption, state = stateOf(entry)): string =>
 	[
 		entry.subject,
-		stateOf(entry),
+		state,
 		...(entry.subject === 'store' ? entry.ids : []),
 		...(isLasting(entry) ? ['lasting'] : []),
 		...(hasOwnCause(entry) ? [rootOf(entry.cause)] : []),
 	].join(':');
 
-function describeKind(network: Network, entry: Disruption): string {
+function describeKind(network: Network, entry: Disruption, state: Disruption['state']): string {
 	const {subject, ids} = entry;
 	if (subject === 'guest') {
 		const why = hasOwnCause(entry) ? explainCause(network, entry, true) : '';
@@ -111,7 +115,7 @@ function describeKind(network: Network, entry: Disruption): string {
 	}
 	const who =
 		subject === 'node' ? 'nodes are' : `${nameSubjects(network, subject, ids.slice(0, 1))} is`;
-	return `${who} ${STATE_WORDS[stateOf(entry)]}${isLasting(entry) ? ' until the repair' : ''}`;
+	return `${who} ${STATE_WORDS[state]}${isLasting(entry) ? ' until the repair' : ''}`;
 }
 
 function listUnseen({unseen}: Outcome): readonly RankedEffect[] {

@@ -1,5 +1,5 @@
 /** Whether the guests still fit after a failure if the HA manager recovers them in another order than assumed. */
-import {intersection} from 'es-toolkit/array';
+import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {joined, listed} from '../../core/text.ts';
@@ -32,7 +32,7 @@ export function findGuestOrderThreshold(network: Network): AssumptionThreshold |
 			// What overflows in the assumed order is part of that failure's cost.
 			return found.length === 0 || lacksMemory(fatesWithout(network, lost))
 				? []
-				: found.map(overflow => ({...overflow, lost: intersection(lost, memberIds(network))}));
+				: found.map(overflow => ({...overflow, lost}));
 		})
 		.sort((a, b) => b.lackingBytes - a.lackingBytes);
 	const [worst] = overflows;
@@ -53,11 +53,18 @@ export function findGuestOrderThreshold(network: Network): AssumptionThreshold |
 		isAfterFailure: true,
 		changesAt: neededBytes,
 		text:
-			`If the HA manager restarts the guests of ${joined(nameRanges(worst.lost))} ${isStatic(network) ? 'on other nodes than forecast' : 'in another order'}, ` +
+			`If the HA manager restarts the guests of ${nameLoss(network, worst.lost)} ${isStatic(network) ? 'on other nodes than forecast' : 'in another order'}, ` +
 			`${worst.node} may lack ${formatGiB(worst.lackingBytes)} of memory. ` +
 			`That risk ends with ${Math.ceil(neededBytes / GIB)} GiB on ${joined(nameRanges(short))}.`,
 		question: questionOf(network),
 	};
+}
+
+/** A site is called by its name. Of the devices that share any other risk, only those with guests are named. */
+function nameLoss({failureDomains, workload}: Network, lost: readonly DeviceId[]): string {
+	const site = failureDomains.find(({kind, devices}) => kind === 'site' && devices === lost);
+	const homes = lost.filter(id => workload.services.some(({server}) => server === id));
+	return site !== undefined && homes.length > 1 ? site.title : joined(nameRanges(homes));
 }
 
 function questionOf(network: Network): string {

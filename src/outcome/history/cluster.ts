@@ -51,8 +51,8 @@ export function readNodes(reading: Reading): readonly Disruption[] {
 				.flatMap(stop => complement(resetSpans, stop))
 				.filter(({fromMs}) => !resetSpans.some(span => isJustBefore(fromMs, span.fromMs)));
 		const own = nodes.filter(timeline => timeline.node === node);
-		const outvoted = (own.length === 0 ? [] : lossesOfQuorum(own, reading.within)).flatMap(span =>
-			complement(mergeSpans([...stops, ...resetSpans]), span),
+		const outvoted = (own.length === 0 ? [] : lossesOfQuorum(network, own, reading.within)).flatMap(
+			span => complement(mergeSpans([...stops, ...resetSpans]), span),
 		);
 		return (
 			[
@@ -107,10 +107,10 @@ export function readQuorum(reading: Reading): readonly Disruption[] {
 	};
 	const splits = readSplits(reading);
 	const endless = findEndlessCause(reading, splits.some(isNoticed));
-	const losses = lossesOfQuorum(nodes, within);
+	const losses = lossesOfQuorum(network, nodes, within);
 	const causeOf = (span: Span): Cause => {
 		const stall = stalls.find(({toMs}) => toMs >= span.toMs) ?? span;
-		return whyStalled(reading, stall, areAllReset);
+		return whyStalled(reading, stall, {areAllReset, losesQuorum: overlapsSpan(losses, stall)});
 	};
 	const isOpen = ({toMs}: Span): boolean => toMs >= within.toMs;
 	const faulty = sinceFirstFault(reading);
@@ -171,14 +171,25 @@ function findEndlessCause(reading: Reading, isSplit: boolean): Cause | null {
 		: null;
 }
 
-/** Quorum has not held if it came back only with the repair, or only after every node that was left had been reset. */
-function whyStalled(reading: Reading, stall: Span, areAllReset: boolean): Cause {
+/**
+ * Quorum has not held if it came back only with the repair, or only after every node that was left had been reset. A fault that ends before
+ * corosync could have re-formed has not kept it from that, so a mere stall then is that of any new membership.
+ */
+function whyStalled(
+	reading: Reading,
+	stall: Span,
+	{areAllReset, losesQuorum}: {readonly areAllReset: boolean; readonly losesQuorum: boolean},
+): Cause {
 	const {network, run, within} = reading;
 	if (lengthOf(stall) <= HARM_MS.noticed) {
 		return NEW_MEMBERSHIP;
 	}
 	const endsMs = runTimeline(network, run).faults.map(({toMs}) => Math.min(toMs, within.toMs));
-	if (endsMs.some(atMs => stall.fromMs < atMs && atMs <= stall.toMs)) {
+	const {effectiveTokenMs = 0, consensusMs = 0} = network.cluster?.totem ?? {};
+	const heldFromMs = losesQuorum
+		? stall.fromMs
+		: Math.max(stall.fromMs, sinceFirstFault(reading).fromMs) + effectiveTokenMs + consensusMs;
+	if (endsMs.some(atMs => heldFromMs < atMs && atMs <= stall.toMs)) {
 		return {kind: 'until-repair'};
 	}
 	return areAllReset ? {kind: 'all-reset'} : NEW_MEMBERSHIP;

@@ -201,7 +201,8 @@ const WHY_NO_QUORUM: Wordings = {
 	'awaits-fence': 'both sides keep quorum, but neither can fence the other',
 	'partly-connected': 'nodes that cannot all reach each other keep re-forming',
 	'membership-flaps': 'nodes form a new membership again and again',
-	'until-repair': (_, {entry}) => `${NO_QUORUM}${forTime(entry, ',')} until the repair`,
+	'until-repair': (_, {entry}) =>
+		`${entry.state === 'stalled' ? 'corosync does not re-form' : NO_QUORUM}${forTime(entry, ',')} until the repair`,
 	'waits-for-all': 'wait_for_all denies the other nodes quorum until the missing one is back',
 	'does-not-form': 'the other nodes do not get quorum',
 	'boots-with-too-few-votes': ({votes, needed}) =>

@@ -1,9 +1,10 @@
 /** Explains how the faults come about that no requirement covers, such as a hung switch. */
 import type {FaultEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import {cableOf} from '../../model/network/queries/lookup.ts';
+import type {Cable, Network} from '../../model/network/network.types.ts';
+import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
+import {groupBy} from '../../core/group-by.ts';
 import {counted} from '../../core/text.ts';
 
 const SILENT_SWITCH =
@@ -25,7 +26,7 @@ export function explainFaultOrigin(network: Network, {events}: ScenarioRun): str
 		],
 		[
 			'partition',
-			`This takes a cut duct, a switching loop or a wrong VLAN that separates running nodes${allLinks}.`,
+			`This takes ${cutsDuct(network, fault) ? 'a cut duct, ' : ''}a switching loop or a wrong VLAN that separates running nodes${allLinks}.`,
 		],
 		['switch-hang', SILENT_SWITCH],
 		['broadcast-storm', SILENT_SWITCH],
@@ -36,6 +37,18 @@ export function explainFaultOrigin(network: Network, {events}: ScenarioRun): str
 		origins.get(fault?.fault ?? '') ??
 		explainSilentDrops(network, fault) ??
 		`The scenario injects it: ${fault?.title ?? 'see its steps'}.`
+	);
+}
+
+/** Whether the fault cuts every cable between two sites, as a duct would. A partition may spare those of the storage. */
+function cutsDuct(network: Network, fault: FaultEvent | undefined): boolean {
+	const cut = new Set(
+		fault?.effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
+	);
+	const sitesOf = ({a, b}: Cable) => [a, b].map(({device}) => deviceOf(network, device).site);
+	const lines = network.cables.filter(cable => new Set(sitesOf(cable)).size > 1);
+	return [...groupBy(lines, line => sitesOf(line).toSorted().join()).values()].some(duct =>
+		duct.every(({id}) => cut.has(id)),
 	);
 }
 

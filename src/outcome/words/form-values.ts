@@ -184,7 +184,6 @@ export const REMARKS = {
 	'no-relay': 'That assumes a direct path through NAT.',
 	'lab-delay': 'The lab saw more delay than the design has, and its host may be the cause.',
 	'short-ping': 'Your ping had too few replies to rule out spikes.',
-	outright: 'That covers only parts that fail outright.',
 	'no-majority': 'One node of two has no majority, and can start no guest.',
 	'no-fence': 'Neither side can fence the other and take over.',
 	ignored: 'Pacemaker is set to ignore that.',

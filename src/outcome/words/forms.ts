@@ -148,8 +148,8 @@ export const FORMS = {
 			`${describeGuests(count)}${ofTotal(count)}${because(causes)}, ${ifFails(culprit)}`,
 	),
 	restartWithPart: form(
-		(restart: Interruption & {part: 'node' | 'node or site'; bootFollows: boolean}) =>
-			`${interruptionTime(restart)}${restart.bootFollows ? ' plus boot' : ''} if their ${restart.part} fails${describeDataLost(restart)}`,
+		(restart: Interruption & Scope & {culprit: Culprit; bootFollows: boolean}) =>
+			`${interruptionTime(restart)}${restart.bootFollows ? ' plus boot' : ''} ${ifFails(restart.culprit)}${restart.isOutright ? ' outright' : ''}${describeDataLost(restart)}`,
 	),
 	worstPause: form(
 		(pause: Interruption & Scope) =>
@@ -196,8 +196,8 @@ export const FORMS = {
 	missedPair: form((pair: Pair) => `No ping of yours covers ${pair.from} and ${pair.to}.`),
 	warning: form(({text}: {text: string}) => `${capital(text)}.`),
 	othersRestart: form(
-		(restart: Interruption) =>
-			`Those with HA ${interruptionText(restart)}${describeDataLost(restart)}.`,
+		({culprit, ...restart}: Interruption & {culprit?: Culprit}) =>
+			`${culprit === undefined ? 'Those with HA' : `${capital(ifFails(culprit))}, they`} ${interruptionText(restart)}${describeDataLost(restart)}.`,
 	),
 	alsoLost: form(
 		({lost, culprit}: {lost: string; culprit: Culprit | null}) =>

@@ -21,7 +21,8 @@ import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isReportedAbove, listUnreportedRisks, riskText} from './risks.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import {hasUnknownAnswer} from '../../judge/scoring/answers/state-and-mark.ts';
-import {partsText} from '../../outcome/words/failure-names.ts';
+import {nameCulprit} from '../../judge/scoring/answers/statements/culprit.ts';
+import {FORMS} from '../../outcome/words/forms.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isSilentOutage} from '../../outcome/weights.ts';
@@ -321,10 +322,12 @@ function benefitText(
 		result.findings.flatMap(finding =>
 			findings.includes(finding.id) ? finding.failures.slice(0, 1) : [],
 		);
-	const rows = result.consequences.filter(
+	const [first, ...others] = result.consequences.filter(
 		({id}) => failures.includes(id) && !stillLost.includes(id),
 	);
-	return rows.length > 0 ? `It helps if ${partsText(rows, result.consequences)} fails.` : null;
+	return first === undefined
+		? null
+		: `It helps ${FORMS.culprit(nameCulprit([first, ...others], result.consequences))}.`;
 }
 
 /** What the design is after the needed steps, and what can still take most guests then, in one paragraph. */

@@ -74,20 +74,20 @@ test('time without quorum counts from the last quorate node to the first one aga
 		{fromMs: 0, toMs: 3200},
 		{fromMs: 9000, toMs: 10_000},
 	]);
-	t.deepEqual(lossesOfQuorum(outage.nodes, {fromMs: 0, toMs: 10_000}), [
+	t.deepEqual(lossesOfQuorum(network, outage.nodes, {fromMs: 0, toMs: 10_000}), [
 		{
 			fromMs: 3200,
 			toMs: 9000,
 		},
 	]);
 	// Only as much of it as lies within what was asked for.
-	t.deepEqual(lossesOfQuorum(outage.nodes, {fromMs: 0, toMs: 5000}), [
+	t.deepEqual(lossesOfQuorum(network, outage.nodes, {fromMs: 0, toMs: 5000}), [
 		{
 			fromMs: 3200,
 			toMs: 5000,
 		},
 	]);
-	t.deepEqual(lossesOfQuorum(outage.nodes, {fromMs: 0, toMs: 3000}), []);
+	t.deepEqual(lossesOfQuorum(network, outage.nodes, {fromMs: 0, toMs: 3000}), []);
 	t.deepEqual(quorateSpans(outage, [deviceId('b')])[0], {fromMs: 0, toMs: 1000});
 });
 

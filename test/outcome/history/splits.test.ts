@@ -159,12 +159,12 @@ test('quorum is lost from 100 ms on, but not by a brief count of votes', t => {
 			}),
 		).nodes;
 	const within = span(10, 9000);
-	t.deepEqual(lossesOfQuorum(nodesOf(99, 'lost'), within), []);
-	t.deepEqual(lossesOfQuorum(nodesOf(100, 'lost'), within), [span(1000, 1100)]);
-	t.deepEqual(lossesOfQuorum(nodesOf(999, 'counting'), within), []);
-	t.deepEqual(lossesOfQuorum(nodesOf(1000, 'counting'), within), [span(1000, 2000)]);
-	t.deepEqual(lossesOfQuorum(nodesOf(500, 'counting', false), within), [span(1000, 5000)]);
-	t.deepEqual(lossesOfQuorum(nodesOf(99, 'lost'), span(10, 9500)), [span(9000, 9500)]);
+	t.deepEqual(lossesOfQuorum(PAIR, nodesOf(99, 'lost'), within), []);
+	t.deepEqual(lossesOfQuorum(PAIR, nodesOf(100, 'lost'), within), [span(1000, 1100)]);
+	t.deepEqual(lossesOfQuorum(PAIR, nodesOf(999, 'counting'), within), []);
+	t.deepEqual(lossesOfQuorum(PAIR, nodesOf(1000, 'counting'), within), [span(1000, 2000)]);
+	t.deepEqual(lossesOfQuorum(PAIR, nodesOf(500, 'counting', false), within), [span(1000, 5000)]);
+	t.deepEqual(lossesOfQuorum(PAIR, nodesOf(99, 'lost'), span(10, 9500)), [span(9000, 9500)]);
 });
 
 test('a loop is the third reset of one node since the last fault began', t => {

@@ -76,21 +76,21 @@ export function toNextSteps(
 	return steps.map(step => withHelpedFailures(step, [repairStep], judgement));
 }
 
-/** Finds the first of a finding's failures whose forecast is altered by this change of one of the repair steps. */
-function findChangedFailure(
+/** Lists those of a finding's failures whose forecast is altered by this change of one of the repair steps. */
+function listChangedFailures(
 	{failures}: Finding,
 	{change}: NextStep,
 	repairSteps: readonly RepairStep[],
-): string | undefined {
+): readonly string[] {
 	const [before, after] = repairSteps.flatMap(step => {
 		const index = step.proposals.findIndex(({id}) => id === change);
 		return index === -1 ? [] : [step.before, ...step.between, step.after].slice(index, index + 2);
 	});
 	const outcomeIn = ({judgement}: Variant, id: string) =>
 		findById(judgement.consequences, id)?.outcome;
-	return (
-		before && after && failures.find(id => !isSameJson(outcomeIn(before, id), outcomeIn(after, id)))
-	);
+	return before === undefined || after === undefined
+		? []
+		: failures.filter(id => !isSameJson(outcomeIn(before, id), outcomeIn(after, id)));
 }
 
 function withHelpedFailures(
@@ -100,7 +100,7 @@ function withHelpedFailures(
 ): NextStep {
 	const helpsIf = findings
 		.filter(({id}) => step.findings.includes(id))
-		.flatMap(finding => findChangedFailure(finding, step, repairSteps) ?? []);
+		.flatMap(finding => listChangedFailures(finding, step, repairSteps));
 	return helpsIf.length === 0 ? step : {...step, helpsIf};
 }
 
@@ -141,7 +141,7 @@ export function withProvenRemovals(
 		needed.every(({findings}) => !findings.includes(id)),
 	);
 	const removerOf = (finding: Finding) =>
-		needed.findLast(step => findChangedFailure(finding, step, plan.needed) !== undefined) ??
+		needed.findLast(step => listChangedFailures(finding, step, plan.needed).length > 0) ??
 		needed.at(-1);
 	return needed.map(step => {
 		const credited = removed.filter(finding => removerOf(finding) === step).map(({id}) => id);

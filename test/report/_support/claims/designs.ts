@@ -82,6 +82,11 @@ export const AWKWARD_DESIGNS: Readonly<Record<string, string>> = {
 		services: {'vm1..4': {...GUEST, server: 'n1..4', replication: {to: ['n1..4']}}},
 		requirements: {purpose: 'two-sites-ha'},
 	}),
+	'two nodes that each take quorum with them': writeDesign({
+		servers: {'n1..2': NODE},
+		cables: {'a1..2': {ends: ['n$n.eth0', 'sw1']}},
+		services: {'vm1..2': {...GUEST, server: 'n1..2', replication: {to: ['n1..2']}}},
+	}),
 	'slow LACP, which blocks in a test without a row': writeDesign({
 		servers: {
 			'n1..3': {

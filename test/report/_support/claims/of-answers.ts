@@ -69,7 +69,7 @@ export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 
 	'the guests of a failed node restart in the promised time': answerLaw(
 		GUESTS,
-		/[Rr]estart within ((?:\d+\s(?:min|s)\b\s?)+)/g,
+		/(?:Guests|HA) restart within ((?:\d+\s(?:min|s)\b\s?)+)/g,
 		(report, time = '') =>
 			listNodeFates(report).every(({guest, state, outageMs}) =>
 				state === 'restarted'
@@ -90,7 +90,7 @@ export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 
 	'a promise of restarts names the data that they lose': answerLaw(
 		GUESTS,
-		/[Rr]estart within (?:.*?losing (any amount|up to .+?) of data)?/g,
+		/(?:Guests|HA) restart within (?:.*?losing (any amount|up to .+?) of data)?/g,
 		(report, amount = '') =>
 			amount === 'any amount' ||
 			listNodeFates(report).every(

@@ -35,6 +35,22 @@ const gravestFirst = (a: Row, b: Row): number =>
 	a.id.length - b.id.length ||
 	Number(a.id > b.id) - Number(a.id < b.id);
 
+/**
+ * Takes a fact from some failures, together with a name that covers all of them and no other. A sentence that is made of both is true of each.
+ * Returns `null` if there are no failures, or if they have no such fact.
+ */
+export function sumUp<Fact>(
+	rows: readonly Row[],
+	all: readonly Row[],
+	factOf: (rows: readonly Row[]) => Fact | null,
+) {
+	const [first, ...others] = rows;
+	const fact = factOf(rows);
+	return first === undefined || fact === null
+		? null
+		: {rows, fact, culprit: nameCulprit([first, ...others], all)};
+}
+
 /** Names failures that do the same: `switch1 or a node’s Ceph cable`, or `“ups” or one of 5 other parts`. `all` is the whole impact table. */
 export function nameCulprit(rows: readonly [Row, ...Row[]], all: readonly Row[]): Culprit {
 	const parts = withoutRedundantDaemons(rows).filter(row => row.class !== 'cold-start');

@@ -9,6 +9,7 @@ import {findFailedSplitBrainCheck} from '../quorum.ts';
 import {keepWorstRows} from '../state-and-mark.ts';
 import {findTolerance, listRowsWithMark, nameCulprit, withSurvivedFirst} from './culprit.ts';
 import {explainUnknown, quoteFlaw} from './reasons.ts';
+import {stateRecovery} from './recovery.ts';
 import {listBehind, type Mark, markOf, type StatementOn} from './statement.ts';
 import {partName, withoutRedundantDaemons} from '../../../../outcome/words/failure-names.ts';
 import {FORMS, type FormText} from '../../../../outcome/words/forms.ts';
@@ -17,7 +18,6 @@ import {listRootCauses} from '../../../../outcome/words/shown-causes.ts';
 import type {Row} from '../../../../outcome/row.schema.ts';
 import {
 	countLostGuests,
-	countParts,
 	isOnlyOfOwnUsers,
 	takesGuests,
 	usersOutageOf,
@@ -25,7 +25,6 @@ import {
 import {damagesData} from '../../../../outcome/severity.ts';
 import {countSilentlyLostGuests} from '../../../../outcome/weights.ts';
 import {dataLostOf} from '../../../../outcome/disruptions.ts';
-import {countGuestsWith, findInterruption, type Interruption} from '../../../../outcome/fates.ts';
 
 type Said = Omit<StatementOn<'users'>, 'question' | 'mark'>;
 
@@ -235,43 +234,4 @@ function countMore(judged: AnswerInput, named: readonly Row[], mark: Mark): read
 		!others.some(isOfNamedKind)
 		? []
 		: [FORMS.moreFailures({count: others.length})];
-}
-
-/** The worst that a failure does where every guest comes back by itself. */
-function stateRecovery(judged: AnswerInput): Said {
-	const {consequences: rows, silentFailures} = judged;
-	const isOutright = silentFailures.some(countSilentlyLostGuests);
-	const [restarted, paused] = [
-		findInterruption(rows, 'restarted'),
-		findInterruption(rows, 'paused'),
-	];
-	if (restarted !== null) {
-		const remarks = isOutright ? [FORMS.remark('outright')] : [];
-		return {word: 'restart', cause: describeRestart(judged, restarted), remarks};
-	}
-	return paused === null
-		? {word: 'keep running', cause: FORMS.anyPart({isOutright, parts: countParts(rows)})}
-		: {
-				word: paused.states?.includes('unreachable') === true ? 'interrupted' : 'pause',
-				cause: FORMS.worstPause({...paused, isOutright}),
-			};
-}
-
-function describeRestart(
-	{consequences: rows, assumed}: AnswerInput,
-	restart: Interruption,
-): FormText {
-	// A site counts only if guests restart when it fails. A second site may hold just a QDevice or a backup server.
-	const sites = rows.filter(row => failureKind(row) === 'site');
-	const isSiteSurvived =
-		sites.length > 1 &&
-		sites.every(({status}) => status === 'survived') &&
-		sites.some(row => countGuestsWith(row, 'restarted') > 0);
-	// A boot that the design states is a part of the time.
-	const bootFollows = assumed.some(({id}) => id === 'guest-boot');
-	return FORMS.restartWithPart({
-		...restart,
-		bootFollows,
-		part: isSiteSurvived ? 'node or site' : 'node',
-	});
 }
