@@ -5,11 +5,15 @@ import {init} from '../../src/app/init/init.ts';
 import {prove} from '../../src/app/prove/prove.ts';
 import {shownBlocks} from '../../src/report/document/blocks.ts';
 import type {Blocks} from '../../src/report/document/document.types.ts';
+import {html} from '../../src/report/formats/html.ts';
+import {describePassedCheck} from '../../src/report/summary/passed-check.ts';
+import {terminalSummary} from '../../src/report/terminal.ts';
+import {letters} from './_support/unreported-findings.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
-import {checksSection} from '../../src/report/sections/checks.ts';
+import {allChecksSection} from '../../src/report/sections/checks.ts';
 import {provenanceSection} from '../../src/report/sections/provenance.ts';
 import {describeClusterPurchase} from '../../src/report/sheet/purchase.ts';
-import {scenariosSection} from '../../src/report/sections/scenarios.ts';
+import {allScenariosSection} from '../../src/report/sections/scenarios.ts';
 import {findLine, listWholeTable} from './_support/whole-table.ts';
 import {linkRows} from '../../src/report/summary/latency-facts.ts';
 import {findWorstTestedRun, markedScenarios} from '../../src/report/summary/scenarios.ts';
@@ -39,11 +43,46 @@ function accountedFor(blocks: Blocks): number {
 	}, 0);
 }
 
-test('every scenario and every check is listed or counted (long)', async t => {
+test('a report leaves to `--verbose` what repeats the table, or does not apply (long)', async t => {
+	const input = await proof();
+	const {result} = input;
+	const passed = result.checks.filter(({status}) => status === 'pass');
+	const details = [
+		'Not applicable',
+		'Covered by the failures above',
+		'Reported as findings',
+		'Takes at least',
+		...result.requirements.lines.map(({source}) => source),
+		passed[0]?.reason ?? '',
+	];
+	const options = {width: 2000, colour: false, reportPath: null, verbose: true};
+	const missingIn = (text: string, words: readonly string[]) =>
+		words.filter(one => !letters(text).includes(letters(one)));
+	t.deepEqual(missingIn(terminalSummary(result, options), details), []);
+	for (const text of [await markdown.render(input), await html.render(input)]) {
+		t.deepEqual(missingIn(text, details), details);
+		t.deepEqual(
+			missingIn(
+				text,
+				passed.map(({title}) => title),
+			),
+			[],
+		);
+	}
+});
+
+test('a passed check has its one figure, if it has any', t => {
+	const {checks} = withoutAdvice(shippedText('gallery/company'));
+	const wordsOf = (id: string) => checks.filter(one => one.id === id).map(describePassedCheck);
+	t.deepEqual(wordsOf('ring-mtu'), ['Full-size packets pass between nodes (1500 bytes).']);
+	t.deepEqual(wordsOf('even-votes'), ['Votes cannot split evenly.']);
+});
+
+test('`--verbose` lists or counts every scenario and every check (long)', async t => {
 	const {result} = await proof();
-	t.is(accountedFor(scenariosSection(result).blocks), result.scenarios.length);
+	t.is(accountedFor(allScenariosSection(result).blocks), result.scenarios.length);
 	t.is(
-		accountedFor(checksSection(result).blocks),
+		accountedFor(allChecksSection(result).blocks),
 		result.checks.filter(({status}) => status !== 'not-applicable').length,
 	);
 });

@@ -1,16 +1,17 @@
 /** What `--verbose` adds: the figures behind the answers, every failure, finding and check, and every scenario. */
 import {formatDurationMs} from '../../core/units.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {section, text} from '../document/blocks.ts';
+import {aside, section, table, text} from '../document/blocks.ts';
 import type {SectionBlock} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
-import {checksSection} from '../sections/checks.ts';
+import {allChecksSection} from '../sections/checks.ts';
 import {costsSection} from '../sections/failures.ts';
 import {findingSections} from '../sections/findings.ts';
 import {harmSections} from '../sections/harm.ts';
 import {linkBlocks, slowestPathBlocks} from '../sections/latency.ts';
-import {scenariosSection} from '../sections/scenarios.ts';
+import {allScenariosSection} from '../sections/scenarios.ts';
 import {answersOf} from '../summary/answers.ts';
+import {transfersOf, transferText} from '../summary/transfers.ts';
 import {purposeText, readyForText, triedText} from '../summary/verdict-scope.ts';
 import {dimmed, type Lines, type Screen} from './lines.ts';
 import {stepBlocks} from '../sheet/steps.ts';
@@ -32,8 +33,9 @@ export function detailBlocks(result: Result, screen: Screen): readonly Lines[] {
 			costsSection(result),
 			...findingSections(result),
 			...harmSections(result),
-			checksSection(result),
-			scenariosSection(result),
+			allChecksSection(result),
+			allScenariosSection(result),
+			transfersSection(result),
 		],
 		screen,
 	);
@@ -49,3 +51,15 @@ const answerSections = (result: Result): readonly SectionBlock[] =>
 				: []),
 		),
 	);
+
+const TRANSFERS_NOTE =
+	'Forecast from cable rates, with full guest disks. Slow disks, CPUs or other jobs add time.';
+
+function transfersSection(result: Result): SectionBlock {
+	const rows = transfersOf(result).map(row => [row.title, transferText(row), row.limitedBy]);
+	return section(
+		'How long large transfers take',
+		table(['Transfer', 'Takes at least', 'Limited by'], rows),
+		aside(rows.length === 0 ? null : TRANSFERS_NOTE),
+	);
+}

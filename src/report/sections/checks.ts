@@ -1,60 +1,71 @@
-/** Every check that applies, with its figures and its source, and what was required. */
+/** The checks that apply: in a report what no finding says, and with `--verbose` all of them, with what was required. */
 import {groupBy} from '../../core/group-by.ts';
+import {capital} from '../../core/text.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {categoryTitle, valueEntries} from '../words.ts';
-import {aside, counter, facts, list, section, table} from '../document/blocks.ts';
+import {aside, counter, facts, list, section, table, text} from '../document/blocks.ts';
 import type {ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {checkTone} from '../summary/findings.ts';
+import {describePassedCheck} from '../summary/passed-check.ts';
 import {isReported, remedyBlock} from './findings.ts';
 import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
-type Place = 'listed' | 'reported' | 'passed';
-
 /**
- * Lists the checks that warn in other words than any finding, and those of a live lab. The others are counted, and unfold. The section itself is
- * folded, unless a warning belongs to no finding.
+ * Lists the checks that warn in other words than any finding, and those of a live lab. The other passed ones are counted, and unfold to their titles.
+ * The section itself is folded, unless a warning belongs to no finding.
  */
 export function checksSection(result: Result): SectionBlock {
-	const {checks, requirements} = result;
-	const applicable = checks.filter(({status}) => status !== 'not-applicable');
-	const places = groupBy(applicable, check => placeOf(check, result));
-	const listOf = (group: readonly CheckResult[]) =>
-		list(group.map(check => checkItem(check, result)));
-	const [reported, passed] = [places.get('reported') ?? [], places.get('passed') ?? []];
-	const listed = places.get('listed') ?? [];
-	const categories = [...groupBy(passed, ({category}) => category)].map(
-		([category, categoryChecks]) => section(categoryTitle(category), listOf(categoryChecks)),
-	);
-	const passedInLab = listed.filter(({status}) => status === 'pass');
-	const warnings = listed.filter(({status}) => status !== 'pass');
+	const {warnings, inLab, passed} = sortChecks(result);
 	const isCovered = warnings.every(({id}) =>
 		result.findings.some(finding => finding.checks.includes(id)),
 	);
-	const required = requirements.lines.map(line => [`\`${line.text}\``, line.source]);
+	const byEvidence = [...groupBy(passed, ({evidence}) => evidence)].map(([evidence, checks]) =>
+		section(capital(EVIDENCE_TAGS[evidence]), list(checks.map(describePassedCheck))),
+	);
+	const required = result.requirements.lines.map(line => `\`${line.text}\``).join(', ');
 	return {
 		...section(
 			'Checks',
-			listOf([...warnings, ...passedInLab]),
-			counter('Reported as findings', reported.length, listOf(reported)),
-			counter(passedInLab.length === 0 ? 'Passed' : 'Also passed', passed.length, ...categories),
-			{
-				...section('Requirements', table(['Requirement', 'Source'], required)),
-				aside: requirements.profile,
-				role: 'folded',
-			},
+			listChecks([...warnings, ...inLab], result),
+			counter(inLab.length === 0 ? 'Passed' : 'Also passed', passed.length, ...byEvidence),
+			{...text(required), label: 'Required'},
 		),
 		id: 'checks',
 		role: isCovered ? 'folded' : undefined,
 	};
 }
 
-function placeOf(check: CheckResult, result: Result): Place {
-	if (check.status === 'pass') {
-		return check.evidence === 'measured' ? 'listed' : 'passed';
-	}
-	return isReported(check, result) ? 'reported' : 'listed';
+/** Every check with its reason, and each requirement with its source. */
+export function allChecksSection(result: Result): SectionBlock {
+	const {warnings, inLab, reported, passed} = sortChecks(result);
+	const {lines, profile} = result.requirements;
+	const categories = [...groupBy(passed, ({category}) => category)].map(([category, checks]) =>
+		section(categoryTitle(category), listChecks(checks, result)),
+	);
+	const required = lines.map(line => [`\`${line.text}\``, line.source]);
+	return section(
+		'Checks',
+		listChecks([...warnings, ...inLab], result),
+		counter('Reported as findings', reported.length, listChecks(reported, result)),
+		counter(inLab.length === 0 ? 'Passed' : 'Also passed', passed.length, ...categories),
+		{...section('Requirements', table(['Requirement', 'Source'], required)), aside: profile},
+	);
 }
+
+function sortChecks(result: Result) {
+	const passing = result.checks.filter(({status}) => status === 'pass');
+	const others = result.checks.filter(({status}) => status === 'fail' || status === 'unknown');
+	return {
+		warnings: others.filter(check => !isReported(check, result)),
+		reported: others.filter(check => isReported(check, result)),
+		inLab: passing.filter(({evidence}) => evidence === 'measured'),
+		passed: passing.filter(({evidence}) => evidence !== 'measured'),
+	};
+}
+
+const listChecks = (checks: readonly CheckResult[], result: Result) =>
+	list(checks.map(check => checkItem(check, result)));
 
 /** What a check advises in general stands only where no repair was tried on this design. */
 function checkItem(check: CheckResult, result: Result): ListItem {

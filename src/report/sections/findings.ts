@@ -13,12 +13,12 @@ import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {shownScore} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks, ListItem, SectionBlock} from '../document/document.types.ts';
-import {anchor} from '../page/parts.ts';
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
 import {describeLatencyWayOut} from '../summary/latency-way-out.ts';
 import {isInTable} from '../summary/risks.ts';
 import {purposeText, readyForText} from '../summary/verdict-scope.ts';
 import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
+import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 import {logLinks} from './logs.ts';
 import type {CheckId} from '../../model/network/check-id.types.ts';
 
@@ -55,11 +55,10 @@ export function findingSections(
 
 /** Builds a finding's item. A check's title explains the figures in its reason, while a finding about a guess needs no title. */
 export function findingItem(finding: Finding, assumed?: Result['assumed']): ListItem {
-	const {id, title, text: words} = finding;
+	const {title, text: words} = finding;
 	return {
 		tone: findingTone(finding),
-		...(isOfCheck(finding) &&
-			!isGuess(finding, assumed) && {label: title, link: anchor('check', id)}),
+		...(isOfCheck(finding) && !isGuess(finding, assumed) && {label: title}),
 		text: words,
 	};
 }
@@ -68,6 +67,7 @@ function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioR
 	const item = findingItem(finding, result.assumed);
 	return {
 		...item,
+		tags: item.label === undefined ? [] : [EVIDENCE_TAGS[finding.evidence]],
 		text: withPoints(item.text, describeScoreCost(finding, result)),
 		details: findingDetails(finding, result, runs),
 	};

@@ -17,7 +17,8 @@ export function provenanceSection({result, network, runs}: ReportInput): Section
 		.map(pair => pair.join(' '));
 	const run = `It took ${formatDurationMs(durationMs)}. The same design and seed ${seed} inject the same faults in the same places.`;
 	// The engine's notes report how late the lab delivered packets, and which processes died unexpectedly.
-	const notes = runs.flatMap(({title, events}) =>
+	const inLab = runs.filter(({evidence}) => evidence === 'measured');
+	const notes = inLab.flatMap(({title, events}) =>
 		uniq(
 			events.flatMap(event => (event.kind === 'note' ? `${event.text} \`${event.topic}\`` : [])),
 		).map(text => ({label: title, text})),

@@ -1,4 +1,5 @@
 /** What was done to the network and what came of it. */
+import {partition} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
@@ -13,15 +14,32 @@ export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly L
 type Place = 'listed' | 'reported' | 'uneventful';
 
 /**
- * Lists the unusual scenarios that no other section reports, and those of a live lab. The others are counted, and unfold. The section itself is
- * folded, unless the scenarios were named or one cannot be trusted.
+ * Lists the unusual scenarios that no other section reports, and those of a live lab. A page also has the timelines of the others. The section is
+ * folded, unless one cannot be trusted. Scenarios that were asked for by name are all listed.
  */
-export function scenariosSection(
-	result: Result,
-	itemsOf: ScenarioItems = some => some.map(scenario => scenarioItem(scenario, result)),
-): SectionBlock {
+export function scenariosSection(result: Result, pageItems?: ScenarioItems): SectionBlock {
+	if (result.named === true) {
+		return allScenariosSection(result, pageItems);
+	}
+	const [listed, others] = partition(
+		markedScenarios(result),
+		one => placeOf(one, result) === 'listed',
+	);
+	const timelines = pageItems?.(others).map(item => ({...item, text: ''})) ?? [];
+	return {
+		...section(
+			'Scenarios',
+			list((pageItems ?? plainItems(result))(listed)),
+			counter('Timelines of the other runs', others.length, list(timelines)),
+		),
+		id: 'scenarios',
+		role: listed.some(isDoubtful) ? undefined : 'folded',
+	};
+}
+
+/** Every scenario, also those that repeat the table or do not apply. */
+export function allScenariosSection(result: Result, itemsOf = plainItems(result)): SectionBlock {
 	const places = groupBy(markedScenarios(result), scenario => placeOf(scenario, result));
-	const listed = places.get('listed') ?? [];
 	const folded = (place: Place, title: string): SectionBlock => {
 		const placed = places.get(place) ?? [];
 		return counter(title, placed.length, list(itemsOf(placed)));
@@ -29,19 +47,22 @@ export function scenariosSection(
 	const skipped = result.scenarios
 		.filter(({status}) => status === 'not-applicable')
 		.map(({title, reason}) => ({label: title, text: reason ?? ''}));
-	const isOpen = result.named === true || listed.some(isDoubtful);
 	return {
 		...section(
 			'Scenarios',
-			list(itemsOf(listed)),
+			list(itemsOf(places.get('listed') ?? [])),
 			folded('reported', 'Covered by the failures above'),
 			folded('uneventful', 'Uneventful'),
 			counter('Not applicable', skipped.length, list(skipped)),
 		),
 		id: 'scenarios',
-		role: isOpen ? undefined : 'folded',
 	};
 }
+
+const plainItems =
+	(result: Result): ScenarioItems =>
+	scenarios =>
+		scenarios.map(scenario => scenarioItem(scenario, result));
 
 const isDoubtful = ({status, untrusted}: MarkedScenario): boolean =>
 	status !== 'completed' || untrusted !== null;

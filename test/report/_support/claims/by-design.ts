@@ -1,5 +1,6 @@
 /** Claims about the cluster and its costs, held against the design and against the rest of the page. */
 import {sum} from 'es-toolkit/math';
+import {terminalSummary} from '../../../../src/report/terminal.ts';
 import {isAbout, type Law, readDurationMs, readSection, testMatches} from './law.ts';
 
 const GIB = 2 ** 30;
@@ -84,12 +85,12 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 		),
 
 	'a transfer takes no longer than all its bytes over the cable that limits it': ({
-		text,
+		result,
 		network: {cables},
 	}) =>
 		testMatches(
-			text,
-			/^\| (?:Evac|Refill).*\(([\d.]+ \w+)\) \| ([^|]+) \| cable (\S+) \|/gm,
+			terminalSummary(result, {width: 400, colour: false, reportPath: null, verbose: true}),
+			/^ *(?:Evac|Refill).*\(([\d.]+ \w+)\) {2,}(.+?) {2,}cable (\S+)$/gm,
 			(amount, time, name) => {
 				const [size, unit = ''] = amount.split(' ');
 				const rateBps = cables.find(({id}) => id === name)?.impairment.aToB.rateBps ?? 1e9;
