@@ -1,10 +1,11 @@
 /** States the worst that a failure does where every guest comes back by itself. */
 import {isOfKind} from '../../../../model/network/failure-ids.ts';
-import {countGuestsWith, findInterruption} from '../../../../outcome/fates.ts';
+import {countGuestsWith, findInterruption, type Interruption} from '../../../../outcome/fates.ts';
 import type {Row} from '../../../../outcome/row.schema.ts';
 import {countParts} from '../../../../outcome/rows.ts';
 import {countSilentlyLostGuests} from '../../../../outcome/weights.ts';
-import {FORMS} from '../../../../outcome/words/forms.ts';
+import {dataLostText} from '../../../../outcome/words/amounts.ts';
+import {type Culprit, FORMS, type FormText} from '../../../../outcome/words/forms.ts';
 import type {AnswerInput} from '../answers.types.ts';
 import {sumUp} from './culprit.ts';
 import type {StatementOn} from './statement.ts';
@@ -58,6 +59,17 @@ function stateRestart({consequences: all, assumed}: AnswerInput, isOutright: boo
 	return {
 		word: 'restart',
 		cause: FORMS.restartWithPart({...main.fact, culprit, bootFollows, isOutright}),
-		remarks: worse === null ? [] : [FORMS.othersRestart({...worse.fact, culprit: worse.culprit})],
+		remarks: worse === null ? [] : [describeWorse(worse, main.fact)],
 	};
+}
+
+/** The time is not said again if it is no longer. */
+function describeWorse(
+	{fact, culprit}: {readonly fact: Interruption; readonly culprit: Culprit},
+	usual: Interruption,
+): FormText {
+	const lost = dataLostText(fact);
+	return lost !== null && fact.lastsMs <= usual.lastsMs
+		? FORMS.alsoLost({lost: `they lose ${lost}`, culprit})
+		: FORMS.othersRestart({...fact, culprit});
 }
