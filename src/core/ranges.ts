@@ -19,7 +19,7 @@ const VALUES_MAX = 200_000;
 const CHARACTERS_MAX = 16_000_000;
 
 /** The keys whose values are prose, in which two dots are not a range. */
-const PROSE: ReadonlySet<unknown> = new Set(['title', 'builtBy', 'assumptions']);
+const PROSE: ReadonlySet<unknown> = new Set(['title', 'builtBy', 'remarks', 'assumptions']);
 
 export type Mapping = Readonly<Record<string, unknown>>;
 

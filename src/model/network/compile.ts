@@ -106,6 +106,7 @@ export function compileDraft(
 	const network: Network = {
 		name: spec.name,
 		title: spec.title ?? spec.name,
+		...(spec.remarks && {remarks: spec.remarks}),
 		assumptions: listAssumptions(spec, unconfirmed),
 		unconfirmed,
 		...(copied.untested.length > 0 && {untestedLines: copied.untested}),

@@ -30,6 +30,8 @@ export type {Overlay} from '../overlays/index.ts';
 export type Network = {
 	readonly name: string;
 	readonly title: string;
+	/** The author's words for the report. Left out where there are none. */
+	readonly remarks?: readonly string[];
 	readonly assumptions: readonly string[];
 	readonly unconfirmed: readonly Unconfirmed[];
 	/** The copied lines that may change a failover and are not modelled, each with its interface. Left out where there are none. */

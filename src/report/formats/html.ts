@@ -1,16 +1,19 @@
-/** The HTML report: one sheet for the buyer, then the engineer's pages. */
+/** The HTML report: one sheet for the buyer, the picture with the hardware, and then the engineer's pages. */
 import {markup} from '../markup.ts';
-import {section, shownBlocks} from '../document/blocks.ts';
+import {aside, section, shownBlocks} from '../document/blocks.ts';
 import {blocksMarkup, documentPage} from '../document/html.ts';
 import {explorationDocument} from '../exploration/document.ts';
 import {pageOf} from '../page/frame.ts';
 import {anchor} from '../page/parts.ts';
+import {pictureSection} from '../page/picture.ts';
 import {replaySection, replaysOf} from '../page/replay.ts';
 import {scenarioEntries, timelineSection} from '../page/scenarios.ts';
 import {remarkSections} from '../screen/baseline.ts';
+import {termsText} from '../sheet/answers.ts';
 import {sheetOf} from '../sheet/sheet.ts';
 import type {ReportFormat, ReportInput} from '../report.types.ts';
 import {engineersSections, type PageParts} from '../sections/engineer.ts';
+import {hardwareSection} from '../sections/hardware.ts';
 import {logsSection} from '../sections/logs.ts';
 import {rankedIds} from '../summary/scenarios.ts';
 import {isTestReport, testDocument} from '../test/document.ts';
@@ -39,9 +42,12 @@ async function render(input: ReportInput): Promise<string> {
 		contents: [
 			['verdict', 'Verdict'],
 			['plan', 'The design'],
+			['hardware', 'Hardware'],
 			...sections.map(({id, title}) => [id, title] as const),
 		],
 		main: markup`${sheetOf(input)}
+<div class="design">${pictureSection(input)}
+${blocksMarkup([aside(termsText(result)), hardwareSection(input)])}</div>
 <div class="engineer"><p class="kicker">For the engineer</p>
 ${blocksMarkup(sections.slice(0, closing))}<div class="closing">${blocksMarkup(sections.slice(closing))}</div></div>`,
 	});

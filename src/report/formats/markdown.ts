@@ -4,12 +4,14 @@ import {capital} from '../../core/text.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import {pullRequestDocument} from './_pull-request.ts';
 import {dayAndMinute, scoreWords} from '../words.ts';
-import {section} from '../document/blocks.ts';
+import {aside, section} from '../document/blocks.ts';
 import type {Document} from '../document/document.types.ts';
 import {documentMarkdown} from '../document/markdown.ts';
 import type {ReportFormat, ReportInput} from '../report.types.ts';
 import {remarkSections} from '../screen/baseline.ts';
 import {engineersSections} from '../sections/engineer.ts';
+import {hardwareSection} from '../sections/hardware.ts';
+import {termsText} from '../sheet/answers.ts';
 import {sheetBlocks} from '../sheet/sheet.ts';
 import {undecidedBlocks} from '../summary/undecided.ts';
 import {triedText} from '../summary/verdict-scope.ts';
@@ -46,6 +48,8 @@ function verdictDocument(input: ReportInput): Document {
 		blocks: [
 			...sheetBlocks(input),
 			...undecided,
+			aside(termsText(result)),
+			hardwareSection(input),
 			section('For the engineer', ...engineersSections(input)),
 		],
 	};

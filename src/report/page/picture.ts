@@ -1,26 +1,19 @@
 /** The topology with its legend. */
 import type {Network} from '../../model/network/network.types.ts';
-import type {LegendEntry, Rectangle, Risk} from '../picture/picture.types.ts';
+import type {LegendEntry, Risk} from '../picture/picture.types.ts';
 import {overviewOf, shapes, topologyDrawing, weakMarker} from '../drawing/topology.ts';
 import {type Markup, markup} from '../markup.ts';
 import {weakPoints} from '../weak-points.ts';
 import {legendText, swatchShape} from '../picture/shapes.ts';
 import type {ReportInput} from '../report.types.ts';
-import {px} from '../drawing/svg.ts';
-import {PRINT_SCALE} from './print-style.ts';
-
-/** On paper, a picture up to this width has its legend beside it, and so has an upright one. */
-const NARROW_WIDTH_MAX = 560;
 
 export function pictureSection({network, result}: ReportInput): Markup {
 	const weak = weakPoints(network, result);
 	const picture = overviewOf(network, weak);
 	const swatch = (body: Markup): Markup =>
 		markup`<svg width="26" height="8" aria-hidden="true">${body}</svg>`;
-	const {width, height} = picture.view;
-	const shape = width <= Math.max(NARROW_WIDTH_MAX, height) ? 'narrow' : 'wide';
-	return markup`<section id="plan" class="${shape}"><h2>The design</h2>
-<figure tabindex="0" role="group" aria-label="Topology">${topologyDrawing(network, picture, weak)}${leastRoom(picture.view)}</figure>
+	return markup`<section id="plan"><h2>The design</h2>
+<figure tabindex="0" role="group" aria-label="Topology">${topologyDrawing(network, picture, weak)}</figure>
 <ul class="legend">${picture.legend.map(entry => markup`<li>${swatch(shapes([swatchShape(entry)]))}${legendText(plainEntry(entry))}</li>`)}
 ${picture.lines.some(({isBond}) => isBond) ? markup`<li>${swatch(markup`<path class="wire bond" d="M0 4h26"/>`)}bond</li>` : null}
 ${picture.buses.some(({overlay}) => overlay === null) ? markup`<li>${swatch(markup`<path class="wire" d="M0 4h26"/><circle class="branch" cx="13" cy="4" r="3"/>`)}each server has its own cable</li>` : null}
@@ -28,10 +21,6 @@ ${picture.risks.length === 0 ? null : markup`<li>${lettersText(picture.risks, ne
 ${weak.size === 0 ? null : markup`<li><svg width="18" height="16" aria-hidden="true">${weakMarker({x: 9, y: 9})}</svg>a risk to repair or accept</li>`}</ul>
 </section>`;
 }
-
-/** An empty drawing that claims the least room for the picture on paper. The page's policy allows no `style` attribute. */
-const leastRoom = ({width, height}: Rectangle): Markup =>
-	markup`<svg class="least-room" width="${px(width * PRINT_SCALE.most)}" height="${px(height * PRINT_SCALE.least)}" aria-hidden="true"></svg>`;
 
 /** Explains the letters on devices by the first of them. */
 function lettersText(risks: readonly Risk[], {power}: Network): string {
@@ -42,7 +31,7 @@ function lettersText(risks: readonly Risk[], {power}: Network): string {
 	return [...sentences, ...(risks.length > 1 ? ['and so on'] : [])].join(', ');
 }
 
-/** The legend appears on the buyer's sheet, so a network that is known only by its subnet gets a number. */
+/** A buyer reads the legend too, so a network that is known only by its subnet gets a number. */
 const plainEntry = (entry: LegendEntry): LegendEntry => ({
 	...entry,
 	name: entry.subnets.includes(entry.name) ? `network ${entry.index + 1}` : entry.name,

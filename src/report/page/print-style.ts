@@ -1,19 +1,16 @@
 /**
- * The HTML report on A4: one sheet to decide on, then the engineer's pages, which leave out what is folded.
+ * The HTML report on A4: one sheet to sign, in type of at least 9 pt, then the picture with the hardware, and then the engineer's pages,
+ * which leave out what is folded.
  * The closing sections stay together, so that the last page is never nearly empty.
- * A narrow picture is usually a tall one, so its legend stands beside it.
  */
 import {LIGHT_COLOURS} from './colours.ts';
 
-/** The picture shrinks to the height that the sheet leaves. Its smallest lettering then has 4 to 7 pt. With less room, it moves to the next page. */
-export const PRINT_SCALE = {least: 0.5, most: 0.86} as const;
-
 export const PRINT_STYLE = `@media print {
-	@page { size: A4; margin: 12mm 13mm 15mm; font: 7.5pt sans-serif; color: #555; @bottom-left { content: "Ringproof"; } @bottom-right { content: "Page " counter(page) " of " counter(pages); } }
+	@page { size: A4; margin: 12mm 13mm 15mm; font: 9pt sans-serif; color: #555; @bottom-left { content: "Ringproof"; } @bottom-right { content: "Page " counter(page) " of " counter(pages); } }
 	:root { color-scheme: light; ${LIGHT_COLOURS} --paper: #ffffff; }
 	body { font-size: 11px; line-height: 15px; -webkit-print-color-adjust: exact; print-color-adjust: exact; }
 	.frame { display: block; padding: 0; max-width: none; }
-	nav, .skip, .to-replay, #replay, #logs, .evidence, .entry > summary::after, .folded, .counted > :not(summary), .copyable button, #reasons:empty + .gap { display: none; }
+	nav, .skip, .to-replay, #replay, #logs, .evidence, .entry > summary::after, .folded, .counted > :not(summary), .copyable button { display: none; }
 	.copyable pre { padding-right: .9rem; }
 	.fold-words::after { content: "\\\\\\A    "; } .fold-word::after { content: "\\\\\\A"; }
 	.fold-quoted::after { content: "'\\\\\\A'"; } .fold-comment::after { content: "\\A# "; }
@@ -28,26 +25,27 @@ export const PRINT_STYLE = `@media print {
 	pre, tr, figure, .step, li, dd, .entry, #plan, #repeat, .closing, .side-by-side .scrolls { break-inside: avoid; }
 	.details, .scrolls + .aside, tbody tr:is(:nth-child(2), :last-child) { break-before: avoid; }
 	figure, .scrolls { overflow: visible; }
-	.sheet h2, #what-if thead th, .side-by-side :is(h2, thead th) { font-size: 11.5px; }
+	.side-by-side :is(h2, thead th) { font-size: 11.5px; }
 	.sheet, .side-by-side { :is(td, tbody th) { padding-block: 2px; } .verdict { padding: 8px 12px; } .items { margin-bottom: 2px; } }
 	:is(.side-by-side, .engineer) :is(table, .aside), .entry { line-height: 13px; }
-	.sheet :is(table, .aside, .legend), #what-if .items { font-size: 10px; line-height: 13px; }
 	.sheet {
-		display: flex; flex-direction: column; min-height: 268mm;
-		h2 { margin: 5px 0 3px; } .verdict { margin: 2px 0 0; } .verdict-word { font-size: 19px; } .lead { font-size: 11px; }
+		display: flex; flex-direction: column; min-height: 268mm; font-size: 12px; line-height: 14.5px;
+		:is(table, th, p, .aside, .meta, .kicker, .tag, .facts, code):not(.verdict-word, #prices p:not(.aside)) { font-size: 12px; }
+		h2, #what-if thead th { font-size: 13px; }
+		h2 { margin: 7px 0 3px; } .verdict { grid-template-columns: minmax(0, 4fr) minmax(0, 7fr); margin: 4px 0 0; } .verdict-word { font-size: 20px; }
+	}
+	.signature {
+		display: flex; gap: 24px; margin-top: auto; padding-top: 28px; break-before: avoid; color: var(--soft);
+		span { flex: 2; border-top: 1px solid var(--ink); &:first-child { flex: 1; } }
 	}
 	.latency-bars { font-size: 9.5px; line-height: 12px; }
-	.gap { flex: 1; max-height: 18px; }
-	#what-if { margin-top: 5px; tbody th { width: 36%; } td:last-child { min-width: 10em; } }
+	#what-if { margin: 8px 0 0; tbody th { width: 27%; } td:last-child { min-width: 9em; } }
 	#gists .items > li:not(:last-child) { margin-bottom: 4px; } #basis p { margin: 3px 0 0; }
-	#plan {
-		display: flex; flex: 20 0 auto; column-gap: 12px;
-		h2 { display: none; }
-		figure { position: relative; flex: auto; min-width: 0; margin: 0; }
-		.least-room { max-height: 774px; display: block; }
-		.topology { position: absolute; inset: 0 0 auto; zoom: ${PRINT_SCALE.most}; max-height: 100%; }
-		&.wide { flex-direction: column-reverse; }
-		&.narrow .legend { flex: 1 1 200px; align-self: start; li { flex-basis: 100%; } }
+	.design {
+		break-before: page;
+		#plan h2 { margin-top: 0; border: 0; }
+		.topology { max-height: 200mm; }
+		:is(table, th, p, .legend) { font-size: 12px; }
 	}
 	.engineer {
 		margin-top: 24px; padding: 0; border: 0; line-height: 14px;

@@ -45,7 +45,7 @@ button, summary { cursor: pointer; }
 	pre { padding-right: 5rem; }
 	button { position: absolute; top: .45rem; right: .45rem; font-size: 12.5px; background: var(--paper); padding: .15rem .55rem; }
 }
-.skip, #prices thead { position: absolute; left: -999rem; }
+.skip { position: absolute; left: -999rem; }
 .skip:focus { left: 1rem; top: 1rem; background: var(--paper); padding: .5rem; }
 .kicker { margin: 0 0 .3rem; font-size: .8em; font-weight: 600; letter-spacing: .08em; text-transform: uppercase; }
 .pass { --tone: var(--pass); } .fail { --tone: var(--fail); } .risk { --tone: var(--risk); } .unknown { --tone: var(--unknown); } .accepted, .note, .rare { --tone: var(--soft); }
@@ -110,13 +110,8 @@ const PAGES = `.masthead, .side-by-side header { display: flex; flex-wrap: wrap;
 	li > div { flex: 1; }
 	a:not(:hover) { text-decoration: none; }
 }
-#prices {
-	&:has(table) h2 { margin-bottom: 0; }
-	table, tbody { display: block; }
-	tbody { columns: 2; column-gap: 2.2em; tr { display: flex; break-inside: avoid; } th { flex: 1; font-weight: 400; } }
-	td { max-width: 70%; white-space: normal; }
-	.total { column-span: all; font-size: 1.15em; > * { font-weight: 700; border-bottom: 0; } }
-}
+#prices p:not(.aside) { font-size: 1.15em; }
+.signature { display: none; }
 #what-if { margin-top: 1.6rem; tbody th { width: 32%; } td:last-child { min-width: 9em; } }
 #costs tbody th { width: 30%; }
 :is(#what-if, #costs) tbody th { padding-left: 1.4em; text-indent: -1.4em; }
@@ -176,7 +171,6 @@ ${PICTURE_STYLE}
 }
 .marker { path { fill: var(--fail); stroke: var(--paper); } .sign { stroke-width: 1.8; } }
 #plan { .topology { margin: 0 auto; } .legend { justify-content: center; } figure { margin-bottom: .4rem; } }
-.least-room { display: none; }
 @media screen { #plan .topology { max-width: none; } }
 .replay {
 	.box { stroke-width: 1.4; }
@@ -225,7 +219,7 @@ const NARROW_SCREENS = `@media screen and (max-width: 62rem) {
 @media screen and (max-width: 40rem) {
 	.matrix tbody th { min-width: 8.5rem; white-space: normal; }
 	.verdict { flex-direction: column; align-items: start; > :is(:first-child, :last-child) { max-width: 100%; } }
-	.sheet .verdict, .facts { grid-template-columns: minmax(0, 1fr); } #prices tbody { columns: 1; }
+	.sheet .verdict, .facts { grid-template-columns: minmax(0, 1fr); }
 	#gists { padding: .8em 0 0; border: solid var(--line); border-width: 1px 0 0; }
 	.side-by-side {
 		tr { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); }

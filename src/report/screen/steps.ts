@@ -25,10 +25,8 @@ export function stepLines(result: Result, screen: Screen): Lines {
 
 /** What the screen concludes, and where that ends. */
 export function conclusionLines(result: Result, screen: Screen): Lines {
-	const {closing, optional, limits} = shownSteps(result);
-	return [...closing, ...(optional === null ? [] : [optional.line]), ...limits].flatMap(text =>
-		hanging('', text, screen),
-	);
+	const {closing, freeRemedy, limits} = shownSteps(result);
+	return [...closing, freeRemedy ?? '', ...limits].flatMap(text => hanging('', text, screen));
 }
 
 function linesOf({number, text, purchase, why, tone, drawback}: ShownStep, screen: Screen): Lines {

@@ -8,7 +8,6 @@ import {testSections} from '../test/sections.ts';
 import {checksSection} from './checks.ts';
 import {costsSection} from './failures.ts';
 import {findingsSection} from './findings.ts';
-import {hardwareSection} from './hardware.ts';
 import {harmSections} from './harm.ts';
 import {latencySection} from './latency.ts';
 import {provenanceSection} from './provenance.ts';
@@ -35,7 +34,6 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 		scenariosSection(result, page?.scenarioItems),
 		...(page?.evidence ?? []),
 		checksSection(result),
-		hardwareSection(input),
 		{...section('Assumed', list(listReportAssumptions(input))), id: 'assumptions'},
 		{...section('Not tested', list(untested)), id: 'limits'},
 		{

@@ -37,8 +37,6 @@ export function costsSection(result: Result, runs: readonly ScenarioRun[] = []):
 		...rowOf(line, result),
 		details: [...listGuestsDown(line, result), ...explainFindings(line, all, {result, runs})],
 	}));
-	// Page 1 has the remedy if it is against an outage.
-	const remedy = silentRemedyText(result) === null ? silentRemedyText(result, true) : null;
 	return {
 		...section(
 			'What each failure costs',
@@ -49,7 +47,7 @@ export function costsSection(result: Result, runs: readonly ScenarioRun[] = []):
 					.filter(Boolean)
 					.join(' · '),
 			),
-			text(remedy),
+			text(silentRemedyText(result)),
 			text(watchdog && safeOutageText(watchdog)),
 			{
 				...text(downtime && `${downtimeText(downtime)}. ${countedText(downtime)}`),

@@ -16,6 +16,7 @@ import type {Block, Blocks, ListItem, SectionBlock} from '../document/document.t
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
 import {describeLatencyWayOut} from '../summary/latency-way-out.ts';
 import {isInTable} from '../summary/risks.ts';
+import {explainScoreCap} from '../summary/score-cap.ts';
 import {purposeText, readyForText} from '../summary/verdict-scope.ts';
 import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
@@ -38,7 +39,13 @@ export function findingsSection(result: Result, runs: readonly ScenarioRun[]): S
 		result.findings.length === 0 ? 'None: no check speaks against the design.' : null,
 	);
 	return {
-		...section('Findings', aside(guess), none, ...findingSections(result, runs)),
+		...section(
+			'Findings',
+			aside(guess),
+			aside(explainScoreCap(result)),
+			none,
+			...findingSections(result, runs),
+		),
 		id: 'findings',
 	};
 }
@@ -67,8 +74,10 @@ function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioR
 	const item = findingItem(finding, result.assumed);
 	return {
 		...item,
-		tags: item.label === undefined ? [] : [EVIDENCE_TAGS[finding.evidence]],
-		text: withPoints(item.text, describeScoreCost(finding, result)),
+		tags: [
+			item.label === undefined ? null : EVIDENCE_TAGS[finding.evidence],
+			describeScoreCost(finding, result),
+		].filter(tag => tag !== null),
 		details: findingDetails(finding, result, runs),
 	};
 }

@@ -3,6 +3,7 @@ import type {Latency} from '../../judge/scoring/latency.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, drawing, section, table, text} from '../document/blocks.ts';
 import type {Blocks, SectionBlock} from '../document/document.types.ts';
+import {latencyBars} from '../drawing/latency-bars.ts';
 import {partCells, slowestPathDrawing, slowestPathTitle} from '../drawing/slowest-path.ts';
 import {listProbeRows, pairWords, pathWords} from '../latency.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -17,7 +18,13 @@ export function latencySection(
 	// The answer on the first page says all about a path of one part.
 	const parts = (result.latency?.parts.length ?? 0) > 1 ? slowestPathBlocks(result, isPage) : [];
 	return {
-		...section('Latency', ...linkBlocks(result), ...parts, labSection(input)),
+		...section(
+			'Latency',
+			drawing(latencyBars(result.answers.latency)),
+			...linkBlocks(result),
+			...parts,
+			labSection(input),
+		),
 		id: 'latency',
 	};
 }

@@ -2,15 +2,13 @@
 import {oneOrMany} from '../../core/text.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {drawing, list} from '../document/blocks.ts';
+import {list} from '../document/blocks.ts';
 import type {List} from '../document/document.types.ts';
-import {latencyBars} from '../drawing/latency-bars.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
 import {leadingAnswersOf} from '../summary/answers.ts';
 import {EVIDENCE_WORDS} from '../words.ts';
 
 export function answerList(result: Result): List {
-	const bar = drawing(latencyBars(result.answers.latency));
 	return list(
 		leadingAnswersOf(result).map(({id, tone, question, opening, text}) => ({
 			tone,
@@ -18,7 +16,6 @@ export function answerList(result: Result): List {
 			opening,
 			link: sectionOf(id, result),
 			text,
-			details: id === 'latency' ? [bar] : [],
 		})),
 	);
 }

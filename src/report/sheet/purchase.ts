@@ -11,11 +11,11 @@ import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, memberIds, serversOf} from '../../model/network/queries/lookup.ts';
 import {applyAdapters} from '../../model/workload/storage/index.ts';
 import type {StorageAdapters} from '../../model/workload/storage/kind.ts';
-import {aside, section, table, text} from '../document/blocks.ts';
+import {aside, section, text} from '../document/blocks.ts';
 import type {SectionBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
-import {type HardwareItem, hardwareOf, isItem} from '../summary/hardware.ts';
-import {describeStepsOnTop, isQuote, namesText, orderOf, pieceCount} from '../summary/order.ts';
+import {hardwareOf} from '../summary/hardware.ts';
+import {describeStepsOnTop, isQuote, orderOf} from '../summary/order.ts';
 
 const STORAGE_WORDS: StorageAdapters<{readonly hasSingleCopies: boolean}, string> = {
 	ceph: () => 'Ceph',
@@ -102,55 +102,14 @@ function witnessText(network: Network): string {
 
 const kmText = (km: number): string => `${Number(km.toPrecision(2)).toLocaleString('en')} km`;
 
-/** No line ends between a count and its part. */
-const TIMES = '\u00a0×\u00a0';
-
-/**
- * The price table, with a row for each kind of part. Without prices, or with a quote, one paragraph lists the parts. The engineer's
- * pages have the list to order from.
- */
+/** The total, and what it leaves out. The list of hardware has the parts. */
 export function priceSection({network, result}: ReportInput): SectionBlock {
 	const items = hardwareOf(network);
-	const {amounts, label, gaps: unpriced} = orderOf(items);
-	const gaps = [...unpriced, ...describeStepsOnTop(result)];
-	const kinds = [
-		...groupBy(
-			items.filter(item => !isQuote(item)),
-			({item}) => item,
-		).values(),
-	];
-	const nameOf = (pieces: (typeof kinds)[number]): string =>
-		`${pieceCount(pieces)}${TIMES}${itemText(pieces)}`;
-	const parts = text(`${kinds.map(nameOf).join(' · ')}.`);
-	if (amounts === null) {
-		return {...section('What it is made of', parts), id: 'prices'};
-	}
-	if (items.some(isQuote)) {
-		const total = {...text(`${amounts}.`), label: `${label} by the quote`};
-		return {...section('What it costs', parts, total, aside(gaps.join(' '))), id: 'prices'};
-	}
-	const rows = kinds.map(pieces => [nameOf(pieces), orderOf(pieces).amounts ?? 'no price']);
-	const total = {cells: ['Total', amounts], isTotal: true};
-	const prices = {...table(['Part', 'Price'], [...rows, total]), figures: ['Price']};
-	return {...section('What it costs', prices, aside(gaps.join(' '))), id: 'prices'};
-}
-
-function itemText([{item, specification, ports, names}, ...others]: readonly [
-	HardwareItem,
-	...HardwareItem[],
-]): string {
-	const isShared =
-		specification !== '' && others.every(other => other.specification === specification);
-	// Only its name tells what a server outside the cluster is for.
-	const name = isItem('server', item)
-		? `${item} (${namesText([...names, ...others.flatMap(other => other.names)])})`
-		: item;
-	const nodePorts = isItem('node', item)
-		? uniq([ports, ...others.map(other => other.ports)]).filter(Boolean)
-		: [];
-	const details = [
-		...(isShared ? [specification] : []),
-		...(nodePorts.length === 0 ? [] : [`ports ${nodePorts.join(' or ')}`]),
-	];
-	return details.length === 0 ? name : `${name}: ${details.join(', ')}`;
+	const {amounts, label, gaps} = orderOf(items);
+	const total =
+		amounts === null
+			? text('No prices were entered.')
+			: {...text(`${amounts}.`), label: items.some(isQuote) ? `${label} by the quote` : label};
+	const notes = amounts === null ? [] : [...gaps, ...describeStepsOnTop(result)];
+	return {...section('What it costs', total, aside(notes.join(' '))), id: 'prices'};
 }

@@ -1,31 +1,27 @@
-/** The report's first page, for the buyer: the verdict with the four answers, what each failure does, the next steps, and what it costs. */
+/** The report's first page, for the buyer: the verdict with the four answers, what each failure does, the next steps, what it costs, and lines to sign on. */
 import {joined, oneOrMany} from '../../core/text.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {isMadeUp} from '../../model/network/compile/answered.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
-import type {Blocks} from '../document/document.types.ts';
+import type {Blocks, SectionBlock} from '../document/document.types.ts';
 import {blocksMarkup, prose} from '../document/html.ts';
 import {inLabSection} from '../in-lab.ts';
 import {markup, type Markup} from '../markup.ts';
-import {pictureSection} from '../page/picture.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
-import {explainScoreCap} from '../summary/score-cap.ts';
 import {describeGoalForBuyer, triedText} from '../summary/verdict-scope.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
-import {answerList, evidenceText, termsText} from './answers.ts';
+import {answerList, evidenceText} from './answers.ts';
 import {briefOf} from './brief.ts';
 import {priceSection, describeClusterPurchase} from './purchase.ts';
 import {buyersStepBlocks} from './steps.ts';
 import {explainOutsideMark, whatIfTable} from './what-if.ts';
 import {describeTableGap} from '../summary/short-table.ts';
 
-/** On paper, the gaps share out some of the room that the content leaves. */
-const GAP = markup`<div class="gap"></div>`;
+const SIGNATURE = markup`<p class="signature"><span>Date</span> <span>Name</span> <span>Signature</span></p>`;
 
-/** The picture comes last, so that it alone moves to the next page where the paper is too short. */
 export function sheetOf(input: ReportInput): Markup {
 	const {result, network} = input;
 	const {design, startedAt} = result;
@@ -34,15 +30,15 @@ export function sheetOf(input: ReportInput): Markup {
 <h1><bdi>${design.title}</bdi></h1>
 <p class="lead">${describeClusterPurchase(network)}</p>
 </header>
-${GAP}${verdictMarkup(input)}
+${verdictMarkup(input)}
 <div id="basis">${blocksMarkup(basisBlocks(input))}</div>
-${GAP}<div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
-${GAP}<div id="reasons">${blocksMarkup(buyersStepBlocks(input))}</div>
-${GAP}${blocksMarkup([priceSection(input)])}
-${GAP}${pictureSection(input)}</div>`;
+<div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
+<div id="reasons">${blocksMarkup(buyersStepBlocks(input))}</div>
+${blocksMarkup([priceSection(input), remarksSection(network)])}
+${SIGNATURE}</div>`;
 }
 
-/** The sheet without its layout and its pictures. It begins with the verdict. */
+/** The sheet without its layout. It begins with the verdict. */
 export function sheetBlocks(input: ReportInput): Blocks {
 	const {result, network} = input;
 	const {tone, word, meaning, caveat} = briefOf(input);
@@ -55,8 +51,15 @@ export function sheetBlocks(input: ReportInput): Blocks {
 		section('What each failure does', ...whatIfBlocks(result)),
 		...buyersStepBlocks(input),
 		priceSection(input),
+		remarksSection(network),
 	];
 }
+
+/** The heading says whose words these are, since nothing has checked them. */
+const remarksSection = ({remarks = []}: Network): SectionBlock => ({
+	...section('Remarks of the design’s author', ...remarks.map(text)),
+	id: 'remarks',
+});
 
 function verdictMarkup(input: ReportInput): Markup {
 	const {result} = input;
@@ -82,12 +85,7 @@ const whatIfBlocks = (result: Result): Blocks => [
 function basisBlocks(input: ReportInput): Blocks {
 	const {result, network} = input;
 	const toConfirm = [decidingGuessText(input), madeUpText(network)];
-	const smallPrint = [
-		dependenceText(result, 'The verdict'),
-		explainScoreCap(result),
-		evidenceText(result),
-		termsText(result),
-	];
+	const smallPrint = [dependenceText(result, 'The verdict'), evidenceText(result)];
 	return [
 		text(toConfirm.filter(Boolean).join(' ')),
 		aside(smallPrint.filter(Boolean).join(' ')),

@@ -21,11 +21,11 @@ function blocksOf(
 	worded: (step: ShownStep) => ShownStep,
 	wayOut: string | null = null,
 ): Blocks {
-	const {needed, outcome, recommended, closing, optional, limits} = shownSteps(result);
+	const {needed, outcome, recommended, closing, limits} = shownSteps(result);
 	return [
 		section('Needed', listOf(needed.map(worded)), ...[...outcome, wayOut].map(text)),
 		section('Recommended', listOf(recommended.map(worded))),
-		...[...closing, ...(optional === null ? [] : [optional.text]), ...limits].map(text),
+		...[...closing, ...limits].map(text),
 	];
 }
 

@@ -62,7 +62,7 @@ function describeCause(
 	const findings = result.findings.filter(({id}) => id !== UNTESTED && findingIds.includes(id));
 	const remedies = [
 		...findings.map(formatRemedyWithDrawback),
-		blockers.some(({id}) => id === SILENT_FAILURES) ? silentRemedyText(result, true) : null,
+		blockers.some(({id}) => id === SILENT_FAILURES) ? silentRemedyText(result) : null,
 	];
 	const title = TITLES[first.id.split(':')[0] ?? ''];
 	return {

@@ -41,8 +41,6 @@ export type ShownStep = {
 
 type AfterSteps = NonNullable<Result['afterNeededSteps']>;
 
-type OptionalRemedy = {readonly text: string; readonly line: string};
-
 export type ShownSteps = {
 	/** The risks that neither the table, an answer nor a step reports. */
 	readonly otherRisks: readonly {readonly tone: Tone; readonly text: string}[];
@@ -52,8 +50,8 @@ export type ShownSteps = {
 	readonly recommended: readonly ShownStep[];
 	/** Says that the failures in the verdict need no purchase, how much memory they leave, and what a witness would add. */
 	readonly closing: readonly string[];
-	/** The remedy for a silent failure: whole, and in one line for the first screen. */
-	readonly optional: OptionalRemedy | null;
+	/** Points to a free remedy for a part that fails with its links up. */
+	readonly freeRemedy: string | null;
 	/** An unsupported release, and what was not judged. */
 	readonly limits: readonly string[];
 };
@@ -106,7 +104,7 @@ export function shownSteps(result: Result): ShownSteps {
 			[purchaseNote, memoryText(result)].filter(Boolean).join(' '),
 			witnessText(result) ?? '',
 		].filter(Boolean),
-		optional: describeSilentRemedy(result, false),
+		freeRemedy: pointToFreeRemedy(result),
 		limits: result.named === true ? [] : describeLimits(result),
 	};
 }
@@ -144,32 +142,32 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 		: null;
 }
 
-/** Names the tried remedy for a part that takes quorum or every guest if it fails with its links up. It is no step, since no requirement asks for it. */
-export const silentRemedyText = (result: Result, isForAnyCost = false): string | null =>
-	describeSilentRemedy(result, isForAnyCost)?.text ?? null;
-
-function describeSilentRemedy(result: Result, isForAnyCost: boolean): OptionalRemedy | null {
-	const {silentRemedy: remedy, silentFailures, users} = result;
-	const mended = silentFailures.filter(
-		row =>
-			remedy?.failures.includes(row.id) === true &&
-			(isForAnyCost || isSilentOutage(row, users.guests)),
-	);
+/** Names the tried remedy for parts that fail with their links up. It is no step, since no requirement asks for it. */
+export function silentRemedyText(result: Result): string | null {
+	const {silentRemedy: remedy} = result;
+	const mended = listMendedRows(result);
 	if (remedy === undefined || mended.length === 0) {
 		return null;
 	}
-	const part = mended.some(({silent}) => silent.way === 'hung-switch')
-		? 'a hung switch'
-		: 'a silent cable';
-	const isFree = remedy.toBuy.length === 0;
-	const price = isFree ? 'Free.' : `To buy: ${describePurchase(remedy)}.`;
-	return {
-		text: withDrawback(`Optional, against ${part}: ${remedy.text} ${price}`, {
-			drawback: remedy.drawback ?? undefined,
-		}),
-		line: `Optional, against ${part}: ${isFree ? 'a free remedy' : 'a purchase'}, which the details describe.`,
-	};
+	const price = remedy.toBuy.length === 0 ? 'Free.' : `To buy: ${describePurchase(remedy)}.`;
+	return withDrawback(`Optional, against ${nameSilentPart(mended)}: ${remedy.text} ${price}`, {
+		drawback: remedy.drawback ?? undefined,
+	});
 }
+
+/** The first screen points to that remedy only if it is free, and keeps quorum or all guests. */
+function pointToFreeRemedy(result: Result): string | null {
+	const mended = listMendedRows(result).filter(row => isSilentOutage(row, result.users.guests));
+	return mended.length > 0 && result.silentRemedy?.toBuy.length === 0
+		? `A free change helps against ${nameSilentPart(mended)}. The details have it.`
+		: null;
+}
+
+const listMendedRows = ({silentRemedy, silentFailures}: Result) =>
+	silentFailures.filter(({id}) => silentRemedy?.failures.includes(id) === true);
+
+const nameSilentPart = (rows: Result['silentFailures']): string =>
+	rows.some(({silent}) => silent.way === 'hung-switch') ? 'a hung switch' : 'a silent cable';
 
 /** A missing answer can still call for a purchase, so only a result with every answer rules that out. */
 function closingText(result: Result, risksLeft: readonly Finding[]): string | null {

@@ -117,6 +117,14 @@ export const designSchema = section(
 		name: required(asDescription(thingName.describe('The design’s name in reports and labels.'))),
 		title: asDescription(text('The design in one line. Default: its name.')),
 		builtBy: asDescription(text('Who built it, and when.')),
+		remarks: asDescription(
+			z
+				.array(text('One paragraph.'))
+				.max(5)
+				.describe(
+					'Your own words for the report’s first page, such as conditions for the supplier.',
+				),
+		),
 		quote: asDescription(
 			section(
 				'A vendor’s quote with one total. In reports, it replaces the sum of the parts’ prices. ' +

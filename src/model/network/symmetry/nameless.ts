@@ -101,6 +101,7 @@ type IgnoredKey =
 	| 'name'
 	| 'title'
 	| 'file'
+	| 'remarks'
 	| 'assumptions'
 	| 'unconfirmed'
 	| 'untestedLines'

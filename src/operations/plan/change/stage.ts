@@ -22,7 +22,7 @@ export function buildStagingDesign(
 ): Mapping {
 	const {old, next} = scope;
 	const settings: readonly Setting[] = [
-		...(['schemaVersion', 'name', 'title', 'builtBy', 'assumptions'] as const).map(
+		...(['schemaVersion', 'name', 'title', 'builtBy', 'remarks', 'assumptions'] as const).map(
 			(key): Setting => [[key], next.spec[key]],
 		),
 		// Risks that the owner accepts may name parts that only one design has, and a plan's proof does not ask for them.
