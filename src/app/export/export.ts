@@ -7,6 +7,7 @@ import {addressCommand, addressFiles} from '../../engines/docker/workload/addres
 import {exportedFiles, type ExportedFile} from '../../operations/export/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Design} from '../design/design.ts';
+import {forecastVerdict} from './verdict.ts';
 
 export function exportDesign({file, text, network}: Design): readonly ExportedFile[] {
 	return exportNetwork(network, parseDesignDraft(text, file).spec);
@@ -19,6 +20,7 @@ export function exportNetwork(
 	return exportedFiles({
 		network,
 		spec,
+		verdict: forecastVerdict(network),
 		lab: {
 			corosyncConf: cluster => formatCorosyncConf(cluster, 'server'),
 			frrConf: formatFrrConf,

@@ -3,6 +3,7 @@ import {join, relative} from 'node:path';
 import {uniq} from 'es-toolkit/array';
 import {joined, listed} from '../../core/text.ts';
 import {exportDesign} from '../../app/export/export.ts';
+import {forecastVerdict} from '../../app/export/verdict.ts';
 import {findCaseClashes, ignoresCase} from '../../core/files/letter-case.ts';
 import {filesAt, readPathKind} from '../../core/files/read.ts';
 import {replaceListedFiles} from '../../core/files/replace.ts';
@@ -29,6 +30,8 @@ export async function exportTo(
 	// Copies lie outside the servers' folders and are hidden, so that no loop over the folders installs one.
 	const copyFolder = join(out, '.replaced.bak');
 	const copies = await replaceListedFiles(out, files, {force, copyFolder});
+	const {headline, flaw, next} = forecastVerdict(design.network);
+	terminal.out(wrappedLines([headline, flaw, next].filter(Boolean).join(' '), terminal.columns));
 	terminal.out(`${files.length} files. Begin with ${join(out, 'RUNBOOK.md')}`);
 	const madeUp = madeUpAddressesText(design.network);
 	if (madeUp !== null) terminal.err(wrappedLines(madeUp, terminal.columns));

@@ -5,8 +5,8 @@ import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
 
 const EXAMPLES = `
-Each server gets a folder with its files at their target paths, and a script that installs them. RUNBOOK.md lists what
-is left to you, then the steps in order. Keys are generated on the servers.
+Each server gets a folder with its files at their target paths, and a script that installs them. RUNBOOK.md gives the
+forecast’s verdict, what is left to you, and then the steps in order. Keys are generated on the servers.
 
 Examples:
   ringproof export --out rollout

@@ -12,6 +12,16 @@ export type ExportContext = {
 	/** `null`: only the compiled network is known. */
 	readonly spec: DesignSpec | null;
 	readonly lab: LabConfigs;
+	readonly verdict: ExportVerdict;
+};
+
+/** The sentences that an export opens with. */
+export type ExportVerdict = {
+	readonly headline: string;
+	/** The worst flaw that blocks, or `null` if none does. */
+	readonly flaw: string | null;
+	/** What to do before building, in Markdown. */
+	readonly next: string;
 };
 
 /** The live lab's own generators, so that what was proven is what is shipped. */

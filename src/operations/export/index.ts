@@ -22,7 +22,7 @@ export function exportedFiles(context: ExportContext): readonly ExportedFile[] {
 		({device}) => device,
 	);
 	return [
-		{path: 'RUNBOOK.md', text: runbook(network, steps), mode: 0o644},
+		{path: 'RUNBOOK.md', text: runbook(context, steps), mode: 0o644},
 		...serversWithoutHbas(network).flatMap(server => {
 			const files = byServer.get(server.id) ?? [];
 			return [

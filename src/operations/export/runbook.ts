@@ -1,14 +1,14 @@
-/** Writes RUNBOOK.md, which lists the tasks left to the reader and then the steps in order. */
+/** Writes RUNBOOK.md, which gives the verdict, lists the tasks left to the reader and then the steps in order. */
 import {escapeMarkdown} from '../../core/markdown.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {formatNameRanges, when} from '../procedures/blocks.ts';
 import type {Commands} from '../procedures/step.types.ts';
-import type {SetupStep, RunbookTable} from './export.types.ts';
+import type {ExportContext, SetupStep, RunbookTable} from './export.types.ts';
 import {madeUpAddresses, madeUpAddressesText} from './made-up-addresses.ts';
 import {type Takeover, takeoversOf} from './takeover.ts';
 import {maxOf} from '../../core/lists.ts';
 
-export function runbook(network: Network, all: readonly SetupStep[]): string {
+export function runbook({network, verdict}: ExportContext, all: readonly SetupStep[]): string {
 	const steps = all.filter(({commands, tables = []}) => commands.length + tables.length > 0);
 	const left = all.flatMap(step => {
 		const number = steps.indexOf(step) + 1;
@@ -17,6 +17,9 @@ export function runbook(network: Network, all: readonly SetupStep[]): string {
 	});
 	const paragraphs = [
 		`# ${escapeMarkdown(network.title)}`,
+		[`**${verdict.headline}**`, escapeMarkdown(verdict.flaw ?? ''), verdict.next]
+			.filter(Boolean)
+			.join(' '),
 		...madeUpParagraphs(network),
 		'These steps set up freshly installed servers. Run them in order, as root in bash, ' +
 			'and go on only when a step’s check passes. Replace what is written as `<NAME>`.',

@@ -1,13 +1,8 @@
 /** What a step costs besides money: its change's own drawback, the harm that the forecast or the simulator finds, and what stays lost. */
 import type {Proposal} from '../../../judge/advice/_change.ts';
-import type {Judgement} from '../../../judge/scoring/judge.ts';
 import type {NextStep} from '../../../judge/scoring/next-steps.ts';
-import {
-	type ChangedRow,
-	type RepairHarm,
-	findRepairHarm,
-	describeRepairHarm,
-} from '../effects/harm.ts';
+import {type ChangedRow, describeRepairHarm} from '../effects/harm.ts';
+import {findNewHarm, keepHarmOf} from './own-harm.ts';
 import {findLostFailover} from '../effects/lost-failover.ts';
 import type {RepairPlan} from '../plan/plan-repairs.ts';
 import type {RepairStep} from '../plan/repair-steps.ts';
@@ -21,7 +16,7 @@ import {hasId} from '../../../core/named-items.ts';
 
 /**
  * Returns the drawbacks of one change of a repair step. A failover that is given up, and a failure that still takes guests, belong to
- * the change after which the forecast first shows them. The other harm of the step is reported with its last change.
+ * the change after which the forecast first shows them. So does any other harm.
  */
 export function describeStepDrawbacks(
 	proposal: Proposal,
@@ -52,14 +47,14 @@ export function describeStepDrawbacks(
 }
 
 function describeOtherHarm(proposal: Proposal, repairStep: RepairStep, plan: RepairPlan) {
-	if (proposal !== repairStep.proposals.at(-1)) {
-		return {text: null, newRisks: []};
-	}
-	const {text, newRisks} = plan.needed.includes(repairStep)
-		? neededHarm(repairStep, plan)
-		: harmIn(repairStep);
-	const downtime = addsDowntime(repairStep, plan) ? describeDowntimeRise(repairStep) : null;
-	return {text: joinSentences(text, downtime), newRisks};
+	const {harm, after} = findOwnHarm(proposal, repairStep, plan);
+	const isLast = proposal === repairStep.proposals.at(-1);
+	const downtime =
+		isLast && addsDowntime(repairStep, plan) ? describeDowntimeRise(repairStep) : null;
+	return {
+		text: joinSentences(describeRepairHarm(harm, after), downtime),
+		newRisks: harm.findings.map(({id}) => id),
+	};
 }
 
 /** Whether a purchase raises the downtime, and no other needed step makes up for that. */
@@ -89,7 +84,7 @@ export const describeRepairDrawback = (
 		...change.after.proposals.map(({weakens}) => weakens),
 		isRestDescribed ? null : describeStillLost(stillLostIn(change), change.after.judgement),
 		findLostFailoverIn(change)?.text,
-		harmIn(change).text,
+		describeHarmIn(change),
 	) || null;
 
 /** A finding whose repair consists of next steps gets their drawbacks, which may come from a simulation. */
@@ -122,43 +117,26 @@ function neededStillLost(repairStep: RepairStep, {needed, unblocked, proof}: Rep
 	);
 }
 
-const describeHarm = (harm: RepairHarm, after: Judgement) => ({
-	text: describeRepairHarm(harm, after),
-	newRisks: harm.findings.map(({id}) => id),
-});
-
-function harmIn(repairStep: BeforeAndAfter) {
-	const {before, after} = repairStep;
-	const harm = findRepairHarm(
-		before.judgement,
-		after.judgement,
-		findLostFailoverIn(repairStep)?.rows ?? [],
+function describeHarmIn(change: BeforeAndAfter): string | null {
+	const [before, after] = [change.before.judgement, change.after.judgement];
+	return describeRepairHarm(
+		findNewHarm(before, after, findLostFailoverIn(change)?.rows ?? []),
+		after,
 	);
-	return describeHarm(harm, after.judgement);
 }
 
-/**
- * Returns this step's share of the harm of the needed steps. They are all taken, so only the harm that is left after the last one counts. It belongs to
- * the step after which the forecast first shows it, or else to the last step, which says it of all. Findings that still block are reported elsewhere.
- */
-function neededHarm(repairStep: RepairStep, {needed, unblocked, proof}: RepairPlan) {
-	const forecast = (needed[0] ?? repairStep).before.judgement;
-	const {before, after} = proof ?? {before: forecast, after: unblocked.judgement};
-	const describedRows = needed.flatMap(
-		neededStep => findLostFailoverIn(neededStep, unblocked)?.rows ?? [],
-	);
-	const {failures, findings} = findRepairHarm(before, after, describedRows);
-	const harms = (failures.length + findings.length === 0 ? [] : needed).map(step =>
-		findRepairHarm(forecast, step.after.judgement, describedRows),
-	);
-	const isOfThisStep = (kind: 'failures' | 'findings', id: string): boolean =>
-		repairStep === needed.at(harms.findIndex(harm => hasId(harm[kind], id)));
-	const attributed = {
-		failures: failures.filter(({id}) => isOfThisStep('failures', id)),
-		findings: findings.filter(({id, state}) => state !== 'blocks' && isOfThisStep('findings', id)),
-	};
-	const isOfAllSteps =
-		needed.length > 1 &&
-		attributed.failures.some(({id}) => !harms.some(harm => hasId(harm.failures, id)));
-	return describeHarm({...attributed, isOfAllSteps}, after);
+/** The needed steps are all taken, so only the harm that is left after the last of them counts. Findings that still block are reported elsewhere. */
+function findOwnHarm(
+	proposal: Proposal,
+	repairStep: RepairStep,
+	{needed, unblocked, proof}: RepairPlan,
+) {
+	const isNeeded = needed.includes(repairStep);
+	const [steps, end] = isNeeded ? [needed, unblocked] : [[repairStep], repairStep.after];
+	const forecast = {before: (steps[0] ?? repairStep).before.judgement, after: end.judgement};
+	const {before, after} = (isNeeded ? proof : undefined) ?? forecast;
+	const describedRows = steps.flatMap(step => findLostFailoverIn(step, end)?.rows ?? []);
+	const {failures, findings} = findNewHarm(before, after, describedRows);
+	const whole = {failures, findings: findings.filter(({state}) => !isNeeded || state !== 'blocks')};
+	return {harm: keepHarmOf(proposal, whole, {steps, describedRows}), after};
 }
