@@ -145,12 +145,7 @@ function verdictScreen(
 ): string {
 	const screen = screenOf(options);
 	const undecided = undecidedLines(result, screen);
-	const head = [
-		...headline(result, screen),
-		// The lines on the exit code name the same doubt.
-		...(undecided.length === 0 ? scoreCapLines(result, screen) : []),
-		...guessLines(result, screen),
-	];
+	const head = [...headline(result, screen), ...guessLines(result, screen)];
 	// The answers cover all failures, so a run of named scenarios leaves them out.
 	const answers =
 		result.named === true

@@ -98,8 +98,6 @@ const secondsText = (ms: number): string =>
 const unlessUnseen = (text: string, isUnseen: boolean): string =>
 	isUnseen ? `unknown (here: ${text})` : text;
 
-const LOST = {state: 'without-quorum'} as const;
-
 function describeQuorum(asked: Asked): string {
 	const {network, outcomes} = asked;
 	if (network.cluster === null) {
@@ -116,10 +114,14 @@ function describeQuorum(asked: Asked): string {
 			return `splits${some}`;
 		}
 		// A stall begins before the nodes notice that they have lost quorum.
-		const isLost = all.flat().some(entry => entry.state === 'without-quorum' && isNoticed(entry));
+		const loss = all.flat().find(entry => entry.state === 'without-quorum' && isNoticed(entry));
+		const isLost = loss !== undefined;
 		const lengthsMs = (isLost ? lostMs : stalledMs).filter(ms => ms > 0);
 		// The range takes the place of this run's time.
-		const why = describeDisruption(network, {...worst, toMs: null, ...(isLost && LOST)});
+		const why = describeDisruption(network, {
+			...(worst.cause.kind === 'until-repair' ? (loss ?? worst) : worst),
+			toMs: null,
+		});
 		return `${isLost ? 'lost' : 'stalled'}${isLasting(worst) ? '' : ` for ${rangeOf(lengthsMs, secondsText)}`}${some}: ${why}`;
 	}
 	const stall =

@@ -172,7 +172,7 @@ export type Reason = keyof typeof REASONS;
 export const REMARKS = {
 	undeclared: 'The design plans no such load.',
 	bursts: 'Its rate limit leaves only bursts.',
-	'no-ha': 'Without HA, that resets no node.',
+	'no-ha': 'Without HA, delays reset no node.',
 	lasting: 'That is not known to reset nodes.',
 	spare: 'A slow spare link is better than none.',
 	accepted: 'The design accepts that.',

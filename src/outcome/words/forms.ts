@@ -88,7 +88,7 @@ const ifFails = ({name, isColdStart}: Culprit): string =>
 	isColdStart ? `in a ${name}` : `if ${name} fails`;
 
 const ifAnyFails = ({parts, isOutright}: Judged): string =>
-	`if ${parts === 1 ? 'its only part' : `one of ${parts} parts`} fails${isOutright ? ' outright' : ''}`;
+	`if ${parts === 1 ? 'its only part' : `any one of ${parts} parts`} fails${isOutright ? ' outright' : ''}`;
 
 function because(causes: readonly ShownCause[] = []): string {
 	const texts = uniq(causes.map(cause => CAUSES[cause]));
@@ -193,7 +193,7 @@ export const FORMS = {
 			`${capital(upTo(slower))} ${'part' in slower ? `if ${slower.part} fails` : ifFills(slower)}${slower.isOnlyEstimate ? ' (estimated)' : ''}.`,
 	),
 	spareLink: form((spare: Range) => `The spare link takes ${range(spare)}.`),
-	missedPair: form((pair: Pair) => `No ping of yours covers ${pair.from} and ${pair.to}.`),
+	missedPair: form((pair: Pair) => `You have no ping ${between(pair)}.`),
 	warning: form(({text}: {text: string}) => `${capital(text)}.`),
 	othersRestart: form(
 		({culprit, ...restart}: Interruption & {culprit?: Culprit}) =>

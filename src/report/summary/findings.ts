@@ -66,7 +66,7 @@ export const verdictText = (result: WithVerdict): string =>
 function doubtClause(result: WithVerdict): string {
 	const isGoodNews = result.verdict.startsWith('ready') || foundNoFlaw(result);
 	const isOpen = isLatencyUnknown(result) && !missesTwoMs(result) && result.named !== true;
-	return isGoodNews && isOpen ? `; ${TARGET_RTT_MS} ms not shown` : '';
+	return isGoodNews && isOpen ? `; may exceed ${TARGET_RTT_MS} ms` : '';
 }
 
 function countedVerdict(result: WithVerdict): string {

@@ -34,7 +34,7 @@ function describeEnding({
 	keepsSteps,
 }: NonNullable<Result['afterAcceptingLatency']>): string {
 	if (blocker !== null) {
-		return 'That alone is not enough.';
+		return 'The design would still not be ready.';
 	}
 	const steps = `${oneOrMany(keepsSteps, 'step', 'steps')} ${joined(keepsSteps.map(String))}`;
 	const start = keepsSteps.length === 0 ? 'Then' : `With that and ${steps},`;

@@ -15,5 +15,5 @@ export function pingRequest(result: Result): string | null {
 		return null;
 	}
 	const pair = latency === undefined ? '' : ` between ${latency.from} and ${latency.to}`;
-	return `The ${TARGET_RTT_MS} ms${pair} are not shown yet. ${settling}`;
+	return `Round trips${pair} may exceed ${TARGET_RTT_MS} ms. ${settling}`;
 }

@@ -1,5 +1,5 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
-import {asName, capital, joined, oneOrMany} from '../../core/text.ts';
+import {asName, oneOrMany} from '../../core/text.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {
 	type Finding,
@@ -169,22 +169,13 @@ const listMendedRows = ({silentRemedy, silentFailures}: Result) =>
 const nameSilentPart = (rows: Result['silentFailures']): string =>
 	rows.some(({silent}) => silent.way === 'hung-switch') ? 'a hung switch' : 'a silent cable';
 
-/** A missing answer can still call for a purchase, so only a result with every answer rules that out. */
+/** A missing answer can still call for a purchase, and so can a risk that no step removes. */
 function closingText(result: Result, risksLeft: readonly Finding[]): string | null {
 	const isOpen = hasUnknownAnswer(result);
 	const awaitsOnlyRun = foundNoFlaw(result) && !result.findings.some(isGap);
-	if (isOpen && !awaitsOnlyRun) {
-		return null;
-	}
-	// Whoever does not accept a risk may have to buy something against it.
-	const limits = [
-		...(isOpen ? ['by the forecast'] : []),
-		...(risksLeft.length > 0
-			? [`apart from the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}`]
-			: []),
-	];
-	const opening = limits.length === 0 ? 'The' : `${capital(joined(limits))}, the`;
-	return `${opening} failures in the verdict need no purchase.`;
+	return (isOpen && !awaitsOnlyRun) || risksLeft.length > 0
+		? null
+		: `${isOpen ? 'By the forecast, the' : 'The'} failures in the verdict need no purchase.`;
 }
 
 /** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */
@@ -358,5 +349,5 @@ function twoMsClause(after: AfterSteps): string | null {
 	if (after.missesTwoMs === true) {
 		return `, but misses ${TARGET_RTT_MS} ms`;
 	}
-	return after.isLatencyUnknown === true ? `, but ${TARGET_RTT_MS} ms is not shown` : null;
+	return after.isLatencyUnknown === true ? `, but latency may exceed ${TARGET_RTT_MS} ms` : null;
 }

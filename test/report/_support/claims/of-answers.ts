@@ -57,7 +57,7 @@ const hasTwoQuorums = ({runs}: Reported): boolean =>
 export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 	'quorum that survives any single failure survives each run of one': answerLaw(
 		QUORUM,
-		/Quorum holds if one of \d+ parts fails/g,
+		/Quorum holds if any one of \d+ parts fails/g,
 		report => listAftermaths(report).every(({hasQuorum}) => hasQuorum),
 	),
 

@@ -54,7 +54,8 @@ export function sumUp<Fact>(
 /** Names failures that do the same: `switch1 or a node’s Ceph cable`, or `“ups” or one of 5 other parts`. `all` is the whole impact table. */
 export function nameCulprit(rows: readonly [Row, ...Row[]], all: readonly Row[]): Culprit {
 	const parts = withoutRedundantDaemons(rows).filter(row => row.class !== 'cold-start');
-	const kinds = [...groupBy(parts.toSorted(gravestFirst), partName).values()];
+	const sorted = parts.toSorted(gravestFirst);
+	const kinds = [...groupBy(sorted, partName).values()];
 	const phrases = kinds.map(kind => rolePhrase(kind, all) ?? nameKind(kind, all));
 	const [first] = phrases;
 	if (first === undefined) {
@@ -63,7 +64,11 @@ export function nameCulprit(rows: readonly [Row, ...Row[]], all: readonly Row[])
 	const others = kinds.slice(1).flat().length;
 	const whole = alternatives(phrases).text;
 	const isNamed = others <= 1 || whole.length <= LENGTH_MAX;
-	const shortened = alternatives([first, plainPhrase(`one of ${others} other parts`)]).text;
+	// Alternatives within alternatives are hard to read, so one example stands for them.
+	const example = nameKind([sorted[0] ?? rows[0]], all).text;
+	const shortened = first.hasOr
+		? `one of ${parts.length} parts (such as ${example})`
+		: alternatives([first, plainPhrase(`one of ${others} other parts`)]).text;
 	return {name: isNamed ? whole : shortened, isColdStart: false};
 }
 

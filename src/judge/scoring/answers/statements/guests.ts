@@ -162,6 +162,7 @@ function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: F
 				most: maxOf(named.map(countLostGuests), 0),
 				isSame: named.every(row => countLostGuests(row) === most),
 				total,
+				members: total === 1 ? [{ids: judged.subjects.guests.map(({name}) => name)}] : [],
 			},
 			causes: quoted?.causes ?? listSharedRootCauses(named),
 			culprit: nameCulprit(named, judged.consequences),
