@@ -11,6 +11,8 @@ import {documentMarkdown} from '../../src/report/document/markdown.ts';
 import {documentText} from '../../src/report/document/terminal.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {shortTable} from '../../src/report/summary/short-table.ts';
+import {shownSteps} from '../../src/report/summary/steps.ts';
+import {letters} from './_support/unreported-findings.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {loadedDesign} from '../_support/loaded-design.ts';
 import {shippedText} from '../_support/networks.ts';
@@ -304,4 +306,18 @@ test('a single switch is not harmless when it hangs, and the designs keep their 
 	t.regex(text, /a switch, with its links up\s+\S a\.yaml:? +As when it fails outright\./);
 	t.regex(page, /A switch, with its links up *\|[^|]*As when it fails outright\./);
 	t.notRegex(text, /^ *(?:first|second)\b|the (?:first|second) figure/m);
+});
+
+test('a design that is not ready brings the steps of its own report, and says where they end', t => {
+	const pairOnly = shippedText('openvpn-two-node');
+	const {opening, text, page, pair} = compared(pairOnly, shippedText('campus-san'));
+	t.regex(opening, /^Neither is ready\. With its needed steps, .* by the forecast/);
+	const steps = pair.flatMap(({result}) => shownSteps(result).needed);
+	t.true(steps.length > 1);
+	for (const shown of [text, page]) {
+		const missing = steps.filter(step => !letters(shown).includes(letters(step.text)));
+		t.deepEqual(missing, []);
+	}
+	t.notRegex(compared(PI, PI).page, /Needed/);
+	t.regex(page, /Needed/);
 });

@@ -15,7 +15,7 @@ import {documentMarkdown} from '../../report/document/markdown.ts';
 import {documentText} from '../../report/document/terminal.ts';
 import {designChanges} from './design-changes.ts';
 import {check} from '../../app/check/check.ts';
-import {proveToCompare} from '../../app/prove/prove.ts';
+import {prove} from '../../app/prove/prove.ts';
 import {interruptible, type Guard} from '../interruption.ts';
 import {createProgress, type ProgressLine} from '../text/progress.ts';
 import {showProgress} from '../text/show-progress.ts';
@@ -114,5 +114,5 @@ async function runOf(
 	}
 	const {signal} = guard;
 	const onProgress = showProgress(progress);
-	return proveToCompare(text, {file: path, seed: flags.seed, signal, onProgress});
+	return prove(text, {file: path, seed: flags.seed, signal, onProgress});
 }

@@ -8,6 +8,7 @@ import type {Advantage} from './advantages.ts';
 import type {ComparedPair, Comparison, Conclusion, Side} from './comparison.types.ts';
 import {listDrawbacks, otherSide} from './differing-findings.ts';
 import {describeDecidingGuesses} from './caveats.ts';
+import {describeChoiceAfterSteps} from './needed-steps.ts';
 import {cheaperSide, costText} from './price.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
@@ -25,11 +26,23 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
 	if (better === null) {
 		const {clause, note} = costText(comparison, 1);
+		const hasFlaw = comparison.verdict.includes('not-ready');
+		const choice = describeChoiceAfterSteps(pair, names);
+		const readiness = readinessText(pair, names, 0);
+		// A trade is one thing against another. The lists below have the rest.
+		const isTrade = first.length > 0 && second.length > 0;
+		const offers = (named: readonly string[]) => (isTrade ? named.slice(0, 1) : named);
+		const claims = prose([
+			claimText(names[0], offers(first), null),
+			claimText(names[1], offers(second), clause),
+		]);
+		const lead = choice === null ? (isTrade ? 'The trade: ' : '') : 'Without the steps: ';
 		const reasons = [
-			claimText(names[0], first, null),
-			claimText(names[1], second, clause),
+			hasFlaw ? readiness : null,
+			choice,
+			claims && lead + claims,
 			note,
-			readinessText(pair, names, 0),
+			hasFlaw ? null : readiness,
 			goalsText(pair),
 		];
 		return {better, headline: tieText(comparison, advantages), reasons: prose(reasons)};

@@ -5,7 +5,7 @@ import {priceText} from '../../core/money.ts';
 import {counted} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {aside, facts, list, section, table} from '../document/blocks.ts';
+import {aside, facts, list, section, table, text as paragraph} from '../document/blocks.ts';
 import type {Blocks, Document, ListItem} from '../document/document.types.ts';
 import {findingItem} from '../sections/findings.ts';
 import {answersOf} from '../summary/answers.ts';
@@ -27,6 +27,7 @@ import {
 import {haveOneLimit, findExclusiveFindings, isAccepted} from './differing-findings.ts';
 import {listDifferingFailures} from './differing-failures.ts';
 import {describeDecidingGuesses, describeGaps} from './caveats.ts';
+import {listNeededSteps} from './needed-steps.ts';
 import {hasPrices, totalCell} from './price.ts';
 import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
@@ -71,8 +72,14 @@ export function comparisonDocument(
 	return {
 		title: `${headline}. ${reasons}`,
 		blocks: [
-			table(['', ...names], [...quoteRows(comparison), ...figureRows(comparison, results, all)]),
+			table(
+				['', ...names],
+				[...quoteRows(comparison, results), ...figureRows(comparison, results, all)],
+			),
 			aside(notesOf(comparison, names, all).join(' ')),
+			...results.map((result, side) =>
+				section(`Needed in ${names[side] ?? ''}`, ...listNeededSteps(result).map(paragraph)),
+			),
 			section('Guessed', list(guessItems(ranked, names))),
 			...answerSections(results, names),
 			...findings.map((sideFindings, side) =>
@@ -128,8 +135,14 @@ function answerSections(results: Side<Result>, names: Side<string>): Blocks {
 }
 
 /** The titles and the totals are shown even if they are equal. */
-function quoteRows({titles, totals}: Comparison): readonly (readonly string[])[] {
-	const prices = totals?.some(hasPrices) === true ? totals.map(totalCell) : [];
+function quoteRows(
+	{titles, totals}: Comparison,
+	results: Side<Result>,
+): readonly (readonly string[])[] {
+	const prices =
+		totals?.some(hasPrices) === true
+			? [totalCell(totals[0], results[0]), totalCell(totals[1], results[1])]
+			: [];
 	const cells = prices.map(({text, note}) => (note === '' ? text : `${text}. ${note}`));
 	return [['Title', ...titles], ...(cells.length === 0 ? [] : [['Total', ...cells]])];
 }

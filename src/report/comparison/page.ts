@@ -1,4 +1,4 @@
-/** Two designs on one page for the person who pays: totals and answers side by side, what speaks for each, failures and parts. */
+/** Two designs on one page for the person who pays: totals and answers side by side, the needed steps, what speaks for each, and failures. */
 import {groupBy} from '../../core/group-by.ts';
 import {capital} from '../../core/text.ts';
 import {aside, list, section, table} from '../document/blocks.ts';
@@ -25,6 +25,7 @@ import {
 	outsideKindsOf,
 } from './failure-kinds.ts';
 import {describeDecidingGuesses, describeGaps} from './caveats.ts';
+import {listNeededSteps} from './needed-steps.ts';
 import {totalCell} from './price.ts';
 
 type Pair = Side<ReportInput>;
@@ -38,7 +39,7 @@ const ADVANTAGES_MAX = 4;
 
 const NOTHING: Cell = {text: '–'};
 
-/** With `all`, the lists are complete, and the table has the failures that both designs survive alike. */
+/** With `all`, the lists are complete, the table has the failures that both designs survive alike, and the parts follow. */
 export function comparisonPage(ranked: RankedPair, all = false): Document {
 	const {comparison, pair} = ranked;
 	const kinds = failureKindsOf(pair);
@@ -56,7 +57,7 @@ export function comparisonPage(ranked: RankedPair, all = false): Document {
 			...advantageSections(ranked, all),
 			failureTable(all ? kinds : kinds.filter(isTelling), pair),
 			aside(scopeText(ranked)),
-			partsTable(pair),
+			all ? partsTable(pair) : null,
 		],
 	};
 }
@@ -117,6 +118,7 @@ const noteRow = (title: string, notes: readonly (string | null)[]): TableRow =>
 function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
 	const goals = pair.map(({result}) => describeGoalForBuyer(result));
 	const evidence = pair.map(({result}) => evidenceText(result));
+	const steps = pair.map(({result}) => listNeededSteps(result).join(' '));
 	const guesses = pair.map(describeDecidingGuesses);
 	const answers = pair.map(({result}) => answersOf(result));
 	const questions = [...groupBy(answers.flat(), ({id}) => id)].map(([id, [{label}]]) =>
@@ -133,8 +135,17 @@ function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
 			'What it is',
 			pair.map(({network}) => describeClusterPurchase(network)),
 		),
-		{...rowOf('Total', totals?.map(totalCell) ?? [NOTHING, NOTHING]), isTotal: true},
+		{
+			...rowOf(
+				'Total',
+				totals
+					? [totalCell(totals[0], pair[0].result), totalCell(totals[1], pair[1].result)]
+					: [NOTHING, NOTHING],
+			),
+			isTotal: true,
+		},
 		rowOf('Verdict', pair.map(verdictCell)),
+		...(steps.some(Boolean) ? [noteRow('Needed', steps)] : []),
 		...(guesses.some(Boolean) ? [noteRow('Guessed', guesses)] : []),
 		...questions,
 		...(goals[0] === goals[1] ? [] : [noteRow('Goal', goals)]),

@@ -1,7 +1,8 @@
 /** What each of two designs costs, and which one costs less. A `TradeOff` has the second design's price minus the first's, for each currency. */
 import {priceText} from '../../core/money.ts';
 import {joined} from '../../core/text.ts';
-import {pieceCount, type Total, totalTexts} from '../summary/order.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {describeStepsOnTop, pieceCount, type Total, totalTexts} from '../summary/order.ts';
 import {keptPrice, type TradeOff} from '../summary/trade-off.ts';
 import type {Comparison} from './comparison.types.ts';
 import {otherSide} from './differing-findings.ts';
@@ -10,9 +11,19 @@ export const hasPrices = ({price, monthlyEur}: Total): boolean =>
 	price.length > 0 || monthlyEur !== null;
 
 /** A design's total, and what it leaves out. */
-export function totalCell(total: Total): {readonly text: string; readonly note: string} {
+export function totalCell(
+	total: Total,
+	result: Result,
+): {readonly text: string; readonly note: string} {
 	const {amounts, gaps} = totalTexts(total);
-	return {text: amounts ?? 'no prices entered', note: gaps.join(' ')};
+	const steps =
+		amounts === null
+			? []
+			: describeStepsOnTop({
+					...result,
+					nextSteps: result.nextSteps.filter(({need}) => need === 'needed'),
+				});
+	return {text: amounts ?? 'no prices entered', note: [...gaps, ...steps].join(' ')};
 }
 
 /** Says why the prices cannot be set against each other, or returns `null` if they can. */

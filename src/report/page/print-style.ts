@@ -34,6 +34,13 @@ export const PRINT_STYLE = `@media print {
 		h2, #what-if thead th { font-size: 13px; }
 		h2 { margin: 7px 0 3px; } .verdict { grid-template-columns: minmax(0, 4fr) minmax(0, 7fr); margin: 4px 0 0; } .verdict-word { font-size: 20px; }
 	}
+	.side-by-side {
+		display: grid; grid-template-columns: 1fr 1fr; column-gap: 16px;
+		> :is(:not(section), :only-of-type) { grid-column: 1 / -1; } > section { font-size: 10px; line-height: 13px; h2 { margin-top: 4px; } }
+		.verdict > :last-child { font-size: 11.5px; }
+		table { margin: 6px 0 3px; } thead th:first-child { width: 13%; }
+		#answer + .scrolls td:has(.mark) { font-weight: 400; }
+	}
 	.signature {
 		display: flex; gap: 24px; margin-top: auto; padding-top: 28px; break-before: avoid; color: var(--soft);
 		span { flex: 2; border-top: 1px solid var(--ink); &:first-child { flex: 1; } }
