@@ -50,7 +50,7 @@ test('the sheet has the answers and marks of the terminal, and no key or command
 			})),
 		);
 		t.notRegex(JSON.stringify(items), /`/);
-		t.regex(JSON.stringify(items), /latency-bars.*split brain/i);
+		t.regex(JSON.stringify(items), /latency.*split brain/i);
 	}
 });
 
@@ -83,7 +83,7 @@ test('Markdown has the order of the sheet, and leaves the downtime and the guess
 	const [sheet = '', rest = ''] = (await markdown.render(check(SAN))).split('## For the engineer');
 	t.regex(
 		sheet,
-		/latency.*quorum.*guests.*## What each failure does.*need no purchase.*## What it costs/s,
+		/latency.*quorum.*guests.*## What each failure does.*Not judged.*## What it costs.*## Hardware/s,
 	);
 	for (const words of [/Downtime per year/, /A takeover/]) {
 		t.notRegex(sheet, words);

@@ -145,9 +145,12 @@ test.serial(
 
 test.serial('evidence is folded until a link or a click opens it', async t => {
 	const {page} = await openPage(t, browser, {html: await drawn.sample});
-	const figures = page.locator('#check-quorum-single-failure .facts');
+	const link = page.locator('#costs th a').first();
+	const figures = page.locator(
+		`[id="${(await link.getAttribute('href'))?.slice(1) ?? ''}"] .facts`,
+	);
 	t.false(await figures.isVisible());
-	await page.locator('#findings a').first().click({timeout: 20_000});
+	await link.click({timeout: 20_000});
 	t.true(await figures.isVisible());
 });
 

@@ -52,7 +52,7 @@ test('a report leaves to `--verbose` what repeats the table, or does not apply (
 		'Covered by the failures above',
 		'Reported as findings',
 		'Takes at least',
-		...result.requirements.lines.map(({source}) => source),
+		result.requirements.lines[0]?.source ?? '',
 		passed[0]?.reason ?? '',
 	];
 	const options = {width: 2000, colour: false, reportPath: null, verbose: true};

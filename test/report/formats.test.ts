@@ -120,7 +120,7 @@ test('markdown: reasons come before figures, each with its remedy', async t => {
 	const [first = ''] = reasons;
 	const remedy = checks.find(({reason}) => reason === first)?.remedy ?? '';
 	t.true(text.includes(remedy));
-	t.true(text.includes(`${first}\n\n  **Fix:** See step 1`));
+	t.true(text.includes(`${first} (in the lab)\n\n  **Fix:** See step 1`));
 	t.true(text.indexOf(remedy) < text.indexOf('### Checks'));
 });
 

@@ -61,12 +61,12 @@ test('verdict, answers, failures, steps, prices and picture come before the engi
 		'reasons',
 		'prices',
 		'plan',
+		'hardware',
 		'findings',
 		'latency',
 		'scenarios',
 		'replay',
 		'checks',
-		'hardware',
 		'limits',
 		'repeat',
 	];
@@ -124,11 +124,11 @@ test('what a sentence has between backticks is code on the page, wherever the se
 	});
 	t.false(shownText(page).includes('`'));
 	const written = page.split('Say <code>haFencing: true</code> at &lt;all&gt;.').length - 1;
-	const {checks, scenarios} = result;
+	const {scenarios} = result;
 	// A finding's text and remedy stand in its step. The engineer's page repeats the text, and refers to the step.
 	const findings = 3;
-	// A note of the run, the assumption, three sentences of each check, one of each scenario and of the lab.
-	t.is(written, 2 + findings + 3 * checks.length + scenarios.length + input.runs.length);
+	// A note of the run, the assumption, one sentence of each scenario and of the lab.
+	t.is(written, 2 + findings + scenarios.length + input.runs.length);
 });
 
 test('64 nodes make a page of less than 1.5 MB', async t => {

@@ -30,6 +30,9 @@ const smallestPt = (
 	.filter(one => one.checkVisibility() && [...one.childNodes].some(node => node.nodeType === 3 && node.data.trim() !== '') && one.tagName !== 'title')
 	.map(one => 0.75 * parseFloat(getComputedStyle(one).fontSize) * (one.getScreenCTM?.().a ?? 1)))`;
 
+const KEEP_ONLY_SHEET =
+	"document.querySelectorAll('.engineer, .design').forEach(part => part.remove())";
+
 let browser: Browser;
 
 test.before(async () => {
@@ -81,10 +84,8 @@ for (const [name, sheetsMax, input] of CASES) {
 			const smallest = await page.evaluate<number>(smallestPt('main :not(#plan svg *)'));
 			t.true(smallest >= 7 && smallest < 10, String(smallest));
 			const all = await sheets(page);
-			// The picture alone may move to the second sheet.
-			await page.evaluate(
-				"document.querySelectorAll('.engineer, #plan').forEach(part => part.remove())",
-			);
+			t.true((await page.evaluate<number>(smallestPt('.sheet *'))) >= 9);
+			await page.evaluate(KEEP_ONLY_SHEET);
 			const decision = await sheets(page);
 			t.true(decision === 1 && decision < all && all <= sheetsMax, `${decision} of ${all}`);
 		},
@@ -204,14 +205,14 @@ test.serial(
 		for (const name of names) {
 			const input = check(shippedText(`gallery/${name}`));
 			const {page} = await openPage(t, browser, {html: await html.render(input), viewport: SHEET});
-			await page.evaluate("document.querySelectorAll('.engineer').forEach(part => part.remove())");
 			await page.emulateMedia({media: 'print'});
 			t.true(await page.locator('#plan svg.topology').isVisible(), name);
+			await page.evaluate(KEEP_ONLY_SHEET);
 			t.is(await sheets(page), 1, name);
 			const words = await page.locator('.sheet').innerText();
 			t.regex(
 				words,
-				/ of \d+ (nodes|servers) for .*Latency.*Guests.*The answers are forecast.*If this fails.*What it (costs|is made of)/s,
+				/ of \d+ (nodes|servers) for .*Latency.*Guests.*The answers are forecast.*If this fails.*What it costs.*Date.*Name/s,
 				name,
 			);
 			t.notRegex(
@@ -227,7 +228,7 @@ test.serial(
 			];
 			// An answer, the table and a step name the part that decides, which can be a cable.
 			const mentioned = new Set(
-				(await page.locator('.sheet > :not(#plan, #verdict, #what-if, #reasons)').allInnerTexts())
+				(await page.locator('.sheet > :not(#verdict, #what-if, #reasons)').allInnerTexts())
 					.join(' ')
 					.split(/[^\w-]/),
 			);
@@ -245,21 +246,19 @@ test.serial(
 	},
 );
 
-test.serial(
-	'a tall picture stays on the first sheet, with its legend beside it (long)',
-	async t => {
-		const input = await prove(shippedText('gallery/site-to-site-vpn'));
-		const {page} = await openPage(t, browser, {html: await html.render(input), viewport: SHEET});
-		await page.evaluate("document.querySelectorAll('.engineer').forEach(part => part.remove())");
-		await page.emulateMedia({media: 'print'});
-		t.is(await sheets(page), 1);
-		const picture = await page.locator('#plan svg.topology').boundingBox();
-		const legend = await page.locator('#plan .legend').boundingBox();
-		t.true(picture !== null && legend !== null && legend.x >= picture.x + picture.width);
-	},
-);
+test.serial('the author’s remarks stand above the lines to sign on, and stay text', async t => {
+	const design = `${shippedText('gallery/company')}\nremarks: ${JSON.stringify([HOSTILE_TEXT, 'Deliver by May.'])}`;
+	const {page, incidents} = await openPage(t, browser, {
+		html: await html.render(check(design)),
+		viewport: SHEET,
+	});
+	await page.emulateMedia({media: 'print'});
+	t.regex(await page.locator('.sheet').innerText(), /Remarks.*Deliver by May\.\s+Date\s+Name/s);
+	t.is(await page.locator('#remarks :is(script, img)').count(), 0);
+	t.deepEqual(incidents, []);
+});
 
-test.serial('a large picture shrinks to the room that the first sheet leaves (long)', async t => {
+test.serial('a large picture has the second sheet, at a size that can be read (long)', async t => {
 	const {text} = init({
 		nodes: 4,
 		where: 'sites',
@@ -275,11 +274,13 @@ test.serial('a large picture shrinks to the room that the first sheet leaves (lo
 		html: await html.render(check(text)),
 		viewport: SHEET,
 	});
-	await page.evaluate("document.querySelectorAll('.engineer').forEach(part => part.remove())");
 	await page.emulateMedia({media: 'print'});
-	t.is(await sheets(page), 1);
 	const smallest = await page.evaluate<number>(smallestPt('#plan svg *'));
-	t.true(smallest >= 4 && smallest < 7, String(smallest));
+	t.true(smallest >= 6, String(smallest));
+	await page.evaluate(
+		"document.querySelectorAll('.engineer, .design > :not(#plan)').forEach(part => part.remove())",
+	);
+	t.is(await sheets(page), 2);
 });
 
 test.serial('two designs are compared on one sheet, and their titles stay text', async t => {

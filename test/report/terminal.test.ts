@@ -27,10 +27,12 @@ test('a title that does not fit beside the verdict stands whole beneath it', t =
 	}
 });
 
-test('an optional remedy takes one line, and the details describe it (long)', t => {
+test('an optional remedy is left to the details, and the screen points to a free one (long)', t => {
 	const pair = check(readFileSync('topology/gallery/drbd-pair.yaml', 'utf8')).result;
 	const options = {width: 80, colour: false, reportPath: null};
-	t.regex(terminalSummary(pair, options), /^ {2}Optional, against a hung switch: a purchase.*\.$/m);
+	const free = pair.silentRemedy && {...pair, silentRemedy: {...pair.silentRemedy, toBuy: []}};
+	t.regex(terminalSummary(free ?? pair, options), /free change helps against a hung switch/);
+	t.notRegex(terminalSummary(pair, options), /against a hung switch/);
 	t.regex(terminalSummary(pair, {...options, verbose: true}), /Optional, against[^]*MLAG/);
 });
 

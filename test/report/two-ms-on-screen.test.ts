@@ -26,13 +26,13 @@ test('a ready design whose round trip is unknown says so in its headline (long)'
 	const proof = await proveWithoutAdvice(rented('tinc'));
 	t.is(proof.result.verdict, 'ready-with-risks');
 	const screen = screenOf(proof.result);
-	tells(t, screen.trim().split('\n')[0], ['Ready', '2 ms not shown']);
+	tells(t, screen.trim().split('\n')[0], ['Ready', 'may exceed 2 ms']);
 	tells(t, screen, ['ringproof ping design.yaml --between dc dc']);
-	t.regex(await report(proof, 'html'), /class="verdict-word">Ready[^<]*2 ms not shown/);
+	t.regex(await report(proof, 'html'), /class="verdict-word">Ready[^<]*may exceed 2 ms/);
 });
 
 test('a round trip that is known needs no doubt in the headline', t => {
-	t.regex(screenOf(withoutAdvice(rented('tinc'))), /2 ms not shown/);
+	t.regex(screenOf(withoutAdvice(rented('tinc'))), /; may exceed 2 ms/);
 	t.notRegex(screenOf(withoutAdvice(rented('wireguard'))), /not shown/);
 });
 
@@ -40,7 +40,7 @@ test('the answer names the slower pair that a ping has missed', async t => {
 	const ping =
 		'pings: [{between: [n2, n3], over: mesh, sent: 1000, received: 1000, min: 0.4ms, mean: 0.5ms, max: 0.9ms}]';
 	const pinged = check(rented('wireguard', ping));
-	tells(t, pinged.result.answers.latency?.text, ['No ping of yours covers n1 and n2']);
+	tells(t, pinged.result.answers.latency?.text, ['no ping between n1 and n2']);
 	t.notRegex(await report(pinged, 'markdown'), /Nothing was measured/);
 	t.regex(await report(check(rented('wireguard')), 'markdown'), /Nothing was measured/);
 });

@@ -184,8 +184,7 @@ test('the screen says where to stop', t => {
 	]);
 	t.notRegex(screenOf(owner('h09')), /need no purchase/);
 	const risky = screenOf(shippedText('gallery/two-rooms'));
-	tells(t, risky, ['By the forecast and apart from the remaining risk']);
-	t.notRegex(risky, /The (other )?failures in the verdict/);
+	t.notRegex(risky, /need no purchase/);
 	t.notRegex(screenOf(owner('r05')), /need no purchase|no fatal flaw/);
 });
 

@@ -99,21 +99,22 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 			},
 		),
 
-	'a total is the sum of its rows': ({text}) =>
+	'a total is the sum of the hardware’s rows': ({text}) =>
 		testMatches(
 			readSection(text, 'What it costs'),
-			/([^]*)\| \W*Total\W* \| \D*([\d,.]+) EUR\W* \|/g,
-			(rows, total) =>
-				Math.abs(
-					sum([...rows.matchAll(/([\d,.]+) EUR \|$/gm)].map(([, price]) => readAmount(price))) -
-						readAmount(total),
-				) < 0.01,
+			/[Tt]otal:\W* \D*([\d,.]+) EUR(?! a month)/g,
+			total => {
+				const rows = readSection(text, 'Hardware').matchAll(/^(?:\|[^|]*){4}\| ([\d,.]+) EUR \|/gm);
+				return (
+					Math.abs(sum([...rows].map(([, price]) => readAmount(price))) - readAmount(total)) < 0.01
+				);
+			},
 		),
 
 	'a total says that it lacks what the steps buy': ({text}) =>
 		testMatches(
 			text,
-			/## What it costs/g,
+			/## What it costs\s+\W*\w* ?[Tt]otal/g,
 			() =>
 				(readSection(text, 'Needed') + readSection(text, 'Recommended')).includes('To buy:') ===
 				readSection(text, 'What it costs').includes('come on top'),

@@ -1,0 +1,31 @@
+/** A step names only a drawback that it brings itself. */
+import test from 'ava';
+import {findNewHarm, keepHarmOf} from '../../../../src/app/advise/steps/own-harm.ts';
+import type {RepairStep} from '../../../../src/app/advise/plan/repair-steps.ts';
+import type {Proposal} from '../../../../src/judge/advice/_change.ts';
+import {shippedText} from '../../../_support/networks.ts';
+import {withoutAdvice} from '../../../_support/without-advice.ts';
+
+const SOUND = withoutAdvice(shippedText('gallery/company'));
+const ONE_LINK = withoutAdvice(
+	shippedText('gallery/company').replace('{over: eth0}, {over: eth1}', '{over: eth0}'),
+);
+
+const idsOf = ({findings}: ReturnType<typeof findNewHarm>) => findings.map(({id}) => id);
+
+test('a new risk is told with the change that brings it, and not with the last', t => {
+	const harm = findNewHarm(SOUND, ONE_LINK, []);
+	t.true(idsOf(harm).includes('redundant-ring-links'));
+	const proposals = ['harmless', 'harmful', 'last'].map(id => ({id}) as Proposal);
+	const [before, ...between] = [SOUND, SOUND, ONE_LINK].map(judgement => ({judgement}));
+	const step = {proposals, before, between, after: between.at(-1)} as unknown as RepairStep;
+	t.deepEqual(
+		proposals.map(one => idsOf(keepHarmOf(one, harm, {steps: [step], describedRows: []}))),
+		[[], idsOf(harm), []],
+	);
+});
+
+test('a risk is not new if its check said the same before', t => {
+	const before = {...SOUND, checks: ONE_LINK.checks};
+	t.false(idsOf(findNewHarm(before, ONE_LINK, [])).includes('redundant-ring-links'));
+});
