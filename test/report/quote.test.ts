@@ -20,10 +20,10 @@ const quoted = (answers: Partial<Answers>, price: string) =>
 		`${init(answers).text.replace('kind: unmanaged', '$&, price: 90 EUR')}\nquote: {price: ${price}}\n`,
 	);
 
-test('page 1 and the order list have the quote as their complete total, and page 1 names the ports', async t => {
+test('page 1 and the order list have the quote as their complete total, and page 2 names the ports', async t => {
 	const input = quoted({ports: '1x1G+2x10G'}, '73900 EUR');
 	const [page] = (await markdown.render(input)).split('For the engineer');
-	t.regex(page ?? '', /ports 1 × 1G, 2 × 10G[^]*Total by the quote\W+73,900 EUR/);
+	t.regex(page ?? '', /Total by the quote\W+73,900 EUR[^]*ports: 1 × 1G, 2 × 10G/);
 	t.regex(orderCsv(input.network), /^,Total,+73900,EUR,\s*$/m);
 });
 

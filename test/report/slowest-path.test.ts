@@ -4,6 +4,7 @@ import type {Latency} from '../../src/judge/scoring/latency.schema.ts';
 import {slowestPathDrawing} from '../../src/report/drawing/slowest-path.ts';
 import {html} from '../../src/report/formats/html.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
+import {terminalSummary} from '../../src/report/terminal.ts';
 import {loadedDesign} from '../_support/loaded-design.ts';
 import {shippedText} from '../_support/networks.ts';
 import {tells} from '../_support/tells.ts';
@@ -65,8 +66,11 @@ test('the page draws the bar, Markdown has a row for each part, and an older res
 	t.is(barsIn(await html.render(checked)), 0);
 });
 
-test('reports give each transfer its duration and its cable, and say that disks are left out', async t => {
-	for (const format of [html, markdown]) {
-		tells(t, await format.render(checked), ['1 h 20 min', 'cable pbs-slow', 'Slow disks, CPUs']);
-	}
+test('`--verbose` gives each transfer its duration and its cable, and says that disks are left out', t => {
+	const options = {width: 200, colour: false, reportPath: null, verbose: true};
+	tells(t, terminalSummary(checked.result, options), [
+		'1 h 20 min',
+		'cable pbs-slow',
+		'Slow disks, CPUs',
+	]);
 });

@@ -27,7 +27,7 @@ test('the longest downtime includes the time that the address takes to follow', 
 
 test('a proof of storage that does not come up blames the storage throughout (long)', async t => {
 	const text = await report(await proveWithoutAdvice(NOT_UP), 'markdown');
-	t.regex(text, /The storage “lun0” never came up/);
+	t.regex(text, /The storage “lun0” did not come up/);
 	t.regex(text, /First fix what keeps the storage “lun0” from coming up/);
 	t.notRegex(text, /never formed|Uneventful|` to test this/);
 });

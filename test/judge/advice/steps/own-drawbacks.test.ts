@@ -7,17 +7,20 @@ import {shippedText} from '../../../_support/networks.ts';
 import {withoutAdvice} from '../../../_support/without-advice.ts';
 
 const SOUND = withoutAdvice(shippedText('gallery/company'));
-const ONE_LINK = withoutAdvice(
-	shippedText('gallery/company').replace('{over: eth0}, {over: eth1}', '{over: eth0}'),
+const ON_STORAGE = withoutAdvice(
+	shippedText('gallery/company').replace(
+		'{over: eth0}, {over: eth1}',
+		'{over: bond0}, {over: eth1}',
+	),
 );
 
 const idsOf = ({findings}: ReturnType<typeof findNewHarm>) => findings.map(({id}) => id);
 
 test('a new risk is told with the change that brings it, and not with the last', t => {
-	const harm = findNewHarm(SOUND, ONE_LINK, []);
-	t.true(idsOf(harm).includes('redundant-ring-links'));
+	const harm = findNewHarm(SOUND, ON_STORAGE, []);
+	t.true(idsOf(harm).includes('ring-and-storage'));
 	const proposals = ['harmless', 'harmful', 'last'].map(id => ({id}) as Proposal);
-	const [before, ...between] = [SOUND, SOUND, ONE_LINK].map(judgement => ({judgement}));
+	const [before, ...between] = [SOUND, SOUND, ON_STORAGE].map(judgement => ({judgement}));
 	const step = {proposals, before, between, after: between.at(-1)} as unknown as RepairStep;
 	t.deepEqual(
 		proposals.map(one => idsOf(keepHarmOf(one, harm, {steps: [step], describedRows: []}))),
@@ -26,6 +29,6 @@ test('a new risk is told with the change that brings it, and not with the last',
 });
 
 test('a risk is not new if its check said the same before', t => {
-	const before = {...SOUND, checks: ONE_LINK.checks};
-	t.false(idsOf(findNewHarm(before, ONE_LINK, [])).includes('redundant-ring-links'));
+	const before = {...SOUND, checks: ON_STORAGE.checks};
+	t.false(idsOf(findNewHarm(before, ON_STORAGE, [])).includes('ring-and-storage'));
 });
