@@ -331,10 +331,10 @@ test('a guest that never gets its disk on the other node does not restart there'
 test('two brief losses of quorum, minutes apart, share no line', async t => {
 	const design = readFileSync('test/fixtures/what-if/two-rooms.yaml', 'utf8');
 	const text = await printed(design, [
-		{fault: 'node-kill', target: 'pi'},
-		{fault: 'node-kill', target: 's1', for: '5min', whenSettled: true},
+		{fault: 'partition', target: 's1', for: '20s'},
+		{fault: 'partition', target: 's1', for: '20s', after: '5min'},
 	]);
-	const lines = text.split('\n').filter(line => line.includes('are without quorum'));
+	const lines = text.split('\n').filter(line => line.includes('is without quorum'));
 	t.deepEqual(
 		lines.map(line => [...new Set(line.match(/\d+(?=:)/g))]),
 		[['0'], ['5']],

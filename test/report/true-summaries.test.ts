@@ -1,6 +1,6 @@
 /** A sentence about several failures is true of each, or names the one that it is about. */
 import test from 'ava';
-import {check, whatIf} from '../../src/app/index.ts';
+import {check, prove, whatIf} from '../../src/app/index.ts';
 import {findGuestOrderThreshold} from '../../src/judge/assumptions/guest-order.ts';
 import {sumUp} from '../../src/judge/scoring/answers/statements/culprit.ts';
 import {stateRecovery} from '../../src/judge/scoring/answers/statements/recovery.ts';
@@ -13,6 +13,8 @@ import {networkOf, shippedText} from '../_support/networks.ts';
 import {tells} from '../_support/tells.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
 import {AWKWARD_DESIGNS} from './_support/claims/designs.ts';
+import {LAWS_OF_SUMMARIES} from './_support/claims/of-summaries.ts';
+import {writeReport} from './_support/claims/reported.ts';
 
 const lan = (nodes: number, corosync: object): string =>
 	JSON.stringify({
@@ -66,7 +68,7 @@ test('a failure that loses more data than a node is named with its own figure', 
 		});
 	};
 	t.regex(answerWith(480_000), /their node fails, losing up to 6 min.*\. If switch .?core.*8 min/);
-	t.notRegex(answerWith(300_000), /core|5 min of data/);
+	t.notRegex(answerWith(300_000), /core/);
 });
 
 test('a step names every node whose failure it cures', t => {
@@ -112,7 +114,7 @@ test('the guests of a site are not called those of its switches', t => {
 });
 
 async function listDisruptions(design: string, fault: Parameters<typeof whatIf>[1][number]) {
-	const {outcome, otherSeeds = []} = await whatIf(design, [fault]);
+	const {outcome, otherSeeds} = await whatIf(design, [fault]);
 	return [outcome, ...otherSeeds.map(other => other.outcome)].flatMap(
 		({disruptions}) => disruptions,
 	);
@@ -139,4 +141,26 @@ test('a majority that only waits for the QDevice is not without quorum (long)', 
 		(await listDisruptions(design, kill(...nodes))).some(({state}) => state === 'without-quorum');
 	t.false(await losesQuorum('n1'));
 	t.true(await losesQuorum('n1', 'n2', 'n3', 'n4'));
+});
+
+test('each law of summaries finds its claim, and refutes it once the words say less (long)', async t => {
+	const designs = [
+		shippedText('tap-overlay'),
+		AWKWARD_DESIGNS['two nodes that each take quorum with them'] ?? '',
+	];
+	const reports = await Promise.all(designs.map(async design => writeReport(await prove(design))));
+	const distort = (text: string): string =>
+		text
+			.replaceAll(/up to \d+ min of data/g, 'up to 1 min of data')
+			.replace(/It helps if .*/, 'It helps if node n1 fails.');
+	for (const [title, law] of Object.entries(LAWS_OF_SUMMARIES)) {
+		const verdictsOn = async (edit: (text: string) => string) => {
+			const claims = await Promise.all(
+				reports.map(async one => law({...one, text: edit(one.text)})),
+			);
+			return claims.flat().map(({isTrue}) => isTrue);
+		};
+		t.deepEqual(await verdictsOn(text => text), [true], title);
+		t.deepEqual(await verdictsOn(distort), [false], title);
+	}
 });

@@ -45,7 +45,7 @@ function cutsDuct(network: Network, fault: FaultEvent | undefined): boolean {
 	const cut = new Set(
 		fault?.effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
 	);
-	const sitesOf = ({a, b}: Cable) => [a, b].map(({device}) => deviceOf(network, device).site);
+	const sitesOf = ({a, b}: Cable) => [a, b].map(({device}) => deviceOf(network, device).site ?? '');
 	const lines = network.cables.filter(cable => new Set(sitesOf(cable)).size > 1);
 	return [...groupBy(lines, line => sitesOf(line).toSorted().join()).values()].some(duct =>
 		duct.every(({id}) => cut.has(id)),

@@ -149,7 +149,8 @@ export const FORMS = {
 	),
 	restartWithPart: form(
 		(restart: Interruption & Scope & {culprit: Culprit; bootFollows: boolean}) =>
-			`${interruptionTime(restart)}${restart.bootFollows ? ' plus boot' : ''} ${ifFails(restart.culprit)}${restart.isOutright ? ' outright' : ''}${describeDataLost(restart)}`,
+			`${interruptionTime(restart)}${restart.bootFollows ? ' plus boot' : ''} ` +
+			`${ifFails(restart.culprit)}${restart.isOutright ? ' outright' : ''}${describeDataLost(restart)}`,
 	),
 	worstPause: form(
 		(pause: Interruption & Scope) =>

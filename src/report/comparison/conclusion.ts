@@ -25,27 +25,7 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 	const names = quotedNames(comparison);
 	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
 	if (better === null) {
-		const {clause, note} = costText(comparison, 1);
-		const hasFlaw = comparison.verdict.includes('not-ready');
-		const choice = describeChoiceAfterSteps(pair, names);
-		const readiness = readinessText(pair, names, 0);
-		// A trade is one thing against another. The lists below have the rest.
-		const isTrade = first.length > 0 && second.length > 0;
-		const offers = (named: readonly string[]) => (isTrade ? named.slice(0, 1) : named);
-		const claims = prose([
-			claimText(names[0], offers(first), null),
-			claimText(names[1], offers(second), clause),
-		]);
-		const lead = choice === null ? (isTrade ? 'The trade: ' : '') : 'Without the steps: ';
-		const reasons = [
-			hasFlaw ? readiness : null,
-			choice,
-			claims && lead + claims,
-			note,
-			hasFlaw ? null : readiness,
-			goalsText(pair),
-		];
-		return {better, headline: tieText(comparison, advantages), reasons: prose(reasons)};
+		return {better, headline: tieText(comparison, advantages), reasons: explainTie(ranked)};
 	}
 	const [winner, others] = better === 0 ? [first, second] : [second, first];
 	const {clause, note} = costText(comparison, better);
@@ -73,6 +53,25 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 	const price = cheaperSide(comparison) === otherSide(better) ? ', at a higher price' : '';
 	const headline = `${names[better]} is the better one${price}`;
 	return {better, headline, reasons: prose(reasons)};
+}
+
+/** What is ready, or will be with its steps, comes first. A trade is one advantage against another, and the lists below have the rest. */
+function explainTie({comparison, pair, advantages}: RankedPair): string {
+	const names = quotedNames(comparison);
+	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
+	const {clause, note} = costText(comparison, 1);
+	const isTrade = first.length > 0 && second.length > 0;
+	const count = isTrade ? 1 : NAMED_MAX;
+	const claims = prose([
+		claimText(names[0], first.slice(0, count), null),
+		claimText(names[1], second.slice(0, count), clause),
+	]);
+	const choice = describeChoiceAfterSteps(pair, names);
+	const lead = choice === null ? (isTrade ? 'The trade: ' : '') : 'Without the steps: ';
+	const readiness = readinessText(pair, names, 0);
+	const rest = [choice, claims === '' ? null : lead + claims, note];
+	const hasFlaw = comparison.verdict.includes('not-ready');
+	return prose([...(hasFlaw ? [readiness, ...rest] : [...rest, readiness]), goalsText(pair)]);
 }
 
 /** Warns that the better design misses 2 ms although it meets its owner's limit, or that it may miss 2 ms where the other does not. */

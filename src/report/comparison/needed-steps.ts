@@ -9,7 +9,9 @@ import type {Side} from './comparison.types.ts';
 export function listNeededSteps(result: Result): readonly string[] {
 	const {needed, outcome} = shownSteps(result);
 	const steps = needed.map(({number, text, purchase, drawback}) =>
-		[`${number}.`, text, purchase, drawback && `Drawback: ${drawback}`].filter(Boolean).join(' '),
+		[`${number}.`, text, purchase, drawback !== null && `Drawback: ${drawback}`]
+			.filter(Boolean)
+			.join(' '),
 	);
 	return steps.length === 0 ? [] : [...steps, ...outcome];
 }
@@ -19,16 +21,16 @@ export function describeChoiceAfterSteps(
 	pair: Side<ReportInput>,
 	names: Side<string>,
 ): string | null {
-	const [first, second] = pair.map(({result}) => describeAfterSteps(result));
-	if (first && second) {
+	const [first = null, second = null] = pair.map(({result}) => describeAfterSteps(result));
+	if (first !== null && second !== null) {
 		return first === second
 			? `With its needed steps, each ${first}.`
 			: `With its needed steps, ${names[0]} ${first}. With its own, ${names[1]} ${second}.`;
 	}
-	const [name, after] = first ? [names[0], first] : [names[1], second];
+	const [name, after] = first === null ? [names[1], second] : [names[0], first];
 	const isOtherStuck = pair.every(({result}) => result.verdict === 'not-ready');
 	const other = isOtherStuck ? ' That is not known of the other.' : '';
-	return after ? `With its needed steps, ${name} ${after}.${other}` : null;
+	return after === null ? null : `With its needed steps, ${name} ${after}.${other}`;
 }
 
 function describeAfterSteps(result: Result): string | null {

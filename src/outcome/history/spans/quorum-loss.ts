@@ -31,7 +31,7 @@ const spansWithQuorum = (network: Network, {spans}: NodeTimeline): readonly Span
 	);
 
 function isMajorityBesideQdevice({cluster}: Network, nodeids: readonly number[]): boolean {
-	if (cluster === null || cluster.qdevice === null) {
+	if (!cluster?.qdevice) {
 		return false;
 	}
 	const present = cluster.members.filter(({nodeid}) => nodeids.includes(nodeid));
