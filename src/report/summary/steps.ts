@@ -21,8 +21,7 @@ import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isReportedAbove, listUnreportedRisks, riskText} from './risks.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import {hasUnknownAnswer} from '../../judge/scoring/answers/state-and-mark.ts';
-import {nameCulprit} from '../../judge/scoring/answers/statements/culprit.ts';
-import {FORMS} from '../../outcome/words/forms.ts';
+import {failuresText, partsText} from '../../outcome/words/failure-names.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {isSilentOutage} from '../../outcome/weights.ts';
@@ -311,12 +310,15 @@ function benefitText(
 		result.findings.flatMap(finding =>
 			findings.includes(finding.id) ? finding.failures.slice(0, 1) : [],
 		);
-	const [first, ...others] = result.consequences.filter(
-		({id}) => failures.includes(id) && !stillLost.includes(id),
-	);
-	return first === undefined
-		? null
-		: `It helps ${FORMS.culprit(nameCulprit([first, ...others], result.consequences))}.`;
+	const {consequences: all} = result;
+	const rows = all.filter(({id}) => failures.includes(id) && !stillLost.includes(id));
+	// Every kind of part is named, however long that is. A cold start only repeats the loss of its node.
+	const parts = rows.filter(row => row.class !== 'cold-start');
+	const [first, ...others] = rows;
+	if (parts.length > 0) {
+		return `It helps if ${partsText(parts, all)} fails.`;
+	}
+	return first === undefined ? null : `It helps in a ${failuresText([first, ...others], all)}.`;
 }
 
 /** What the design is after the needed steps, and what can still take most guests then, in one paragraph. */

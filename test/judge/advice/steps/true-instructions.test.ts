@@ -27,7 +27,7 @@ test('the line of a second switch has to avoid the duct of the first', t => {
 test('a second switch is not said to help if the firewall fails', t => {
 	const [, ofSwitch, ofFirewall] = reasonsOf('one-firewall');
 	t.notRegex(ofSwitch ?? '', /firewall/);
-	t.regex(ofFirewall ?? '', /helps if firewall/);
+	t.regex(ofFirewall ?? '', /helps if .*firewall/);
 });
 
 test('a purchase for latency gives latency as its reason', t => {
