@@ -12,7 +12,6 @@ import {fatesWithout, lacksMemory} from '../../model/workload/placement.ts';
 import {isStatic, unstatedSizes, withStaticScheduler} from '../../model/workload/scheduler.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {judgedLosses} from './host-memory.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
 
 const GIB = 2 ** 30;
 

@@ -14,7 +14,12 @@ import {longestPassingMs} from '../../outcome/rows.ts';
 import {describeOtherHarm} from '../../outcome/words/harm.ts';
 import {summariseRunOutcome} from './row.ts';
 import type {Row} from '../../outcome/row.schema.ts';
-import {recoversByItself, severityOf, worstConsequence} from '../../outcome/severity.ts';
+import {
+	isSplitBrain,
+	recoversByItself,
+	severityOf,
+	worstConsequence,
+} from '../../outcome/severity.ts';
 import {readResets} from '../../outcome/history/lasting-harm.ts';
 
 /** Lists the harm in runs without a row, the worst first. A node that is cut off and reset alone costs what its crash would, and is left out. */
@@ -39,6 +44,7 @@ function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
 	if (notable.length === 0 && resets.length < 2) {
 		return null;
 	}
+	const heldTwice = idsOf(about(notable, 'addresses').filter(isSplitBrain));
 	return {
 		scenario: run.id,
 		title: run.title,
@@ -49,6 +55,7 @@ function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
 		text: describeOtherHarm(network, {resets, notable, outcome: readOutcome(network, run)}),
 		how: explainFaultOrigin(network, run),
 		resets,
+		...(heldTwice.length > 0 && {heldTwice}),
 		evidence: run.evidence,
 	};
 }

@@ -12,6 +12,7 @@ const otherHarmSchema = z.object({
 	consequence: consequenceSchema,
 	text: z.string(),
 	resets: z.array(z.string()).describe('Nodes that fencing or their watchdog reset.'),
+	heldTwice: z.array(z.string()).describe('Addresses that two servers then answer for.').optional(),
 	how: z.string().describe('How such a fault comes about.').optional(),
 	evidence: evidenceSchema,
 });

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import {requestSchema} from '../checks/_request.ts';
+import {purchaseFields} from './purchase.schema.ts';
 
 /** The most steps that are listed beyond the needed ones. */
 export const RECOMMENDED_MAX = 3;
@@ -73,9 +74,7 @@ const nextStepSchema = z.object({
 		.describe('The ids of the findings that it removes, makes smaller or answers.'),
 	helpsIf: z
 		.array(z.string())
-		.describe(
-			'For each of `findings`, the id of the worst failure whose outcome this very step changes.',
-		)
+		.describe('The ids of those failures of `findings` whose outcome this very step changes.')
 		.optional(),
 	removes: z
 		.array(z.string())
@@ -106,6 +105,7 @@ export const nextStepFields = {
 				.describe('It is open whether `blocker` makes the design not ready.')
 				.optional(),
 			risks: z.int().nonnegative(),
+			hardware: purchaseFields.hardware,
 			outagesLeft: z
 				.array(
 					z.object({

@@ -76,9 +76,21 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 	};
 }
 
-/** A total is that of the design as it stands. */
-export const describeStepsOnTop = ({nextSteps}: Result): readonly string[] =>
-	nextSteps.some(({toBuy}) => toBuy.length > 0) ? ['The purchases in the steps come on top.'] : [];
+/** A total is that of the design as it stands, so this adds the total with the needed steps, and says which purchases neither includes. */
+export function describeStepsOnTop({nextSteps, afterNeededSteps}: Result): readonly string[] {
+	const buying = nextSteps.filter(({toBuy}) => toBuy.length > 0);
+	const hardware = buying.some(({need}) => need === 'needed') ? afterNeededSteps?.hardware : [];
+	const {amounts, gaps} = orderOf(hardware ?? []);
+	if (amounts === null) {
+		return buying.length === 0 ? [] : ['The purchases in the steps come on top.'];
+	}
+	const isAll = buying.every(({need}) => need === 'needed');
+	return [
+		`With the needed steps: ${amounts}.`,
+		...gaps,
+		...(isAll ? [] : ['The purchases in the recommended steps come on top.']),
+	];
+}
 
 export function namesText(names: readonly string[]): string {
 	const ranges = nameRanges(names);

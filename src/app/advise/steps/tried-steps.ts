@@ -26,6 +26,7 @@ import {
 } from '../effects/repair-outcome.ts';
 import {describeStepDrawbacks} from './drawbacks.ts';
 import {describeReason} from './step-reason.ts';
+import {hardwareOf} from '../../../report/summary/hardware.ts';
 import {listLargeOutages} from '../../../report/summary/large-outages.ts';
 import type {Variant} from '../search/search.ts';
 import {isSameJson} from '../../../core/merge-patch.ts';
@@ -169,6 +170,7 @@ export function describeAfterNeeded(
 			blocker: blocker === undefined ? null : mainText(blocker, unrepaired ? judgement : after),
 			...(blocker !== undefined && !isFatal(blocker) && {isUncertain: true}),
 			risks: listRisksToDecide(after).length,
+			hardware: hardwareOf(unblocked.design.network),
 			outagesLeft: listLargeOutages(after),
 			...(missesTwoMs(after) && {missesTwoMs: true}),
 			...(isLatencyUnknown(after) && {isLatencyUnknown: true}),

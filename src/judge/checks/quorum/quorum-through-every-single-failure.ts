@@ -47,7 +47,12 @@ export const quorumThroughEverySingleFailure: Check = {
 				.join(', '),
 		};
 		if (lost.length > 0) {
-			const reason = TEXT.stopped(lost.map(withoutRepeatedKind), failures.length);
+			// The count covers every row that loses quorum, and those that block are named first.
+			const stopping = [
+				...lost,
+				...failures.filter(row => losesQuorum(row) && !lost.includes(row)),
+			];
+			const reason = TEXT.stopped(stopping.map(withoutRepeatedKind), failures.length);
 			return failed({reason}, values, evidence);
 		}
 		const pair = rows.filter(isCombination).find(losesQuorum);

@@ -60,7 +60,7 @@ export const fencingReachesLostNodes: Check = {
 			passed(
 				latent.length === 0
 					? TEXT.reached
-					: `${TEXT.reached} Nobody can be fenced while one of these is down, so monitor them: ${listed(latent)}.`,
+					: `${TEXT.reached} At least one node cannot be fenced while one of these is down, so monitor them: ${listed(latent)}.`,
 				values,
 			)
 		);

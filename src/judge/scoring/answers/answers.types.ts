@@ -5,7 +5,8 @@ import type {GuestsAnswer, LatencyAnswer, QuorumAnswer, Range} from './schema.ts
 
 /** A result, or a judgement with its network's requirements. */
 export type AnswerInput = WithFindings &
-	Pick<Result, 'users' | 'subjects' | 'silentFailures' | 'assumed' | 'latency' | 'migrated'> & {
+	Pick<Result, 'users' | 'subjects' | 'silentFailures' | 'assumed' | 'latency' | 'migrated'> &
+	Partial<Pick<Result, 'otherHarm'>> & {
 		readonly requirements: Pick<Result['requirements'], 'profile' | 'lines'>;
 	};
 

@@ -113,7 +113,7 @@ const BMC_WITHOUT_POWER = question({
 	state: 'to-decide',
 	title: 'whether a node without power can be fenced',
 	reason:
-		'The table has each node’s crash. A node that loses all power takes its BMC with it, so it cannot be fenced and its guests stay down.',
+		'If a node loses all power, so does its BMC. The node then cannot be fenced, and its guests stay down. The table shows only a crash.',
 	remedy:
 		'Give each node two supplies and name their feeds under `power`, or fence with sbd. If the fence device has its own power, set `independentPower: true`.',
 });

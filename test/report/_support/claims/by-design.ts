@@ -117,7 +117,7 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 			/## What it costs\s+\W*\w* ?[Tt]otal/g,
 			() =>
 				(readSection(text, 'Needed') + readSection(text, 'Recommended')).includes('To buy:') ===
-				readSection(text, 'What it costs').includes('come on top'),
+				/come on top|With the needed steps/.test(readSection(text, 'What it costs')),
 		),
 
 	'nothing is left to buy only if nothing blocks and no step buys': ({text}) =>

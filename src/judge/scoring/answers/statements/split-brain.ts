@@ -1,4 +1,5 @@
 /** States whether split brain is possible: in quorum, or in storage, guests and addresses, which can split with or without corosync. */
+import {joined} from '../../../../core/text.ts';
 import {hasCheck} from '../../../../model/network/check-ids.ts';
 import {isOfKind} from '../../../../model/network/failure-ids.ts';
 import {isNoted, titleAsClause} from '../../findings/read.ts';
@@ -40,7 +41,20 @@ export function stateSplitBrain(
 	const open = asked.find(check => check.status === 'unknown' && !isNoted(check));
 	const said =
 		gravest ?? (quorum ? stateWithQuorum(judged, quorum, open) : stateWithoutQuorum(judged, open));
-	return {question: 'split-brain', ...said};
+	return {question: 'split-brain', ...said, ...(said.word === 'none' && stateHeldTwice(judged))};
+}
+
+/** A fault beyond the table may leave an address with two holders. The tick then covers only the table, and the answer names the other fault. */
+function stateHeldTwice({otherHarm = [], consequences}: AnswerInput): Partial<Said> {
+	const harm = otherHarm.find(({heldTwice}) => heldTwice !== undefined);
+	if (harm === undefined) {
+		return {};
+	}
+	const text = `in “${harm.title}”, two servers hold ${joined(harm.heldTwice ?? [])}`;
+	return {
+		cause: FORMS.anyPart({isOutright: true, parts: countParts(consequences)}),
+		remarks: [FORMS.warning({text})],
+	};
 }
 
 function stateFailedCheck({findings}: AnswerInput, check: CheckResult): Said {
