@@ -28,8 +28,8 @@ const drawn = Array.from({length: Math.ceil(DRAWS / 5)}, (_, index) => 701 + ind
 );
 
 // Only sound designs get a plain yes, or a line with nothing but a pause.
-const shipped = ['drbd-pair', 'san-two-controllers'].map(
-	name => [name, shippedText(`gallery/${name}`)] as const,
+const shipped = ['gallery/drbd-pair', 'gallery/san-two-controllers', 'tap-overlay'].map(
+	name => [name, shippedText(name)] as const,
 );
 
 const applied = new Set<string>();

@@ -23,6 +23,8 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {cablesOfRings} from '../_network.ts';
 import {passed, withOutcomeTitle} from '../_outcome.ts';
 import type {CheckOutcome} from '../check.types.ts';
+import {overlaysOn} from '../../../model/network/queries/figures.ts';
+import {recoveryMsOf} from '../../../engines/readings/recovery.ts';
 
 /** A failover mechanism and the time that it takes. */
 export type FailoverMechanism = {
@@ -160,6 +162,14 @@ export function readyAfterMs(network: Network, ring: Ring): number {
 		.map(end => portDelayMs(network, end));
 	return Math.max(0, ...delays);
 }
+
+/** Whether a link carries frames as soon as a long outage ends. LACP then speaks only every 30 s, and a tunnel's daemon has backed off. */
+export const returnsWithItsCables = (network: Network, ring: Ring): boolean =>
+	ringPaths(network, [ring]).every(
+		path =>
+			overlaysOn(network, path).every(overlay => recoveryMsOf(overlay) === 0) &&
+			cableEnds(network, path).every(end => lacpAt(network, end) === null),
+	);
 
 /** Returns how long an MLAG switch that boots without its peer keeps corosync's ports down, or 0 if the link uses no such port. */
 export function aloneReadyAfterMs(network: Network, ring: Ring): number {

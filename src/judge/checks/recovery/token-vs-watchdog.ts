@@ -7,6 +7,7 @@ import {figures, readCheckFigures} from '../_figures.ts';
 import {oneNodeCanKeepQuorum} from '../../../outcome/forecast/votes.ts';
 import {reformMsOf} from '../../../engines/readings/recovery.ts';
 import {NO_WATCHDOG} from '../_nothing-to-check.ts';
+import {returnsWithItsCables} from './_failover-mechanisms.ts';
 
 /** Proxmox VE's limit for token and consensus together in a cluster with HA. */
 const LIMIT_MS = 45_000;
@@ -30,7 +31,8 @@ export const tokenVsWatchdog: Check = {
 	gate: true,
 	figures: {tokenAndConsensusMs: 'estimate'},
 	costs: 'whole',
-	judge({network: {cluster}}) {
+	judge({network}) {
+		const {cluster} = network;
 		if (cluster?.haFencing !== true) {
 			return NO_WATCHDOG;
 		}
@@ -41,7 +43,8 @@ export const tokenVsWatchdog: Check = {
 		const values = {
 			tokenAndConsensusMs: reformMs,
 			watchdogMs: LIMIT_MS,
-			...figures({safeOutageMs: safeMs}),
+			...(cluster.rings.some(ring => returnsWithItsCables(network, ring)) &&
+				figures({safeOutageMs: safeMs})),
 			...(oneNodeCanKeepQuorum(cluster) && figures({quorumNodesMin: 1})),
 		};
 		const summary = `${describeReformTime(cluster)}; the watchdog allows less than ${formatDurationMs(LIMIT_MS)}`;
