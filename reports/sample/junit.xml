@@ -310,7 +310,7 @@ violated: server:serveur1, server:serveur2, cold-start:serveur1, cold-start:serv
 			<property name="score" value="12.8"/>
 		</properties>
 		<testcase classname="ringproof.Quorum" name="quorum-through-every-single-failure" time="0.000">
-			<skipped message="A risk that does not decide the verdict. A single failure stops the cluster: 2 of 9 single failures stop the cluster: node serveur1 and node serveur2."/>
+			<skipped message="A risk that does not decide the verdict. A single failure stops the cluster: 9 of 9 single failures stop the cluster: node serveur1, node serveur2, uplink1 and 6 more."/>
 		</testcase>
 		<testcase classname="ringproof.Quorum" name="even-votes" time="0.000">
 			<skipped message="A risk that does not decide the verdict. Votes can split evenly: 2 votes can split 1 to 1, and quorum needs 2."/>
