@@ -18,10 +18,10 @@ import {listChanges} from '../../judge/compare/changes.ts';
 import {memoize} from '../../core/memoize.ts';
 
 /** The rules of the comparison rank what a `judged` edit has changed. A `listed` one blocks nothing, and a `lost` one is a lost answer. */
-export type Standing = 'judged' | 'listed' | 'lost';
+export type EditVerdict = 'judged' | 'listed' | 'lost';
 
 /** With `isOfTests`, only what no model reads is a lost answer. */
-export function judgeEdit(edit: DesignEdit, isOfTests: boolean): Standing {
+export function judgeEdit(edit: DesignEdit, isOfTests: boolean): EditVerdict {
 	const keys = listKeys(edit.same[0]);
 	const isRead = keys.some(({path}) => markAt(path)?.isExercised !== false);
 	if (hidesLines(edit)) {

@@ -11,7 +11,7 @@ import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
 import type {Regression} from './regressions.ts';
 import {findById} from '../../core/named-items.ts';
-import {type Standing, judgeEdit} from './edit-alone.ts';
+import {type EditVerdict, judgeEdit} from './edit-alone.ts';
 import {listEffectiveEdits} from './edits.ts';
 
 type Side = JudgedDesign & {readonly result: Result; readonly designText?: string | undefined};
@@ -77,13 +77,13 @@ export function describeNotJudged(before: Side | undefined, after: Side): readon
 	].map(text => `Changed, and not judged: ${text}`);
 }
 
-/** Lists the edits of this standing, each with the paths of all its parts. */
-function listEditsWith(standing: Standing, before: Side, {designText, result}: Side) {
+/** Lists the edits of this verdict, each with the paths of all its parts. */
+function listEditsWith(verdict: EditVerdict, before: Side, {designText, result}: Side) {
 	const edits = designText === undefined ? [] : listEffectiveEdits(before, designText).edits;
 	// A pipeline that runs tests proves the design in another step.
 	const isOfTests = testOutcomeOf(result) !== null;
 	return edits
-		.filter(edit => judgeEdit(edit, isOfTests) === standing)
+		.filter(edit => judgeEdit(edit, isOfTests) === verdict)
 		.map(({same}) => same.map(({path}) => path.join('.')));
 }
 

@@ -1,11 +1,11 @@
 /** Finds how much memory the guests of a draft take on one node, by the placement that judges the design later. */
 import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
-import {judgedLosses} from '../../judge/assumptions/host-memory.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {serverMemory} from '../../model/workload/capacity.ts';
 import {overflowsInAnyOrder} from '../../model/workload/other-orders.ts';
 import {fatesWithout, loadsAfter} from '../../model/workload/placement.ts';
+import {judgedLosses} from '../../model/workload/judged-losses.ts';
 
 /** The most after any failure that is judged. The guests have no VMIDs yet, so it holds for every order in which they may restart. */
 export function busiestNodeBytes(network: Network): number {

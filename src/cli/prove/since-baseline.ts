@@ -26,7 +26,8 @@ export function describeSinceBaseline(
 	{baseline, earlier, editedTests = []}: BaselineOptions,
 ): SinceBaseline {
 	const isOfTests = testOutcomeOf(result) !== null;
-	const before = listOutcomes(earlier?.result ?? baseline, isOfTests);
+	const old = earlier?.result ?? baseline;
+	const before = listOutcomes(old, isOfTests);
 	// A new or edited test has no earlier outcome of its own.
 	const isComparable = (subject: string): boolean =>
 		!isOfTests || earlier?.sameTests?.has(subject) !== false;
@@ -36,9 +37,12 @@ export function describeSinceBaseline(
 			? {subject, before: was, after}
 			: [];
 	});
-	const ofTests = editedTests.flatMap(({file, before: old, after}) => {
+	const ofTests = editedTests.flatMap(({file, before: earlierText, after}) => {
 		const {value, placeOf} = readYaml(after, file);
-		const differences = listDesignDifferences({before: readYaml(old, file).value, after: value});
+		const differences = listDesignDifferences({
+			before: readYaml(earlierText, file).value,
+			after: value,
+		});
 		return locateEdits(
 			differences.map(one => [one]),
 			placeOf,
@@ -47,10 +51,7 @@ export function describeSinceBaseline(
 	const edits = earlier?.designText === undefined ? undefined : locateDesignEdits(earlier, design);
 	const gains = earlier && !isOfTests ? listGains(earlier, {network: design.network, result}) : [];
 	return {
-		outcomes: [
-			...outcomes,
-			...(isOfTests ? [] : listMovedMargins(earlier?.result ?? baseline, result)),
-		],
+		outcomes: [...outcomes, ...(isOfTests ? [] : listMovedMargins(old, result))],
 		...(gains.length > 0 && {gains}),
 		...(edits && {edits: [...edits, ...ofTests]}),
 	};

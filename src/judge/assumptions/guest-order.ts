@@ -11,7 +11,7 @@ import {isNumbered, overflowsInAnyOrder} from '../../model/workload/other-orders
 import {fatesWithout, lacksMemory} from '../../model/workload/placement.ts';
 import {isStatic, unstatedSizes, withStaticScheduler} from '../../model/workload/scheduler.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
-import {judgedLosses} from './host-memory.ts';
+import {judgedLosses} from '../../model/workload/judged-losses.ts';
 
 const GIB = 2 ** 30;
 

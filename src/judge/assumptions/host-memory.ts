@@ -21,6 +21,7 @@ import {forecastFailures} from '../../outcome/forecast/forecast.ts';
 import {judgeForecast} from '../impact/row.ts';
 import {buildImpactTable} from '../impact/table.ts';
 import {withStatus} from '../../core/named-items.ts';
+import {judgedLosses} from '../../model/workload/judged-losses.ts';
 
 const {typical} = ASSUMPTIONS['host-memory'];
 
@@ -138,22 +139,6 @@ function lastFitting(
 	return holds(worst) || !isWorse(networkWith(worst), network)
 		? null
 		: bisectThreshold(guess, worst, holds);
-}
-
-/**
- * Returns the sets of servers with guests that fail together, except sites whose loss is accepted. No server stands for a similar one,
- * because the numbers of its guests decide where they go.
- */
-export function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
-	const homes = new Set(network.workload.services.map(({server}) => server));
-	const isSiteAccepted = network.requirements.survival.survive.site === 'accept';
-	const losses = network.failureDomains
-		.filter(
-			({kind, devices}) =>
-				devices.some(id => homes.has(id)) && !(kind === 'site' && isSiteAccepted),
-		)
-		.map(({devices}) => devices);
-	return [...new Map(losses.map(devices => [devices.join(), devices])).values()];
 }
 
 /**

@@ -9,6 +9,7 @@ import {listHits} from './outcomes.ts';
 import {nameEarlierParts} from './part-names.ts';
 import {findById} from '../../core/named-items.ts';
 import {type WithTable, hasVmids, pairTables} from './pairing.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
 
 /**
  * Lists the earlier rows of sites, power feeds and shared risks that are no longer asked about, although their parts remain: the failure has vanished and
@@ -20,7 +21,7 @@ export function findVanishedFailures(before: WithNetwork, after: WithNetwork): r
 		[...after.network.devices, ...after.network.cables].map(({id}) => earlierName(id)),
 	);
 	const [earlier, later] = [listGroups(before), listGroups(after)];
-	const nodes: readonly string[] = before.network.cluster?.members.map(({device}) => device) ?? [];
+	const nodes: readonly string[] = memberIds(before.network);
 	const added = later.filter(({row}) => earlier.every(old => old.row.id !== row.id));
 	return earlier.flatMap(({row, kind, risk, parts}) => {
 		const isGone = later.every(now => now.row.id !== row.id);

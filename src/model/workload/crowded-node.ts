@@ -1,5 +1,4 @@
 /** Finds the node with the most HA guests after a failure, and how many of them an HA manager without upstream's fix would start. */
-import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../network/network.types.ts';
 import {fatesWithout} from './placement.ts';
 import {groupBy} from '../../core/group-by.ts';
@@ -7,10 +6,11 @@ import {maxBy} from 'es-toolkit/array';
 import {movedGuests} from '../network/queries/moved-guests.ts';
 import {servedGuestsMax} from '../cluster/ha/workers.ts';
 import {workersOf} from './start-turns.ts';
+import {judgedLosses} from './judged-losses.ts';
 
-export function findCrowdedNode(network: Network, losses: readonly (readonly DeviceId[])[]) {
+export function findCrowdedNode(network: Network) {
 	const workers = workersOf(network);
-	const nodes = (workers === null ? [] : losses).flatMap(lost => {
+	const nodes = (workers === null ? [] : judgedLosses(network)).flatMap(lost => {
 		const fates = fatesWithout(network, lost);
 		const byNode = groupBy(movedGuests(network), guest => {
 			const target = fates.get(guest)?.target;

@@ -1,7 +1,6 @@
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {findCrowdedNode} from '../../../model/workload/crowded-node.ts';
-import {judgedLosses} from '../../assumptions/host-memory.ts';
 
 export const haWorkersSuffice: Check = {
 	id: 'ha-workers-suffice',
@@ -16,7 +15,7 @@ export const haWorkersSuffice: Check = {
 	costs: 'whole',
 	figures: {guests: 'count'},
 	judge({network}) {
-		const crowded = findCrowdedNode(network, judgedLosses(network));
+		const crowded = findCrowdedNode(network);
 		if (crowded === null) {
 			return notApplicable('No guest has the HA of Proxmox VE.');
 		}

@@ -26,7 +26,7 @@ import {asNote} from '../_vendor-rules.ts';
 const TEXT = {
 	outage: ({run, regained, keepsQuorum, outageMs}: ObservedFault) =>
 		`In ${nameTests([run])}, the cluster had no working quorum ${keepsQuorum ? 'for' : 'until the repair, and then for'} ${formatDurationMs(outageMs)}` +
-		`${regained ? '' : ', and none at its end'}`,
+		(regained ? '' : ', and none at its end'),
 	tested: (faults: number, lasting: number) =>
 		`${counted(faults, 'fault')} tested${lasting === 0 ? '' : `; in ${lasting}, quorum is lost until the repair, and only the time after it counts`}.`,
 };
