@@ -107,7 +107,10 @@ test('a higher score does not make a design that loses more data the better one'
 	const safer = forecast(TARGET_BRANCH);
 	const lossy = forecast(edited(TARGET_BRANCH, ...HARMFUL_EDITS['rare-replication'], CHEAPER));
 	// Only the saved run of an earlier release keeps a planted score, since a design that accepts something is judged again.
-	const saved = storedWithout(lossy.result, 'scope');
+	const saved = {
+		...storedWithout(lossy.result, 'scope'),
+		findings: lossy.result.findings.map(({weight: _, ...rest}) => rest),
+	};
 	const betterWith = (lead: number) =>
 		rankDesigns([safer, {...lossy, result: {...saved, score: safer.result.score + lead}}]).better;
 	t.is(rankDesigns([safer, lossy]).better, 0);

@@ -134,7 +134,8 @@ for (const name of SAVED_RUNS) {
 		const saved = readStored(folder, 'result.json') as Result;
 		const run = await readRun(folder);
 		t.like(run.result, keptOf(saved));
-		t.is(run.result.migrated?.from, saved.schemaVersion);
+		// Version 5 lacks nothing that a reader has to be told of.
+		t.is(run.result.migrated?.from, saved.schemaVersion < 5 ? saved.schemaVersion : undefined);
 		for (const [index, {happened}] of saved.scenarios.entries()) {
 			t.true((run.result.scenarios[index]?.happened ?? '').endsWith(happened ?? ''));
 		}

@@ -50,7 +50,9 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 	const {verdict, knowsUsers} = comparison;
 	const results = [unaccepted[0].result, unaccepted[1].result] as const;
 	// The weights also count the harm that a design makes milder without removing it. A run of an earlier release has only its score.
-	const hasWeights = results.every(({migrated}) => migrated === undefined);
+	const hasWeights = results.every(({findings}) =>
+		findings.every(({weight}) => weight !== undefined),
+	);
 	const carriesMoreRisk = (side: 0 | 1): boolean => {
 		const [own, other] = [results[side], results[otherSide(side)]];
 		const isRiskier = hasWeights ? compareRisks(own, other) > 0 : own.score < other.score;

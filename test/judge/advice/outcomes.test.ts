@@ -15,6 +15,7 @@ import {CASES} from './_support/cases.ts';
 import {readFileSync} from 'node:fs';
 import {failuresOf} from '../../../src/outcome/catalogue/failures.ts';
 import {listRepairFiles} from './_support/repair-files.ts';
+import {crowdedDesign} from '../../_support/crowded-design.ts';
 
 type Turn = {
 	/** The change, with what it is about. */
@@ -45,6 +46,7 @@ const FLAT = readFileSync('topology/gallery/drbd-pair.yaml', 'utf8').replaceAll(
 );
 
 const TURNS: readonly Turn[] = [
+	{id: 'more-workers', check: 'ha-workers-suffice', text: crowdedDesign(9, 150)},
 	{id: 'own-vlans', check: 'subnets-kept-apart', text: FLAT},
 	{id: 'igmp-querier', check: 'multicast-where-needed', text: SNOOPED},
 	{id: 'client-to-client:vpn', check: 'cluster-forms', text: shippedText('openvpn-three-node')},

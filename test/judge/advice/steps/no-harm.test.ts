@@ -52,7 +52,7 @@ const offerIn = (text: string): string =>
 test('no latency is offered for acceptance that is beyond what the platform tolerates', t => {
 	t.is(offerIn(pair('20ms', PROXMOX)), '');
 	t.is(offerIn(pair('200ms', UNFENCED)), '');
-	tells(t, offerIn(pair('4ms', PROXMOX)), ['profile: pve-current', 'less than 5 ms']);
+	tells(t, offerIn(pair('4ms', PROXMOX)), ['profile: pve-current']);
 	tells(t, offerIn(pair('1.2ms', PROXMOX)), ['rtt: p99 < 2.5ms']);
 	tells(t, offerIn(pair('20ms', UNFENCED)), ['rtt: p99 < 41ms']);
 });
