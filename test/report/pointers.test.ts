@@ -59,5 +59,5 @@ test('a reason that only the earlier steps bring about is labelled', t => {
 	const {result} = check(FAR_NODE);
 	const later = {why: 'All guests are down.', reasonOf: null, laterRisk: 'failures:blocks:copies'};
 	const nextSteps = result.nextSteps.slice(0, 1).map(step => ({...step, ...later}));
-	t.regex(shownSteps({...result, nextSteps}).needed[0]?.why ?? '', /^Without this step: All/);
+	t.regex(shownSteps({...result, nextSteps}).needed[0]?.why ?? '', /^Before this step: All/);
 });

@@ -108,7 +108,7 @@ test('two sites get their reserve with one down, and Ceph’s space on all three
 	const [{totalBytes = 0, reservedBytes = 0} = {}] = serverMemory(network).values();
 	const left = formatGiB(totalBytes - reservedBytes - 2 * 8 * GIB);
 	tells(t, workloadText({network}), [`node down: ${left}`, 'site down: ']);
-	t.is(Math.round((cephReserveBytes(network) ?? 0) / GIB), 3 * (950 - 400));
+	t.is(Math.round((cephReserveBytes(network) ?? 0) / GIB), 3 * (450 - 400));
 });
 
 const reserveWith = (memory: string): string | null => {

@@ -22,7 +22,7 @@ import {compileSpecIfValid} from './_edited.ts';
 import {listAsParts, type PartToBuy} from './_purchase.ts';
 import {installedGiB} from './guests/_modules.ts';
 import {hasTwoSupplies, deviceKindInSpec, singlyFed} from './shared-risks/_supplies.ts';
-import {listEntries, writtenRateBps} from './_sections.ts';
+import {hasKey, listEntries, writtenRateBps} from './_sections.ts';
 
 const GIB = 2 ** 30;
 const GIGABIT_BPS = 1e9;
@@ -31,6 +31,8 @@ type Difference = {
 	/** In `before` and `after`, the controllers of arrays are listed as servers. */
 	readonly before: DesignSpec;
 	readonly after: DesignSpec;
+	/** The owner's own design, before any repair. */
+	readonly original: DesignSpec;
 	readonly suffices: Repair['suffices'];
 	/** The machines that are bought or rented. Each comes with its ports, memory and disk space. */
 	readonly newMachines: readonly string[];
@@ -40,7 +42,7 @@ type Difference = {
 };
 
 export function listNewParts(
-	{spec, network}: DesignAsWritten,
+	{spec, network, original = spec}: DesignAsWritten,
 	edited: DesignSpec,
 	suffices?: Repair['suffices'],
 ): readonly PartToBuy[] {
@@ -54,7 +56,15 @@ export function listNewParts(
 			(siteOf(before, name) !== siteOf(after, name) && isRented(network)),
 	);
 	const keptMachines = difference(machines, newMachines);
-	const change = {before, after, suffices, newMachines, keptMachines, lines: listLines(after)};
+	const change = {
+		before,
+		after,
+		original,
+		suffices,
+		newMachines,
+		keptMachines,
+		lines: listLines(after),
+	};
 	return [
 		...[buyMachines, buySwitches, buyLines, buyPorts, buyCapacity, buyPower, buyPlaces].flatMap(
 			buy => buy(change),
@@ -127,10 +137,14 @@ function buyMachines({before, after, newMachines}: Difference): readonly PartToB
 }
 
 /** Lists the switches that are new or become managed. One that joins an MLAG pair is listed too, since the design does not say whether it supports MLAG. */
-function buySwitches({before, after, suffices}: Difference): readonly PartToBuy[] {
+function buySwitches({before, after, original, suffices}: Difference): readonly PartToBuy[] {
 	const added = listAdded(before.switches, after.switches);
 	return listEntries(after.switches).flatMap(([name, {kind, mlag}]) => {
 		const old = before.switches?.[name];
+		// A switch that an earlier repair has added is bought only once.
+		if (old !== undefined && !hasKey(original.switches, name)) {
+			return [];
+		}
 		if (old === undefined || (old.kind === 'unmanaged' && kind !== 'unmanaged')) {
 			const switchKind = suffices === 'small-switch' ? 'smallSwitches' : 'switches';
 			return onePiece(switchKind, switchRateBps(after, name));

@@ -52,7 +52,7 @@ const notJudgedSchema = z.object({
 		.string()
 		.describe(
 			'`disks`, `backups`, `separate-backups` (they share a server with the disks), `power`, ' +
-				'`other-power` (beyond the shared risks), `power-of`, `site`, `router`, `users-switch` or `public-subnet`.',
+				'`other-power` (beyond the shared risks), `power-of`, `site`, `router`, `users-switch`, `public-subnet` or `power-loss` (of a node with two supplies).',
 		),
 	names: z
 		.array(z.string())

@@ -14,6 +14,7 @@ import {withStoppedWork} from '../../outcome/forecast/stopped-work/stops.ts';
 import {forecastCards} from '../impact/cards/failures.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {intersection, uniq} from 'es-toolkit/array';
+import {feedsOf} from '../../model/network/queries/power.ts';
 
 export function describeScope(
 	network: Network,
@@ -29,6 +30,7 @@ export function describeScope(
 			...(hasData ? [{what: 'disks'}] : []),
 			...(hasData ? listUnjudgedBackups(network) : []),
 			...listUnjudgedPower(network),
+			...listUnjudgedFencing(network),
 			...(hasSite ? [] : [{what: 'site'}]),
 			...listUnjudgedAccess(network),
 			...listUnjudgedPublicSubnets(network),
@@ -70,6 +72,14 @@ function listUnjudgedPower(network: Network): readonly NotJudged[] {
 	]);
 	const names = devices.flatMap(({id, kind}) => (kind === 'router' || described.has(id) ? [] : id));
 	return names.length === 0 ? [] : [{what: 'power-of', names}];
+}
+
+/** With two feeds, no single failure takes a node's power. If it does lose all, its BMC cannot confirm the fence. */
+function listUnjudgedFencing(network: Network): readonly NotJudged[] {
+	const names = (network.cluster?.fencing?.devices ?? []).flatMap(({member, sharesPower}) =>
+		sharesPower && feedsOf(network, member).length > 1 ? member : [],
+	);
+	return names.length === 0 ? [] : [{what: 'power-loss', names}];
 }
 
 /** Users who come in at a switch do so through a router and a switch of their own, which the design does not have. */

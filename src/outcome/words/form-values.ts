@@ -156,7 +156,7 @@ export const REASONS = {
 	'no-link': 'the design does not state the link that corosync uses',
 	'no-failures': 'no failure was judged',
 	'not-run': 'it is not tested yet',
-	'workload-not-run': 'quorum cannot split, but only a run shows whether guests or storage can',
+	'workload-not-run': 'quorum cannot split; the rest needs a run',
 	'no-guests': 'the design has no guests',
 	'no-guest-network': 'the design has no guest network',
 	'not-saved': 'the saved run does not hold its figures, so run `ringproof recheck`',

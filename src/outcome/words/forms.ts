@@ -20,7 +20,13 @@ import {
 	TRAFFIC,
 	WARNINGS,
 } from './form-values.ts';
-import {type Count, describeDataLost, describeGuests, nameGuests} from './guest-names.ts';
+import {
+	type Count,
+	describeDataLost,
+	describeGuests,
+	describeHitGuests,
+	nameGuests,
+} from './guest-names.ts';
 import {describePause, interruptionText, interruptionTime, roughTime} from './interruption.ts';
 import type {Interruption} from '../fates.ts';
 
@@ -102,7 +108,7 @@ const ofTotal = (count: Count): string =>
 const group = (verbs: readonly [single: string, plural: string, uncertain: string]) =>
 	form(({count, causes, dependsOnChance}: Group) => {
 		const verb = dependsOnChance === true ? verbs[2] : oneOrMany(count.most, verbs[0], verbs[1]);
-		return `${describeGuests(count)} ${verb}${because(causes)}${describeDataLost({}, count.members)}`;
+		return `${describeHitGuests(count)} ${verb}${because(causes)}${describeDataLost({}, count.members)}`;
 	});
 
 export const FORMS = {
@@ -230,7 +236,7 @@ export const FORMS = {
 			dependsOnChance === true
 				? `may ${interruptionText(facts, 0)}`
 				: interruptionText(facts, count.most);
-		return `${describeGuests(count)} ${verb}${because(causes)}${describeDataLost(facts, count.members)}`;
+		return `${describeHitGuests(count)} ${verb}${because(causes)}${describeDataLost(facts, count.members)}`;
 	}),
 	othersPause: form(
 		(pause: Interruption) =>

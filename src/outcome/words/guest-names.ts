@@ -14,6 +14,8 @@ type Member = Pick<Disruption, 'ids'> & DataLost;
 export type Count = {
 	readonly most: number;
 	readonly isSame: boolean;
+	/** Some of the failures hit none. */
+	readonly isOfSome?: boolean;
 	readonly total: number;
 	readonly members?: readonly Member[];
 };
@@ -48,6 +50,13 @@ function areWorthNaming({length}: readonly string[], {most, total}: Count): bool
 }
 
 export const describeGuests = (count: Count): string => nameGuests(count) ?? countGuests(count);
+
+/** The same for a line of failures of which some hit nobody. “Up to” covers those already. */
+export function describeHitGuests(count: Count): string {
+	const guests = describeGuests(count);
+	const isUpTo = !count.isSame && count.most > 1;
+	return count.isOfSome === true && !isUpTo ? `in some cases, ${guests}` : guests;
+}
 
 /** Such as `all 40` or `up to 8`. */
 function countGuests({most, isSame, total}: Count): string {

@@ -140,7 +140,8 @@ function countFate(
 	const counts = rows.map(row => countGuestsWith(row, fate));
 	const most = maxOf(counts, 0);
 	const members = dependsOnChance ? [] : rows.flatMap(row => guestsWith(row, fate));
-	return most === 0 ? null : {most, isSame: counts.every(count => count === most), total, members};
+	const isSame = counts.every(count => count === most);
+	return most === 0 ? null : {most, isSame, isOfSome: counts.includes(0), total, members};
 }
 
 function listGuestEffects(

@@ -14,6 +14,7 @@ import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import {type VerdictFacts, describeVerdict} from '../words.ts';
 import type {Tone} from './answer.types.ts';
+import {isSubset} from 'es-toolkit/array';
 
 /** Whether the purpose allows a risk. Only what the owner has listed is called accepted. */
 export const isAllowedByPurpose = (finding: Finding | undefined): boolean =>
@@ -97,8 +98,15 @@ export const isGuess = (
  * accepting the risk.
  */
 export function fixLabel({id, repair}: Finding, {nextSteps}: Pick<Result, 'nextSteps'>): string {
-	const isPlanned = nextSteps.some(({findings}) => findings.includes(id));
-	return isPlanned || repair === undefined ? 'Fix' : 'Optional fix';
+	const steps = nextSteps.filter(({findings}) => findings.includes(id));
+	if (repair === undefined) {
+		return 'Fix';
+	}
+	if (steps.length === 0) {
+		return 'Optional fix';
+	}
+	const planned = nextSteps.flatMap(({change}) => change ?? []);
+	return isSubset(planned, repair) ? 'Fix' : 'Another fix, in place of the steps';
 }
 
 /**

@@ -319,6 +319,10 @@ const slowestFirst = (a: Cable, b: Cable): number =>
 /** Describes a cable's port, such as `25G` or `32G FC`. */
 function portText(network: Network, cable: Cable): string {
 	const [rateBps, fabric] = [rateOf(cable), fabricOf(network, cable)];
+	// The default rate is Ethernet's, which no other fabric is sold at.
+	if (fabric !== null && network.guesses['cable-rate'].includes(cable.id)) {
+		return fabric;
+	}
 	return (
 		(rateBps === null ? 'any speed' : speedText(rateBps)) + (fabric === null ? '' : ` ${fabric}`)
 	);

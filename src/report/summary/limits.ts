@@ -11,6 +11,8 @@ const PARTICULAR: Words = {
 	'separate-backups': names => `the disks of ${names}, which hold both guests and their backups`,
 	'other-power': () => 'any undescribed power',
 	'power-of': names => `the power of ${names}`,
+	'power-loss': names =>
+		`a loss of both supplies in ${names}, after which no BMC confirms the fence and guests stay down`,
 	'public-subnet': names => `the route from the internet into ${names}`,
 };
 

@@ -77,11 +77,13 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 }
 
 /** A total is that of the design as it stands, so this adds the total with the needed steps, and says which purchases neither includes. */
-export function describeStepsOnTop({nextSteps, afterNeededSteps}: Result): readonly string[] {
+export function describeStepsOnTop(result: Result): readonly string[] {
+	const {nextSteps, afterNeededSteps} = result;
 	const buying = nextSteps.filter(({toBuy}) => toBuy.length > 0);
 	const hardware = buying.some(({need}) => need === 'needed') ? afterNeededSteps?.hardware : [];
-	const {amounts, gaps} = orderOf(hardware ?? []);
-	if (amounts === null) {
+	const {amounts, gaps, total} = orderOf(hardware ?? []);
+	// What has to be bought only if the owner's hardware lacks a feature is in neither total.
+	if (amounts === null || total === orderOf(result.hardware ?? []).total) {
 		return buying.length === 0 ? [] : ['The purchases in the steps come on top.'];
 	}
 	const isAll = buying.every(({need}) => need === 'needed');

@@ -241,7 +241,7 @@ function reasonAfter(step: NextStep, earlier: readonly NextStep[], result: Resul
 	}
 	// This reason is about the design after the earlier steps, and would pass for the outcome of this one.
 	if (step.laterRisk !== undefined) {
-		return `Without this step: ${step.why}`;
+		return `Before this step: ${step.why}`;
 	}
 	return (
 		(step.kind === 'advice' ? null : afterAskedQuestion(step.reasonOf, earlier, result)) ?? step.why

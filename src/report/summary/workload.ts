@@ -12,10 +12,7 @@ import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {formatGiB} from '../../model/workload/capacity.ts';
 import {findLeastMemoryLeft, statesMemory} from '../../model/workload/memory-left.ts';
 import type {ReportInput} from '../report.types.ts';
-import {
-	cephReserveBytes,
-	capacityWithOneNodeDown,
-} from '../../judge/checks/storage/capacity-with-one-node-down.ts';
+import {cephReserveBytes} from '../../judge/checks/storage/capacity-with-one-node-down.ts';
 
 /** Describes the guests and their total size, or returns `null` if the design has none. */
 export function workloadText({network}: Pick<ReportInput, 'network'>): string | null {
@@ -68,12 +65,8 @@ function cephReserve(network: Network): readonly string[] {
 	if (bytes === null) {
 		return [];
 	}
-	// Free space that Ceph needs to rebuild lost copies is no reserve.
-	const isTooFull = capacityWithOneNodeDown.judge({network, runs: []}).status === 'fail';
 	return [
-		isTooFull && bytes >= 0
-			? 'none in Ceph, which is too full'
-			: reserveText(bytes, 'of raw space in Ceph'),
+		bytes === 0 ? 'none in Ceph, which is too full' : reserveText(bytes, 'of raw space in Ceph'),
 	];
 }
 

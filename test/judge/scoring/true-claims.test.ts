@@ -292,7 +292,8 @@ test('Ceph’s reserve with a node down is the free space of the other nodes', t
 			services: {vm: {server: 'n1', storage: 'ceph', disk: '300GiB'}},
 		}),
 	);
-	t.is(Math.round((cephReserveBytes(network) ?? 0) / 2 ** 30), 2 * (950 - 300));
+	// A lost OSD is rebuilt on the other one of its node, up to 90 % of that half.
+	t.is(Math.round((cephReserveBytes(network) ?? 0) / 2 ** 30), 2 * (450 - 300));
 });
 
 test('DRBD’s io-error gets a note where guests are on it', t => {

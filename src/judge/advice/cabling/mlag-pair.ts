@@ -35,7 +35,7 @@ export const mlagPair: RepairKind = (design, {cause, losses}) => {
 	return [
 		{
 			id: REPAIRS.mlagPair,
-			title: `Run ${formatNamesBriefly(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
+			title: `Run ${formatNamesBriefly(names)} as an MLAG pair with a keepalive instead of a stack, or accept that a firmware update restarts both at once.`,
 			change,
 			...mlagCondition(spec),
 			// The shopping list already says that the switches need MLAG, so the drawback is dropped.
@@ -72,7 +72,7 @@ function proposeNewPair(design: DesignAsWritten): readonly Repair[] {
 			joinSwitches(draft, first, second);
 		}
 	};
-	const title = `Run ${first} and ${second} as an MLAG pair.`;
+	const title = `Run ${first} and ${second} as an MLAG pair, with a keepalive between them.`;
 	return [
 		{
 			id: `${REPAIRS.mlagPair}:${first}`,

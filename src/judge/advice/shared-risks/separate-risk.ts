@@ -1,4 +1,4 @@
-import {intersection} from 'es-toolkit/array';
+import {difference, intersection, isSubset} from 'es-toolkit/array';
 import {intersects} from '../../../core/lists.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
@@ -38,15 +38,21 @@ export const separateRisk: RepairKind = ({spec, network}, {losses}) => {
 		title: titleOf(spec, name, groups),
 		change(draft) {
 			const risks = (draft.sharedRisks ??= {});
-			for (const [index, group] of groups.entries()) {
-				const only = (list: readonly string[]) =>
+			const {kind, reliability} = entryOf(risks, name);
+			// The search may apply this without an earlier repair, so only the parts that it moves leave the risk.
+			for (const group of groups.slice(1)) {
+				const from = entryOf(risks, name);
+				const only = (list: readonly string[] = []) =>
 					intersects(list, group) ? intersection(list, group) : undefined;
-				const riskName = index === 0 ? name : freeName(name, Object.keys(risks));
-				const before =
-					index === 0
-						? risks[name]
-						: {kind: risks[name]?.kind, reliability: risks[name]?.reliability};
-				risks[riskName] = {...before, devices: only(devices), cables: only(cables)};
+				const without = (list: readonly string[] = []) =>
+					isSubset(group, list) ? undefined : difference(list, group);
+				risks[freeName(name, Object.keys(risks))] = {
+					kind,
+					reliability,
+					devices: only(from.devices),
+					cables: only(from.cables),
+				};
+				risks[name] = {...from, devices: without(from.devices), cables: without(from.cables)};
 			}
 		},
 	};

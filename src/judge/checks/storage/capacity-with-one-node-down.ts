@@ -93,14 +93,19 @@ export const capacityWithOneNodeDown: Check = {
 };
 
 /**
- * The raw space that guests can still take on the nodes that are left when the largest is down, or `null` without sizes. A node whose
- * copies are not rebuilt takes its share of the free space with it.
+ * The raw space that guests can still take before this check fails, on the nodes that are left when the largest is down. It is negative if Ceph
+ * would be full, and `null` without sizes. A node whose copies are not rebuilt takes its share of the free space with it.
  */
 export function cephReserveBytes(network: Network): number | null {
 	const disks = osdDiskBytes(network);
-	const capacities = disks ? listCapacities(network, disks) : [];
-	const freeIn = (capacity: Capacity): number =>
-		capacity.diskBytes * FULL_RATIO - capacity.neededBytes;
+	const capacities = disks
+		? rebuildGroups(network).map(group => ({
+				...capacityOf(network, group, disks),
+				safeBytes: safeBytesOf(network, group, disks),
+			}))
+		: [];
+	const freeIn = ({diskBytes, neededBytes, safeBytes}: (typeof capacities)[number]): number =>
+		Math.min(diskBytes * FULL_RATIO - neededBytes, Math.max(0, safeBytes - neededBytes));
 	const tightest = minBy(capacities, capacity => freeIn(capacity) / capacity.copies);
 	if (tightest === undefined) {
 		return null;
@@ -111,6 +116,20 @@ export function cephReserveBytes(network: Network): number | null {
 		Number(!capacities.every(({isRebuilt}) => isRebuilt));
 	const freeBytes = freeIn(tightest);
 	return freeBytes < 0 ? freeBytes : (freeBytes * copiesLeft) / tightest.copies;
+}
+
+/** The most raw space with which Ceph neither warns, nor lacks room to rebuild a lost disk or host. */
+function safeBytesOf(
+	network: Network,
+	group: RebuildGroup,
+	disks: ReadonlyMap<DeviceId, number>,
+): number {
+	const {diskBytes, isRebuilt} = capacityOf(network, group, disks);
+	return Math.min(
+		rawBytes(group, disks) * NEARFULL_RATIO,
+		(usableWithoutOneOsd(network, group, disks)?.bytes ?? Infinity) * BACKFILL_FULL_RATIO,
+		isRebuilt ? diskBytes * BACKFILL_FULL_RATIO : Infinity,
+	);
 }
 
 /** The raw space of one group of hosts within which Ceph rebuilds: a site, or the whole cluster. */
