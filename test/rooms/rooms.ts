@@ -17,6 +17,7 @@ export const ROOMS = {
 		'differences',
 	],
 	commands: [
+		'app/compare/each-edit',
 		'app/keep-layout',
 		'app/lab-expect',
 		'app/lab-files',
@@ -52,6 +53,7 @@ export const ROOMS = {
 		'cli/usage',
 		'cli/watch',
 		'operations/explain',
+		'docs/fault-examples',
 		'docs/generated',
 		'docs/pages',
 		'docs/snippets',
@@ -82,6 +84,7 @@ export const ROOMS = {
 		'report/slowest-path',
 		'report/summary',
 		'report/terminal',
+		'report/true-purchases',
 		'report/untried-advice',
 		'studio/complete',
 		'studio/edit',
@@ -120,6 +123,7 @@ export const ROOMS = {
 		'judge/scoring',
 	],
 	browser: [
+		'studio/accept',
 		'studio/page',
 		'studio/journeys',
 		'studio/nothing-lost',
