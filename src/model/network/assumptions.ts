@@ -92,7 +92,7 @@ export const ASSUMPTIONS = {
 		typical: 1,
 		range: [0, 1],
 		source:
-			'The unfavourable end. At home it is shown and not judged, unless the design declares that traffic or demands a round trip.',
+			'The unfavourable end. Guests’ traffic, and a home’s migrations, are shown and not judged, unless the design declares that traffic or demands a round trip.',
 		howToFind: 'Read the nodes’ network graphs, or limit the guests’ NICs.',
 		key: 'traffic.guests.limit',
 	},
