@@ -7,6 +7,7 @@ import {installPackages} from '../lab/setup/packages.mjs';
 import {must} from '../lab/setup/shell.mjs';
 import {build} from './build.mjs';
 import {writeContents} from './release/contents.mjs';
+import {packOnlyUsedDeclarations} from './release/declarations.mjs';
 import {filesIn, versionOf} from './source-files.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -36,6 +37,7 @@ process.env.npm_config_include = 'dev';
 
 await installPackages(ROOT);
 await build(ROOT, {tests: false, types: false, declarations: true});
+packOnlyUsedDeclarations(ROOT);
 if (!existsSync(STAMP) || readFileSync(STAMP, 'utf8') !== fingerprint()) {
 	rmSync(STAMP, {force: true});
 	await must('building the studio', [process.execPath, 'scripts/build-site.mjs'], {cwd: ROOT});
