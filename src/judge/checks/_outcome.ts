@@ -111,7 +111,13 @@ export const CANNOT_START = unknown(
 
 export const FORM_FIRST = 'First fix what keeps the cluster from forming.';
 
-export const NO_PATH = unknown('No two nodes have a path to each other.', FORM_FIRST);
+/** The outcome of a check that has no answer until the cluster forms. */
+export const unformed = (reason: string, evidence?: Evidence): CheckOutcome => ({
+	...unknown(reason, FORM_FIRST, evidence),
+	awaits: 'repair',
+});
+
+export const NO_PATH = unformed('No two nodes have a path to each other.');
 
 /** The weakest evidence of the runs that a claim rests on; `static` without any. */
 export function evidenceOf(runs: readonly ScenarioRun[]): Evidence {

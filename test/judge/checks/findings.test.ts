@@ -146,6 +146,7 @@ test('figures in remedies fit the design', t => {
 	t.regex(checks.find(({id}) => id === 'even-votes')?.remedy ?? '', /for 7 votes/);
 	const far = flawed('a08-site-link-40ms')
 		.replace(/^requirements:[^]*/m, '')
+		.replace('schemaVersion: 1', 'schemaVersion: 2')
 		.replaceAll('20ms', '1.1ms');
 	const [, line = ''] = /"(rtt: .*)"/.exec(finding(far, 'ring-latency').remedy) ?? [];
 	t.is(finding(`${far}\nrequirements: {lines: ['${line}']}\n`, 'ring-latency').status, 'pass');

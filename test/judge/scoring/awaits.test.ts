@@ -11,6 +11,10 @@ test('a check awaits exactly what its remedy asks for', t => {
 	const asked = new Map([
 		[askForRun({file: 'design.yaml'}), 'run'],
 		[CONFIRM, 'confirmation'],
+		[
+			'Run `ringproof prove design.yaml --engine simulator`: the live lab has no HA manager.',
+			'simulator',
+		],
 		['First fix what keeps the cluster from forming.', 'repair'],
 	]);
 	const lan = meshDesign(3, null);
@@ -24,7 +28,7 @@ test('a check awaits exactly what its remedy asks for', t => {
 		checks.filter(({awaits, remedy}) => awaits !== asked.get(remedy ?? '')),
 		[],
 	);
-	t.is(new Set(checks.map(({awaits}) => awaits)).size, 4);
+	t.is(new Set(checks.map(({awaits}) => awaits)).size, 5);
 });
 
 test('a split that waits for a fence is marked', t => {

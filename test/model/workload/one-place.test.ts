@@ -30,6 +30,7 @@ const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
 	'judge/expectations/doubts/left-out-stores.ts': 'drbd',
 	'judge/expectations/lost-data-answer.ts': 'drbd',
 	'outcome/history/lost-writes.ts': 'drbd',
+	'outcome/history/spans/written-apart.ts': 'drbd',
 	'outcome/forecast/lost-data.ts': 'drbd',
 	'outcome/forecast/stopped-work/replication.ts': 'drbd gluster',
 	'judge/compare/part-names.ts': 'gluster',

@@ -4,16 +4,15 @@ import {intersects, maxOf} from '../../../core/lists.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
-import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenCablesAndUplinks} from '../../../model/edit/spec.ts';
 import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {findMovableLine, isSwitch} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
-import {switchRateBps} from '../_new-parts.ts';
+import {fastestRateAt, switchRate} from '../../../model/edit/speeds.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {listEntries} from '../_sections.ts';
+import {listEntries, writtenRateBps} from '../_sections.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
 
 /** A switch that is bought to stand beside a present one. */
@@ -130,22 +129,17 @@ function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {
 	return mode === '802.3ad' ? 'LACP' : mode;
 }
 
-/** A switch is bought at its servers' speed, but needs faster ports for a trunk that it takes over. */
-const fastestPortBps = ({cables = {}}: DesignSpec, name: string): number =>
-	maxOf(
-		Object.values(cables).flatMap(({ends, rate = ''}) =>
-			ends.includes(name) ? (parseRateBps(rate) ?? []) : [],
-		),
-		0,
-	);
-
 function describeNewSwitches(after: DesignSpec, newSwitches: readonly NewPartnerSwitch[]): string {
 	const sentences = [...groupBy(newSwitches, ({join}) => join)].map(([join, sameJoin]) => {
-		const [rateBps = 0, ...otherRates] = uniq(sameJoin.map(({name}) => switchRateBps(after, name)));
+		const [rateBps = 0, ...otherRates] = uniq(
+			sameJoin.map(({name}) => writtenRateBps(switchRate(after, [name]))),
+		);
 		const speed = otherRates.length === 0 && rateBps > 0 ? ` of ${formatRateBps(rateBps)}` : '';
 		const oldNames = formatNamesBriefly(sameJoin.map(({old}) => old));
 		const place = sameJoin.length === 1 ? '' : ` beside each of ${oldNames}`;
-		const fastestBps = maxOf(sameJoin.map(({name}) => fastestPortBps(after, name)));
+		const fastestBps = maxOf(
+			sameJoin.map(({name}) => writtenRateBps(fastestRateAt(after, [name]))),
+		);
 		const uplinkSpeed =
 			speed !== '' && fastestBps > rateBps ? ` (${formatRateBps(fastestBps)})` : '';
 		const extras = [

@@ -13,9 +13,8 @@ import {
 	evidenceOfReadings,
 	failed,
 	forCluster,
-	FORM_FIRST,
+	unformed,
 	passed,
-	unknown,
 	withOutcomeTitle,
 } from '../_outcome.ts';
 import {listLinkProbes} from '../_probes.ts';
@@ -100,7 +99,7 @@ function judgeMtus(
 		pair => pair.pathBytes - pair.sentBytes,
 	);
 	if (narrowest === undefined) {
-		return unknown('No packet passed between any two nodes.', FORM_FIRST, evidence);
+		return unformed('No packet passed between any two nodes.', evidence);
 	}
 	const {pair, sentBytes: senderBytes, pathBytes} = narrowest;
 	const searchMs = knetDiscoveryMs(network, narrowest);
