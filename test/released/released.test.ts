@@ -135,7 +135,8 @@ for (const name of SAVED_RUNS) {
 		const run = await readRun(folder);
 		t.like(run.result, keptOf(saved));
 		// Version 5 lacks nothing that a reader has to be told of.
-		t.is(run.result.migrated?.from, saved.schemaVersion < 5 ? saved.schemaVersion : undefined);
+		const version: number = saved.schemaVersion;
+		t.is(run.result.migrated?.from, version < 5 ? version : undefined);
 		for (const [index, {happened}] of saved.scenarios.entries()) {
 			t.true((run.result.scenarios[index]?.happened ?? '').endsWith(happened ?? ''));
 		}
