@@ -66,7 +66,9 @@ for (const name of NAMES) {
 			(text, [was, is]) => text.replace(was, is),
 			tar('-xO', `tables/${name}.txt`),
 		);
-		t.deepEqual(wordsOf(tablesOn(screenOf(result))), wordsOf(printed));
+		// 0.13.0 did not say where a line's worst case is that of only some of its failures.
+		const table = tablesOn(screenOf(result)).replaceAll(/in\s+some\s+cases,/g, '');
+		t.deepEqual(wordsOf(table), wordsOf(printed));
 		t.like(result, {verdict: saved.verdict, score: saved.score});
 		t.deepEqual(
 			result.consequences.map(row => [row.id, row.status, consequenceOf(row)]),

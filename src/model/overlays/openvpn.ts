@@ -73,7 +73,7 @@ const shape = {
 	retryPauseMax: exercised(retryPauseMaxKey, {weakerIf: 'higher'}),
 	clientToClient: exercised(
 		bool('OpenVPN’s `client-to-client`: whether the server relays between clients. Default: no.'),
-		{weakerIf: 'never'},
+		{weakerIf: [false]},
 	),
 	multicastRoute: notJudged(bool('Whether a hook routes 224.0.0.0/4 over the tap. Default: no.'), {
 		weakerIf: [false],

@@ -95,8 +95,8 @@ test('a cost or a way to the users that only one side knows is named', t => {
 });
 
 test('a check that has lost its answer is named, unless that is a regression', t => {
-	const as = (status: CheckResult['status'], values = {}) =>
-		withCheck(WHOLE, 'nodeid-order', {status, values, gate: false});
+	const as = (status: CheckResult['status'], more = {}) =>
+		withCheck(WHOLE, 'nodeid-order', {status, gate: false, ...more});
 	const named = ['only the baseline has an answer: nodeid-order.'];
 	t.deepEqual(gaps(as('fail'), as('unknown')), named);
 	t.deepEqual(gaps(as('pass'), as('unknown', {isNote: true})), named);

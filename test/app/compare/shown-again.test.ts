@@ -57,6 +57,11 @@ const HARMFUL: Readonly<Record<string, readonly [exitCode: number, key: RegExp, 
 		/^not-judged:failures => shared-risk:rack: unknown$/,
 		['rack: {devices: [n1, n2]}', 'shelf: {devices: [ring]}'],
 	],
+	'taking a node out of its only shared risk': [
+		2,
+		/^not-judged:failures => shared-risk:rack: unknown$/,
+		['[n1, n2]}}', '[n1]}}'],
+	],
 	'a line that no model reads': [
 		2,
 		/^not-judged:edits => servers\.n1\.interfaces\.bond1\.extraLines, /,
@@ -95,11 +100,10 @@ test('feeds that stay in the design and supply nothing any more are a lost answe
 	t.like(gate(CLINIC, after), {exitCode: 2, blockers: [{id: 'not-judged:failures'}]});
 });
 
-test('a failure that is renamed, split or repaired has not vanished, and a size or a name loses no answer', t => {
+test('a failure that is renamed or split has not vanished, and a size or a name loses no answer', t => {
 	for (const edit of [
 		['left', 'ups-a'],
 		['rack: {devices: [n1, n2]}', 'upper: {devices: [n1]}, lower: {devices: [n2]}'],
-		['[n1, n2]}}', '[n1]}}'],
 		['cpuCores: 32', 'cpuCores: 64'],
 		['10.7.0.', '10.77.0.'],
 		['db: {', 'db: {vmid: 700, '],

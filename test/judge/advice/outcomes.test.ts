@@ -46,7 +46,7 @@ const FLAT = readFileSync('topology/gallery/drbd-pair.yaml', 'utf8').replaceAll(
 );
 
 const TURNS: readonly Turn[] = [
-	{id: 'more-workers', check: 'ha-workers-suffice', text: crowdedDesign(9, 150)},
+	{id: 'more-workers', check: 'ha-workers-suffice', text: crowdedDesign(8, 150)},
 	{id: 'own-vlans', check: 'subnets-kept-apart', text: FLAT},
 	{id: 'igmp-querier', check: 'multicast-where-needed', text: SNOOPED},
 	{id: 'client-to-client:vpn', check: 'cluster-forms', text: shippedText('openvpn-three-node')},

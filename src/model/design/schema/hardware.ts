@@ -72,7 +72,7 @@ const impairmentShape = {
 		),
 	),
 	mtu: exercised(mtuBytes('The largest packet that passes; larger ones are dropped silently.')),
-	multicast: exercised(bool('Whether frames to multicast groups pass.'), {weakerIf: 'never'}),
+	multicast: exercised(bool('Whether frames to multicast groups pass.'), {weakerIf: [false]}),
 };
 
 const mediumSchema = choice(
@@ -121,7 +121,7 @@ export const providerSchema = section(
 			bool(
 				'Whether it stands for a VPN that encrypts everything between its uplinks, on routers that the design leaves out. Default: no.',
 			),
-			{weakerIf: 'never'},
+			{weakerIf: [false]},
 		),
 		reliability: reliabilitySchema,
 		price: purchasePrice,

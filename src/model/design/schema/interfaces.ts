@@ -35,7 +35,7 @@ export const bridging = {
 	}),
 	igmpQuerier: exercised(
 		bool('Whether it asks for listeners. With snooping and no querier, groups time out.'),
-		{weakerIf: 'never'},
+		{weakerIf: [false]},
 	),
 };
 

@@ -80,7 +80,7 @@ export const switchSchema = section('A layer-2 switch.', {
 		multicast: exercised(packetsPerSecond('Multicast frames a second and port.')),
 	}),
 	multicast: exercised(bool('Whether it forwards frames to multicast groups. Default: yes.'), {
-		weakerIf: 'never',
+		weakerIf: [false],
 	}),
 	mtu: exercised(
 		mtuBytes(

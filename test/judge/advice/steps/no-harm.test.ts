@@ -53,7 +53,7 @@ test('no latency is offered for acceptance that is beyond what the platform tole
 	t.is(offerIn(pair('20ms', PROXMOX)), '');
 	t.is(offerIn(pair('200ms', UNFENCED)), '');
 	tells(t, offerIn(pair('4ms', PROXMOX)), ['profile: pve-current']);
-	tells(t, offerIn(pair('1.2ms', PROXMOX)), ['rtt: p99 < 2.5ms']);
+	tells(t, offerIn(pair('1.2ms', PROXMOX)), ['rtt: p99 < 3.8ms']);
 	tells(t, offerIn(pair('20ms', UNFENCED)), ['rtt: p99 < 41ms']);
 });
 

@@ -16,7 +16,8 @@ const reasonsOf = (name: string) =>
 
 test('a LAG between unmanaged switches buys managed ones', t => {
 	const step = stepsOf('dentist').find(({change}) => change?.startsWith('second-trunk:') === true);
-	t.like(step, {toBuy: ['2 switches', '1 cable'], drawback: null});
+	// An earlier step buys the other one.
+	t.like(step, {toBuy: ['1 switch', '1 cable'], drawback: null});
 	t.regex(step?.text ?? '', /^Use managed switches for/);
 });
 
