@@ -35,11 +35,16 @@ const tablesOn = (screen: string) =>
 /** 0.13.0 put quotes into a title that ends in the risk's name. */
 const OWNERS_TITLE = ['the storage “box”', 'the storage box'] as const;
 
+/** The loss of the third site restarts nobody, so the sites have a line of their own. */
+const SITES_APART = [/any node or (one of 3 sites) +(holds[^✓]+)/, 'any node $2 ✓ $1 $2'] as const;
+
 const UNREACHABLE = ['pause', 'are unreachable'] as const;
 
 /** Where 0.13.0 said less than the result holds: it did not read the lost data, or the texts that tell a restart or a lost path from a pause. */
 const NOW_MORE: Record<string, readonly (readonly [string | RegExp, string])[]> = {
 	'0ed41ada-two-nodes-and-a-pi': [['(no HA)', '(no HA), losing up to 15 min of data']],
+	'1b0705a6-two-rooms': [SITES_APART],
+	'd00a1ce6-two-rooms': [SITES_APART],
 	'1dfc3c7e-full-mesh-ceph': [
 		['both back within 4 min', '1 restarts within 4 min; others pause for up to 30 s'],
 	],

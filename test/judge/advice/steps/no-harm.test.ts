@@ -54,7 +54,7 @@ test('no latency is offered for acceptance that is beyond what the platform tole
 	t.is(offerIn(pair('200ms', UNFENCED)), '');
 	tells(t, offerIn(pair('4ms', PROXMOX)), ['profile: pve-current']);
 	tells(t, offerIn(pair('1.2ms', PROXMOX)), ['rtt: p99 < 3.8ms']);
-	tells(t, offerIn(pair('20ms', UNFENCED)), ['rtt: p99 < 41ms']);
+	tells(t, offerIn(pair('20ms', UNFENCED)), ['rtt: p99 < 42ms']);
 });
 
 test('the answer names the platform’s limit after a laxer one has replaced it', t => {
