@@ -1,4 +1,5 @@
 /** The HTML report as a reader has it before them: in Chromium, by keyboard, without scripts, on a phone, on paper. */
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import type {Browser, Page} from 'playwright-core';
 import {prove} from '../../src/app/prove/prove.ts';
@@ -144,7 +145,9 @@ test.serial(
 );
 
 test.serial('evidence is folded until a link or a click opens it', async t => {
-	const {page} = await openPage(t, browser, {html: await drawn.sample});
+	const {page} = await openPage(t, browser, {
+		html: readFileSync('reports/sample/report.html', 'utf8'),
+	});
 	const link = page.locator('#costs th a').first();
 	const figures = page.locator(
 		`[id="${(await link.getAttribute('href'))?.slice(1) ?? ''}"] .facts`,
