@@ -7,7 +7,7 @@ import {testTimeText} from '../engines/readings/faults/fault-words.ts';
 import {HARM_MS} from '../engines/readings/thresholds.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {about, isLasting} from '../outcome/disruptions.ts';
-import type {Disruption, WithOutcome} from '../outcome/outcome.types.ts';
+import type {Disruption} from '../outcome/outcome.types.ts';
 import {longestPassingMs} from '../outcome/rows.ts';
 import {isNoticed, keepWorst, worstFirst, isSplitBrain} from '../outcome/severity.ts';
 import {facts, table} from './document/blocks.ts';
@@ -19,28 +19,8 @@ import {type Asked, inSome, isHidden, momentsText, rangeOf} from '../outcome/wor
 import {listLines, TABLE_COLUMNS} from '../outcome/words/table/lines.ts';
 import {titleWithSettings} from './words.ts';
 import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
-import type {Evidence} from '../engines/interface/engine.types.ts';
-import type {Row} from '../outcome/row.schema.ts';
-import type {Whereabouts} from '../outcome/history/whereabouts.ts';
-import type {briefFaultsOf} from '../engines/readings/faults/fault-lines.ts';
+import type {WhatIfRuns} from './what-if.types.ts';
 import {rootOf} from '../outcome/causes.ts';
-
-/** What some faults did. Every time counts from the first of them. */
-export type WhatIfRuns = WithOutcome &
-	Whereabouts & {
-		readonly design: {readonly title: string; readonly settings?: readonly string[] | undefined};
-		readonly evidence: Evidence;
-		/** `text` says what each fault hit, and for how long unless it stays. `headline` and `notes` are its short form. */
-		readonly faults: ReturnType<typeof briefFaultsOf>;
-		/** The same faults with other timing. */
-		readonly otherSeeds: readonly (WithOutcome & {readonly seed: number})[];
-		/** Whether Ceph was still restoring the copies that its writes wait for when the run ended. */
-		readonly isRebuilding: boolean;
-		/** What stops although the nodes run on, by the forecast. */
-		readonly stops: NonNullable<Row['stops']>;
-		/** What the engine cannot see of these faults, and other reasons for doubt. */
-		readonly limits: readonly string[];
-	};
 
 export function whatIfText(
 	network: Network,

@@ -127,7 +127,7 @@ test('each job of a matrix runs its folder of tests, and has an artifact name of
 	const names = ['null', '{"site": "a"}', '{"site": "b"}'].map(nameIn);
 	t.is(names[0], 'ringproof');
 	t.is(new Set(names).size, 3);
-	t.regex(readFileSync(join(cwd, 'summary.md'), 'utf8'), /^# Passed: .*passed with 2 of 2 seeds/s);
+	t.regex(readFileSync(join(cwd, 'summary.md'), 'utf8'), /^# Passed: .*in each of 2 runs/s);
 });
 
 test('the action leaves the job’s Node.js alone, and saves the image before a proof can fail', t => {

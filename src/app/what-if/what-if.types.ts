@@ -1,7 +1,7 @@
 /** The question of a what-if, and its answer. */
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {ProveOptions} from '../prove/prove.ts';
-import type {WhatIfRuns} from '../../report/what-if.ts';
+import type {WhatIfRuns} from '../../report/what-if.types.ts';
 
 /** A fault as a scenario's step, such as `{fault: 'node-kill', target: 'node:pve1', for: '30s'}`. It begins together with the one before it. */
 export type WhatIfFault = {

@@ -87,11 +87,16 @@ export const describeRepairDrawback = (
 		describeHarmIn(change),
 	) || null;
 
-/** A finding whose repair consists of next steps gets their drawbacks, which may come from a simulation. */
+/** A finding whose repair includes next steps gets their drawbacks, which may come from a simulation, before what else its repair costs. */
 export function withStepsDrawback(finding: Finding, steps: readonly NextStep[]): Finding {
 	const repairSteps = steps.filter(({change = ''}) => finding.repair?.includes(change) === true);
-	const drawback = joinSentences(...repairSteps.map(step => step.drawback));
-	return drawback === '' || finding.drawback !== undefined ? finding : {...finding, drawback};
+	const ofSteps = joinSentences(...repairSteps.map(step => step.drawback));
+	if (ofSteps === '') {
+		return finding;
+	}
+	const ownSentences = finding.drawback?.split(/(?<=\.) /) ?? [];
+	const others = ownSentences.filter(sentence => !ofSteps.includes(sentence));
+	return {...finding, drawback: joinSentences(ofSteps, ...others)};
 }
 
 /** Returns the failover that a step gives up, unless the design `end`, after the later steps, has it again. */

@@ -1,0 +1,22 @@
+import type {Evidence} from '../engines/interface/engine.types.ts';
+import type {Row} from '../outcome/row.schema.ts';
+import type {Whereabouts} from '../outcome/history/whereabouts.ts';
+import type {briefFaultsOf} from '../engines/readings/faults/fault-lines.ts';
+import type {WithOutcome} from '../outcome/outcome.types.ts';
+
+/** What some faults did. Every time counts from the first of them. */
+export type WhatIfRuns = WithOutcome &
+	Whereabouts & {
+		readonly design: {readonly title: string; readonly settings?: readonly string[] | undefined};
+		readonly evidence: Evidence;
+		/** `text` says what each fault hit, and for how long unless it stays. `headline` and `notes` are its short form. */
+		readonly faults: ReturnType<typeof briefFaultsOf>;
+		/** The same faults with other timing. */
+		readonly otherSeeds: readonly (WithOutcome & {readonly seed: number})[];
+		/** Whether Ceph was still restoring the copies that its writes wait for when the run ended. */
+		readonly isRebuilding: boolean;
+		/** What stops although the nodes run on, by the forecast. */
+		readonly stops: NonNullable<Row['stops']>;
+		/** What the engine cannot see of these faults, and other reasons for doubt. */
+		readonly limits: readonly string[];
+	};
