@@ -16,6 +16,8 @@ import {followBeliefs, isQuorate} from '../interface/beliefs.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {effectiveDevice} from '../interface/effective.ts';
 import type {EngineOptions} from '../interface/engine.types.ts';
+import {onNewEvents} from '../interface/events.ts';
+import {applyToRings, openRing} from '../interface/rings.ts';
 import type {Lab} from './lab.ts';
 
 export const resetsNodes = (options: EngineOptions): boolean =>
@@ -34,6 +36,7 @@ export function followWatchdogs(lab: Lab, onDue: (node: DeviceId) => void): () =
 	const homes = new Set(movedGuests(network).map(({server}) => server));
 	const watchdogs = new Map(members.map(node => [node, createWatchdog()]));
 	const beliefs = followBeliefs(members);
+	const hasToken = followRings(lab, watchdogs);
 	const lookAt = (node: DeviceId): boolean => {
 		const [nowMs, active] = [journal.nowMs(), lab.active()];
 		const isFrozen = effectiveDevice(node, active) === 'frozen';
@@ -43,39 +46,45 @@ export function followWatchdogs(lab: Lab, onDue: (node: DeviceId) => void): () =
 			return false;
 		}
 		watchdog.frozenMs = isFrozen ? (watchdog.frozenMs ?? nowMs) : null;
-		const hasQuorum = isQuorate(beliefs.read(journal.history()).get(node));
-		if (hasQuorum && homes.has(node)) {
+		const canRenew = hasToken(node) && isQuorate(beliefs.read(journal.history()).get(node));
+		if (canRenew && homes.has(node)) {
 			(isDisarmed(node, active) ? closeWatchdog : feedWatchdog)(watchdog, 'agent', nowMs);
-		} else {
-			takeBackBlockedRenewals(lab, watchdog);
 		}
 		const dueMs = resetDueMs(watchdog);
 		if (dueMs <= nowMs) {
 			watchdogs.set(node, createWatchdog());
 			onDue(node);
 		}
-		const isFed = hasQuorum && watchdog.brokenMs === null;
+		const isFed = canRenew && watchdog.brokenMs === null;
 		return !isFed && dueMs !== Infinity;
 	};
 	return () => members.map(lookAt).includes(true);
 }
 
-/** A node reports quorum until its next membership, but renews nothing once the token is gone, a token timeout before corosync logs that. */
-function takeBackBlockedRenewals({network, journal}: Lab, {fedMs}: Watchdog): void {
-	const renewedMs = fedMs.get('agent');
-	if (renewedMs !== undefined && network.cluster !== null) {
-		const {effectiveTokenMs, consensusMs} = network.cluster.totem;
-		const loss = journal
-			.history()
-			.findLast(({kind, atMs}) => kind === 'token-lost' && atMs <= renewedMs);
-		if (
-			loss !== undefined &&
-			renewedMs - loss.atMs <= consensusMs &&
-			journal.nowMs() - renewedMs <= consensusMs
-		) {
-			fedMs.set('agent', loss.atMs - effectiveTokenMs);
+/**
+ * Returns a function that says whether a node's ring passes its token. Corosync logs the loss a token timeout late, so it also takes back
+ * the renewals since the last token. It goes by the events' own times, because a busy host delivers them late.
+ */
+function followRings(
+	{network, journal}: Lab,
+	watchdogs: ReadonlyMap<string, Watchdog>,
+): (node: DeviceId) => boolean {
+	const tokenMs = network.cluster?.totem.effectiveTokenMs ?? 0;
+	const members = network.cluster?.members ?? [];
+	const rings = new Map(members.map(({device, nodeid}) => [device, openRing(nodeid, [], 0)]));
+	const catchUp = onNewEvents(event => {
+		applyToRings(rings, event, tokenMs);
+		for (const [node, {brokenMs}] of rings) {
+			const fedMs = watchdogs.get(node)?.fedMs;
+			if (brokenMs < (fedMs?.get('agent') ?? 0)) {
+				fedMs?.set('agent', brokenMs);
+			}
 		}
-	}
+	});
+	return node => {
+		catchUp(journal.history());
+		return rings.get(node)?.brokenMs === Infinity;
+	};
 }
 
 /** The HA manager ends with its node's power, and when the runner stops the cluster between two scenarios. */

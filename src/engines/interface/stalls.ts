@@ -1,6 +1,7 @@
 /** Finds the times at which the cluster could not write, because it had no quorum or its token had stopped circulating. */
 import {isQuorate} from './beliefs.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {applyToRings, openRing} from './rings.ts';
 import type {ScenarioRun} from './run.types.ts';
 import {complement, longestOf, mergeSpans} from './spans.ts';
 import {inTimeOrder, runTimeline, type Span} from './timeline.ts';
@@ -30,10 +31,7 @@ export function listStalls(
 	return complement(mergeSpans(working), within);
 }
 
-/**
- * Each node's spans from the last token of its ring to its next membership. Only the first member to time out need log
- * the loss.
- */
+/** Each node's spans from the last token of its ring to its next membership. */
 function brokenRings(
 	network: Network,
 	run: Pick<ScenarioRun, 'events'>,
@@ -41,31 +39,12 @@ function brokenRings(
 	const tokenMs = network.cluster?.totem.effectiveTokenMs ?? 0;
 	const {nodes, fromMs, toMs} = runTimeline(network, run);
 	const rings = new Map(
-		nodes.map(({node, nodeid, spans}) => [
-			node,
-			{
-				nodeid,
-				members: spans[0]?.members ?? [],
-				sinceMs: fromMs,
-				brokenMs: Infinity,
-				spans: new Array<Span>(),
-			},
-		]),
+		nodes.map(({node, nodeid, spans}) => [node, openRing(nodeid, spans[0]?.members ?? [], fromMs)]),
 	);
 	for (const event of inTimeOrder(run.events)) {
-		const nodeRing = 'node' in event ? rings.get(event.node) : undefined;
-		if (nodeRing !== undefined && event.kind === 'membership') {
-			nodeRing.spans.push({fromMs: nodeRing.brokenMs, toMs: event.atMs});
-			Object.assign(nodeRing, {members: event.members, sinceMs: event.atMs, brokenMs: Infinity});
-		} else if (nodeRing !== undefined && event.kind === 'token-lost') {
-			for (const ring of [...rings.values()].filter(({members}) =>
-				members.includes(nodeRing.nodeid),
-			)) {
-				ring.brokenMs = Math.min(ring.brokenMs, Math.max(ring.sinceMs, event.atMs - tokenMs));
-			}
-		}
+		applyToRings(rings, event, tokenMs);
 	}
 	return new Map(
-		[...rings].map(([node, {spans, brokenMs}]) => [node, [...spans, {fromMs: brokenMs, toMs}]]),
+		[...rings].map(([node, {gaps, brokenMs}]) => [node, [...gaps, {fromMs: brokenMs, toMs}]]),
 	);
 }
