@@ -100,7 +100,7 @@ test('a saved run of an earlier release is not judged again, and its accepted ou
 	const result = {...san.result, notJudged: [], migrated};
 	const ranked = rankDesigns([{...san, result}, check(CEPH)]);
 	t.is(ranked.unaccepted[0].result, result);
-	t.regex(conclusionOf(ranked).reasons, /^It avoids the loss of a whole storage array/);
+	t.regex(conclusionOf(ranked).reasons, /It avoids the loss of a whole storage array/);
 });
 
 const draft = (storage: 'san' | 'ceph'): string =>
@@ -311,7 +311,11 @@ test('a single switch is not harmless when it hangs, and the designs keep their 
 test('a design that is not ready brings the steps of its own report, and says where they end', t => {
 	const pairOnly = shippedText('openvpn-two-node');
 	const {opening, text, page, pair} = compared(pairOnly, shippedText('campus-san'));
-	t.regex(opening, /^Neither is ready\. With its needed steps, .* by the forecast/);
+	t.regex(
+		opening,
+		/^Neither is ready, and they do different jobs\..* With its needed steps, .* by the forecast/,
+	);
+	t.regex(compared(pairOnly, pairOnly).opening, /^Neither is ready\. With its needed steps, each/);
 	const steps = pair.flatMap(({result}) => shownSteps(result).needed);
 	t.true(steps.length > 1);
 	for (const shown of [text, page]) {
@@ -321,3 +325,66 @@ test('a design that is not ready brings the steps of its own report, and says wh
 	t.notRegex(compared(PI, PI).page, /Needed/);
 	t.regex(page, /Needed/);
 });
+
+const CEPH_DRAFT = {
+	nodes: 3,
+	network: 'redundant',
+	storage: 'ceph',
+	purpose: 'company-ha',
+} as const;
+
+test('a design with 2 guests is not the better one beside one with 45, whatever is wrong with that', t => {
+	const small = init({...CEPH_DRAFT, guests: 2}).text;
+	for (const flaw of [{storage: 'san'}, {network: 'single'}] as const) {
+		const same = init({...CEPH_DRAFT, ...flaw, guests: 2}).text;
+		const large = init({...CEPH_DRAFT, ...flaw, guests: 45}).text;
+		t.regex(compared(small, same).opening, /^\S+ is the better one\./);
+		for (const {opening, page} of [compared(small, large), compared(large, small)]) {
+			t.regex(opening, /^The two do different jobs\. The trade: .*runs 45 guests instead of 2/);
+			tells(t, page, ['different jobs', 'runs 45 guests instead of 2', 'avoids']);
+			t.notRegex(page, /better one/);
+		}
+	}
+});
+
+test('a better design that also carries more says that first', t => {
+	const small = init({...CEPH_DRAFT, network: 'single', guests: 2}).text;
+	t.regex(
+		compared(small, init({...CEPH_DRAFT, guests: 45}).text).opening,
+		/^\S+ is the better one and does a bigger job\. It runs 45 guests instead of 2\./,
+	);
+});
+
+const office = ({price = 900, guest = '', sites = ['a', 'a', 'a'], asked = ''}) => `
+schemaVersion: 2
+name: office
+sites: {${[...new Set(sites)].map(site => `${site}: {}`).join(', ')}}
+servers:
+${sites.map((site, at) => `  n${at + 1}: {site: ${site}, price: ${price} EUR, resources: {memory: 64GiB, disk: 4TB, cpuCores: 32}, interfaces: {eth0: {address: 10.0.0.${at + 1}/24}}}`).join('\n')}
+switches: {sw: {site: a}}
+cables: {c1..3: {ends: [n$n.eth0, sw], oneWayDelay: 0.01ms}}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}
+services: {vm: {server: n1, ${guest || 'memory: 2GiB, disk: 10GiB, cpuCores: 2'}}}
+requirements: {purpose: home, ${asked}}
+`;
+
+const GREATER_NEEDS = {
+	'gives its guests 32 GiB of RAM instead of 2 GiB': {guest: 'memory: 32GiB'},
+	'gives its guests 500 GiB of disk instead of 10 GiB': {guest: 'disk: 500GiB'},
+	'gives its guests 16 cores instead of 2 cores': {guest: 'cpuCores: 16'},
+	'has 1 guest under HA instead of none': {guest: 'highlyAvailable: true'},
+	'spans 2 sites instead of 1': {sites: ['a', 'a', 'b']},
+	'is held to a stricter goal if a switch': {asked: 'survive: {shared: run}'},
+	'is held to “outage: max < 1s”': {asked: 'lines: ["outage: max < 1s"]'},
+};
+
+for (const [words, need] of Object.entries(GREATER_NEEDS)) {
+	test(`a lower price does not win against a design that ${words}`, t => {
+		const [cheap, dear] = [office({price: 500}), office(need)];
+		t.regex(compared(cheap, office({})).opening, /^a\.yaml is the better one\./);
+		for (const {opening} of [compared(cheap, dear), compared(dear, cheap)]) {
+			t.regex(opening, /^The two do different jobs\./);
+			tells(t, opening, [words]);
+		}
+	});
+}

@@ -1,11 +1,12 @@
-/** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. */
+/** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. One that does less than the other never wins. */
 import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import {listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
 import {compareRisks} from '../../judge/scoring/score.ts';
 import {type Advantage, advantagesOf} from '../../report/comparison/advantages.ts';
-import type {ComparedPair, Side} from '../../report/comparison/comparison.types.ts';
+import type {ComparedPair, Comparison, Side} from '../../report/comparison/comparison.types.ts';
 import type {RankedPair} from '../../report/comparison/conclusion.ts';
 import {otherSide, unsharedFindings} from '../../report/comparison/differing-findings.ts';
+import {listGreaterNeeds} from '../../report/comparison/needs.ts';
 import {cheaperSide, isSurelyCheaper} from '../../report/comparison/price.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {compareBySeeds} from './by-seeds.ts';
@@ -35,7 +36,10 @@ function rank(pair: Side<ReportInput>, unaccepted: Side<ReportInput & JudgedDesi
 	const comparison = compareResults(pair[0].result, pair[1].result);
 	const compared = {pair, unaccepted, comparison, changes: listChanges(...unaccepted)};
 	const advantages = [advantagesOf(compared, 0), advantagesOf(compared, 1)] as const;
-	return {...compared, advantages, better: betterSide(compared, advantages)};
+	const needs = [listGreaterNeeds(compared, 0), listGreaterNeeds(compared, 1)] as const;
+	const ahead = betterSide(compared, advantages);
+	const better = ahead !== null && needs[otherSide(ahead)].length === 0 ? ahead : null;
+	return {...compared, advantages, needs, better};
 }
 
 /**
@@ -48,6 +52,7 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 	const has = (weight: Advantage['weight']) => (side: 0 | 1) =>
 		advantages[side].some(advantage => advantage.weight === weight);
 	const {verdict, knowsUsers} = comparison;
+	const haveOtherScopes = differInScope(comparison, advantages);
 	const results = [unaccepted[0].result, unaccepted[1].result] as const;
 	// The weights also count the harm that a design makes milder without removing it. A run of an earlier release has only its score.
 	const hasWeights = results.every(({findings}) =>
@@ -56,7 +61,7 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 	const carriesMoreRisk = (side: 0 | 1): boolean => {
 		const [own, other] = [results[side], results[otherSide(side)]];
 		const isRiskier = hasWeights ? compareRisks(own, other) > 0 : own.score < other.score;
-		return isRiskier && !SIDES.some(has('scope'));
+		return isRiskier && !haveOtherScopes;
 	};
 	const hasOwnFlaw = (side: 0 | 1): boolean => unsharedFindings(compared, side).some(isFatal);
 	if (verdict.includes('not-ready') || SIDES.some(hasOwnFlaw)) {
@@ -83,7 +88,7 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 				!carriesMoreRisk(side),
 		);
 	}
-	if (SIDES.some(has('scope'))) {
+	if (haveOtherScopes) {
 		return null;
 	}
 	if (SIDES.some(has('target'))) {
@@ -99,6 +104,11 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 		? theOnlySide(side => has('minor')(side) && !carriesMoreRisk(side))
 		: theOnlySide(side => isSurelyCheaper(comparison, side));
 }
+
+/** Whether one design describes more than the other, or has more guests. */
+const differInScope = ({guests}: Comparison, advantages: RankedPair['advantages']): boolean =>
+	advantages.flat().some(({weight}) => weight === 'scope') ||
+	(!guests.includes(null) && guests[0] !== guests[1]);
 
 /** Returns the side of which something is true, or `null` if it is true of both or of neither. */
 function theOnlySide(isTrue: (side: 0 | 1) => boolean): 0 | 1 | null {

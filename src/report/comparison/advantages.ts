@@ -46,9 +46,8 @@ const SEVERE_MINUTES = 30;
 /** Lists a design's advantages by importance: flaws, data, risks, downtime, then speed. */
 export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Advantage[] {
 	const {comparison, unaccepted: pair} = compared;
-	const {figures, guests, knowsUsers} = comparison;
+	const {figures, knowsUsers} = comparison;
 	const other = otherSide(side);
-	const [guestCount, others] = [guests[side] ?? 0, guests[other] ?? Infinity];
 	const avoided = avoidedFindings(compared, side);
 	const ofFindings = (state: Finding['state']) =>
 		findingAdvantage(
@@ -60,10 +59,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 	const longest = ({ms}: FigureComparison): number => Math.max(ms[0] ?? 0, ms[1] ?? 0);
 	// The failures on the users' path count only if both designs have one, or neither has.
 	const haveSameScope = knowsUsers[0] === knowsUsers[1];
-	const scope = [
-		guestCount > others && `runs ${counted(guestCount, 'guest')} instead of ${others}`,
-		!haveSameScope && knowsUsers[side] && 'says how users reach the guests',
-	].filter(text => text !== false);
+	const scope = !haveSameScope && knowsUsers[side] ? ['says how users reach the guests'] : [];
 	const drawbacks = listDrawbacks(compared, other);
 	const weighty = [
 		...ofFindings('blocks'),

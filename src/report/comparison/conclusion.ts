@@ -13,7 +13,11 @@ import {cheaperSide, costText} from './price.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 export type RankedPair = ComparedPair &
-	Pick<Conclusion, 'better'> & {readonly advantages: Side<readonly Advantage[]>};
+	Pick<Conclusion, 'better'> & {
+		readonly advantages: Side<readonly Advantage[]>;
+		/** What each design does beyond the other, worded to follow its name. */
+		readonly needs: Side<readonly string[]>;
+	};
 
 export const NOT_COMPARED = 'Computing power and the speed of disks are not compared.';
 
@@ -21,11 +25,11 @@ export const NOT_COMPARED = 'Computing power and the speed of disks are not comp
 const NAMED_MAX = 2;
 
 export function conclusionOf(ranked: RankedPair): Conclusion {
-	const {comparison, pair, advantages, better} = ranked;
+	const {comparison, pair, advantages, needs, better} = ranked;
 	const names = quotedNames(comparison);
 	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
 	if (better === null) {
-		return {better, headline: tieText(comparison, advantages), reasons: explainTie(ranked)};
+		return {better, headline: tieText(ranked), reasons: explainTie(ranked)};
 	}
 	const [winner, others] = better === 0 ? [first, second] : [second, first];
 	const {clause, note} = costText(comparison, better);
@@ -34,6 +38,7 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 		comparison.verdict.every(verdict => verdict !== 'not-ready') &&
 		advantages[better].every(({weight}) => weight === 'minor' || weight === 'target');
 	const reasons = [
+		claimText('It', needs[better], null),
 		claimText(
 			'It',
 			isAsSafe
@@ -51,24 +56,29 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 		goalsText(pair),
 	];
 	const price = cheaperSide(comparison) === otherSide(better) ? ', at a higher price' : '';
-	const headline = `${names[better]} is the better one${price}`;
+	const job = haveOtherJobs(needs) ? ' and does a bigger job' : '';
+	const headline = `${names[better]} is the better one${job}${price}`;
 	return {better, headline, reasons: prose(reasons)};
 }
 
-/** What is ready, or will be with its steps, comes first. A trade is one advantage against another, and the lists below have the rest. */
-function explainTie({comparison, pair, advantages}: RankedPair): string {
+/** Different jobs come first, or else what is ready or will be. A trade is one advantage against another, and the lists below have the rest. */
+function explainTie({comparison, pair, advantages, needs}: RankedPair): string {
 	const names = quotedNames(comparison);
 	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
 	const {clause, note} = costText(comparison, 1);
-	const isTrade = first.length > 0 && second.length > 0;
-	const count = isTrade ? 1 : NAMED_MAX;
+	const isTrade = first.length + needs[0].length > 0 && second.length + needs[1].length > 0;
+	const count = isTrade || haveOtherJobs(needs) ? 1 : NAMED_MAX;
 	const claims = prose([
-		claimText(names[0], first.slice(0, count), null),
-		claimText(names[1], second.slice(0, count), clause),
+		claimText(names[0], [...needs[0], ...first.slice(0, count)], null),
+		claimText(names[1], [...needs[1], ...second.slice(0, count)], clause),
 	]);
 	const choice = describeChoiceAfterSteps(pair, names);
-	const lead = choice === null ? (isTrade ? 'The trade: ' : '') : 'Without the steps: ';
+	const trade = isTrade ? 'The trade: ' : '';
 	const readiness = readinessText(pair, names, 0);
+	if (haveOtherJobs(needs)) {
+		return prose([trade + claims, note, readiness, choice, goalsText(pair)]);
+	}
+	const lead = choice === null ? trade : 'Without the steps: ';
 	const rest = [choice, claims === '' ? null : lead + claims, note];
 	const hasFlaw = comparison.verdict.includes('not-ready');
 	return prose([...(hasFlaw ? [readiness, ...rest] : [...rest, readiness]), goalsText(pair)]);
@@ -100,9 +110,14 @@ function namedOf(advantages: readonly Advantage[]): readonly string[] {
 	return (weighty.length > 0 ? weighty : advantages).slice(0, NAMED_MAX).map(({text}) => text);
 }
 
-function tieText({verdict}: Comparison, advantages: Side<readonly Advantage[]>): string {
+const haveOtherJobs = (needs: RankedPair['needs']): boolean => needs.some(({length}) => length > 0);
+
+function tieText({comparison: {verdict}, advantages, needs}: RankedPair): string {
 	if (verdict.every(sideVerdict => sideVerdict === 'not-ready')) {
-		return 'Neither is ready';
+		return `Neither is ready${haveOtherJobs(needs) ? ', and they do different jobs' : ''}`;
+	}
+	if (haveOtherJobs(needs)) {
+		return 'The two do different jobs';
 	}
 	return advantages.every(({length}) => length > 0)
 		? 'Neither is better in every respect'
