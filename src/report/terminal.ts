@@ -26,7 +26,7 @@ import {
 	scrolls,
 	tinted,
 } from './screen/lines.ts';
-import {leadingAnswersOf} from './summary/answers.ts';
+import {answersAboveTable, leadingAnswersOf} from './summary/answers.ts';
 import {dependenceText} from './summary/assumed.ts';
 import {verdictText} from './summary/findings.ts';
 import {pingRequest} from './summary/pings.ts';
@@ -151,7 +151,7 @@ function verdictScreen(
 		result.named === true
 			? namedScenarios
 			: [
-					...answerLines(leadingAnswersOf(result), screen),
+					...answerLines(answersAboveTable(result), screen),
 					...pingLines(result, screen),
 					...dependenceLines(result, screen),
 				];

@@ -14,6 +14,7 @@ import {terminalSummary} from '../../src/report/terminal.ts';
 import type {Row} from '../../src/outcome/row.schema.ts';
 import type {Interruption} from '../../src/outcome/fates.ts';
 import {findOthersPause} from '../../src/outcome/words/short-cells.ts';
+import {tells} from '../_support/tells.ts';
 
 const cephDesign = (purpose: string): string => `schemaVersion: 1
 name: office
@@ -96,6 +97,39 @@ test('the key has each mark of the screen, and says who allows a failure', t => 
 		/○ Quorum +holds in part .* is lost if [^.]* \(allowed\)/,
 	);
 	t.regex(screenOf(blocked), /Key: ✕ must be fixed/);
+});
+
+const checkFlawed = (name: string): Result =>
+	check(readFileSync(`test/fixtures/reality/flawed/${name}.yaml`, 'utf8')).result;
+
+test('the answer on guests leaves the cause and the other failures to the table beneath it', t => {
+	const file = 'test/fixtures/reality/owners/h09-ceph-one-storage-switch.yaml';
+	const {result} = check(readFileSync(file, 'utf8'));
+	const [above = '', table = ''] = screenOf(result).split('If this fails');
+	for (const words of ['(no path to storage)', 'also take']) {
+		tells(t, result.answers.guests?.text, [words]);
+		t.false(above.includes(words), words);
+	}
+	tells(t, table.replace(/Key: .*/, ''), ['switch “lan”', 'Ceph cable', '(no path to storage)']);
+});
+
+test('beside a flaw, a missing guest network is told once, and never not at all', t => {
+	for (const name of ['a36-one-storage-switch', 'a06-loss-two-percent']) {
+		const screen = screenOf(checkFlawed(name));
+		t.is(screen.match(/no guest network|whether users/g)?.length, 1, screen);
+		t.regex(screen, /\? (?:Guests unknown t|T)he design has no guest network/);
+	}
+});
+
+test('the median first screen of a design with a flaw or a risk has at most 30 lines', t => {
+	const lengths = readFileSync('reports/screens.txt', 'utf8')
+		.split(/^==== .*\n/m)
+		.map(screen => screen.trim().split('\n'))
+		.filter(([verdict = '']) => /^(?:Not ready|No fatal flaw|Ready, )/.test(verdict))
+		.map(({length}) => length)
+		.toSorted((a, b) => a - b);
+	t.true(lengths.length > 100);
+	t.true((lengths[Math.floor(lengths.length / 2)] ?? Infinity) <= 30);
 });
 
 test('page 1 marks what is only noted like what is allowed', t => {

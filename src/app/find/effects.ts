@@ -143,7 +143,7 @@ const VERDICTS = ['ready', 'ready-with-risks', 'inconclusive', 'not-ready'];
 /** The verdict ranks above latency, and that above the findings. */
 export function listJudgedEffects(judged: Answered): readonly RankedEffect[] {
 	const {verdict, answers, storageLatency} = judged;
-	const latency = listStatements(judged, answers, storageLatency)
+	const latency = listStatements(judged, answers, {storageLatency})
 		.filter(({question}) => question === 'latency')
 		.map(statement => ({
 			id: `latency:${statement.word}`,

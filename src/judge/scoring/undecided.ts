@@ -23,17 +23,19 @@ type UndecidedAnswer = {
 };
 
 export const listUndecidedAnswers = (judged: Answered): readonly UndecidedAnswer[] =>
-	listStatements(judged, judged.answers, judged.storageLatency).flatMap(statement => {
-		const {question, mark} = statement;
-		return question === 'users' || (mark !== 'risk' && mark !== 'unknown')
-			? []
-			: {
-					question,
-					mark,
-					text: toSentence(statement),
-					findings: listOpenFindings(judged).filter(isBehind(question, judged)),
-				};
-	});
+	listStatements(judged, judged.answers, {storageLatency: judged.storageLatency}).flatMap(
+		statement => {
+			const {question, mark} = statement;
+			return question === 'users' || (mark !== 'risk' && mark !== 'unknown')
+				? []
+				: {
+						question,
+						mark,
+						text: toSentence(statement),
+						findings: listOpenFindings(judged).filter(isBehind(question, judged)),
+					};
+		},
+	);
 
 function isBehind(question: Question, judged: Answered): (finding: Finding) => boolean {
 	if (question === 'split-brain') {

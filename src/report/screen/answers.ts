@@ -12,12 +12,13 @@ import {
 	describeOutsideLines,
 	hasNode,
 	listWorstOutsideLines,
+	type ShortLine,
 	shortTable,
 } from '../summary/short-table.ts';
 import {describeKey} from '../summary/key.ts';
-import {shownSteps} from '../summary/steps.ts';
 import {TONE_MARKS} from '../words.ts';
 import {hanging, type Lines, marked, type Screen, tinted} from './lines.ts';
+import {stepsOnScreen} from './steps.ts';
 
 /** A narrower column of causes goes beneath the words. */
 const CAUSE_WIDTH_MIN = 30;
@@ -41,10 +42,14 @@ export function answerLines(
 /** The table, the risks that are no failures and have no step, and the key. Then comes what is not in the verdict. */
 export function failureBlocks(result: Result, screen: Screen): readonly Lines[] {
 	const short = shortTable(result);
-	// Beside a failure that blocks, the harmless ones are left to the details. The loss of a node is always shown.
 	const hasBlocker = short.lines.some(({tone}) => tone === 'fail');
+	const gap = describeTableGap(result);
+	// Beside a flaw that blocks, the harmless failures are left to the details, also where only a guest network is missing. The loss of a node is always shown.
+	const isHarmless = (line: ShortLine): boolean =>
+		(line.tone === 'pass' || line.lacksOnlyAccess === true) && !hasNode(line);
+	const isCut = (hasBlocker || gap !== null) && !short.lines.every(isHarmless);
 	const lines = short.lines
-		.filter(line => !hasBlocker || line.tone !== 'pass' || hasNode(line))
+		.filter(line => !isCut || !isHarmless(line))
 		.map(line => ({...line, tone: shortTone(line.tone)}));
 	// Both parts are laid out as one table, so that they have the same columns.
 	const rows = [...lines, ...listWorstOutsideLines(short)];
@@ -52,13 +57,13 @@ export function failureBlocks(result: Result, screen: Screen): readonly Lines[] 
 	const rareAt = printed.findIndex(line => line.startsWith(TONE_MARKS.rare));
 	const rare = rareAt === -1 ? [] : printed.slice(rareAt);
 	const dim = (line: string): string => screen.paint.dim(line);
-	const {otherRisks, needed, recommended} = shownSteps(result);
+	const {otherRisks, needed, recommended} = stepsOnScreen(result);
 	const marks = [...leadingAnswersOf(result), ...otherRisks, ...needed, ...recommended];
 	const tones = marks.flatMap(({tone}) => tone ?? []);
 	return [
 		[
 			...printed.slice(0, printed.length - rare.length),
-			...hanging('  ', hasBlocker ? '' : (describeTableGap(result) ?? ''), screen),
+			...hanging('  ', hasBlocker ? '' : (gap ?? ''), screen),
 			...otherRisks.flatMap(({tone, text}) => marked(tone, text, screen)),
 			...hanging('Key: ', describeKey(result, lines, tones), screen).map(dim),
 		],

@@ -58,6 +58,8 @@ export type ShortLine = {
 	readonly evidence: string;
 	/** Whether its parts fail with their links up. Its rows are then among the result's `silentFailures`. */
 	readonly isSilent: boolean;
+	/** Its failures do no harm, and only the design’s lack of a guest network keeps it from a tick. */
+	readonly lacksOnlyAccess?: boolean;
 };
 
 export type ShortTable = {
@@ -245,6 +247,7 @@ function listLines(
 		const doubt = isAccessOpen ? [FORMS.effect('access-unknown')] : [];
 		return {
 			tone: isAccessOpen || isPauseOpen ? 'unknown' : toneOfRow(rows[0]),
+			lacksOnlyAccess: isAccessOpen && !isPauseOpen,
 			rows,
 			finding: findings.get(rows[0].id),
 			effects: toCells(
@@ -275,6 +278,7 @@ function listLines(
 			finding,
 			evidence: describeEvidence(failures, showsStops),
 			isSilent: false,
+			lacksOnlyAccess: group.every(kind => kind.lacksOnlyAccess),
 		};
 	});
 }

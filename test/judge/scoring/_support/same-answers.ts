@@ -5,7 +5,7 @@ import type {ReportInput} from '../../../../src/report/report.types.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 import {TONE_MARKS} from '../../../../src/report/words.ts';
 import {prepareResultForPage} from '../../../../src/studio/play/assessment.ts';
-import {leadingAnswersOf} from '../../../../src/report/summary/answers.ts';
+import {answersAboveTable, leadingAnswersOf} from '../../../../src/report/summary/answers.ts';
 
 /** Leaves the letters and digits, which no format wraps, escapes or marks up. */
 const bare = (text: string): string =>
@@ -36,9 +36,10 @@ export async function differingFormats(run: ReportInput): Promise<readonly strin
 		answer === undefined ? [] : {name, ...answer},
 	);
 	const findings = result.findings.filter(({id}) => id !== 'untested');
-	const differing = leadingAnswersOf(result).flatMap(({label, tone, word, cause, text}) => [
+	const causes = answersAboveTable(result).map(({cause}) => cause);
+	const differing = leadingAnswersOf(result).flatMap(({label, tone, word, text}, index) => [
 		...Object.entries(formats).flatMap(([format, shown]) =>
-			bare(shown).includes(bare(format === 'screen' ? label + word + cause : text))
+			bare(shown).includes(bare(format === 'screen' ? label + word + (causes[index] ?? '') : text))
 				? []
 				: `${format} lacks the answer on ${label}: ${text}`,
 		),

@@ -32,6 +32,8 @@ type Context = {
 	readonly latency: UnwordedAnswers['latency'];
 	/** The finding that the answer on quorum has given as its reason. */
 	readonly ofQuorum: Finding | undefined;
+	/** Whether the table of failures follows at once, with the causes of each loss and the other failures. */
+	readonly isAboveTable: boolean;
 };
 
 type Facts = Context & {readonly mark: Mark; readonly behind: readonly Finding[]};
@@ -102,7 +104,7 @@ function stateDataAtRisk(judged: AnswerInput, facts: Facts): Said | null {
 		return {word: 'at risk', cause: FORMS.reason('split-brain')};
 	}
 	return gravest?.harm === 'data' && isOfCheck(gravest) && markOf(gravest) === mark
-		? {...stateFlaw(judged, gravest, facts), remarks: countMore(judged, [], mark)}
+		? {...stateFlaw(judged, gravest, facts), remarks: countMore(judged, [], facts)}
 		: null;
 }
 
@@ -137,7 +139,7 @@ function wordOf(row: Row, total: number): Said['word'] {
 
 /** Names the failures that take most guests, together with those of the same kind and cause. */
 function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: Facts): Said {
-	const {mark, behind} = facts;
+	const {mark, behind, isAboveTable} = facts;
 	const total = judged.users.guests;
 	const weightOf = (row: Row): number =>
 		row.class === 'cold-start'
@@ -164,14 +166,15 @@ function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: F
 				total,
 				members: total === 1 ? [{ids: judged.subjects.guests.map(({name}) => name)}] : [],
 			},
-			causes: quoted?.causes ?? listSharedRootCauses(named),
+			causes:
+				quoted === undefined ? listSharedRootCauses(named) : isAboveTable ? [] : quoted.causes,
 			culprit: nameCulprit(named, judged.consequences),
 		}),
 		remarks: [
 			...(quoted === undefined ? [] : others.slice(0, 1)).map(({text}) =>
 				FORMS.alsoLost({lost: text, culprit: null}),
 			),
-			...countMore(judged, named, mark),
+			...countMore(judged, named, facts),
 			...(word === 'stay down' ? stateOthersRestart(judged, behind) : []),
 		],
 		tolerance: findTolerance(judged, named, mark),
@@ -214,7 +217,11 @@ const listOutages = ({consequences}: AnswerInput): readonly Row[] =>
 	withoutRedundantDaemons(consequences.filter(takesGuests));
 
 /** Counts all failures that the answer does not name, if some of them need the same decision or repair, are of a kind that it names, or take more guests. */
-function countMore(judged: AnswerInput, named: readonly Row[], mark: Mark): readonly FormText[] {
+function countMore(
+	judged: AnswerInput,
+	named: readonly Row[],
+	{mark, isAboveTable}: Facts,
+): readonly FormText[] {
 	const others = listOutages(judged).filter(
 		row => row.class !== 'cold-start' && !named.includes(row),
 	);
@@ -228,6 +235,9 @@ function countMore(judged: AnswerInput, named: readonly Row[], mark: Mark): read
 	if (most > mostOf(named)) {
 		const all = most === total ? 'all ' : '';
 		return [FORMS.moreFailures({count: others.length, most: `up to ${all}${most}`})];
+	}
+	if (isAboveTable) {
+		return [];
 	}
 	const isOfNamedKind = (row: Row): boolean =>
 		named.some(other => partName(other) === partName(row));

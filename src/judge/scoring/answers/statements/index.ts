@@ -10,11 +10,16 @@ import {stateSplitBrain} from './split-brain.ts';
 import {type Statement, type StatementOn, toSentence} from './statement.ts';
 import {FORMS} from '../../../../outcome/words/forms.ts';
 
-/** Lists the statements in the order of their questions: latency, quorum, split brain and guests. */
+type Setting = {
+	readonly storageLatency?: StorageLatency | undefined;
+	readonly isAboveTable?: boolean;
+};
+
+/** Lists the statements in the order of their questions: latency, quorum, split brain and guests. Above the table of failures, they do not repeat its lines. */
 export function listStatements(
 	judged: AnswerInput,
 	{latency, quorum, guests}: UnwordedAnswers,
-	storageLatency?: StorageLatency,
+	{storageLatency, isAboveTable = false}: Setting = {},
 ): readonly Statement[] {
 	const unformed = findUnformedCluster(judged);
 	const ofQuorum: StatementOn<'quorum'> | undefined =
@@ -27,13 +32,17 @@ export function listStatements(
 		storageLatency && stateStorageLatency(storageLatency),
 		ofQuorum,
 		stateSplitBrain(judged, quorum),
-		guests && stateGuestsAfter(judged, {latency, guests}, ofQuorum),
+		guests && stateGuestsAfter(judged, {latency, guests, isAboveTable}, ofQuorum),
 	].filter(statement => statement !== undefined);
 }
 
 function stateGuestsAfter(
 	judged: AnswerInput,
-	{latency, guests}: UnwordedAnswers & {readonly guests: object},
+	{
+		latency,
+		guests,
+		isAboveTable,
+	}: UnwordedAnswers & {readonly guests: object; readonly isAboveTable: boolean},
 	ofQuorum: StatementOn<'quorum'> | undefined,
 ): StatementOn<'users'> {
 	const base = {question: 'users', mark: guests.mark} as const;
@@ -44,7 +53,7 @@ function stateGuestsAfter(
 	}
 	const down = judged.users.guests === 0 ? undefined : findGuestsDown(judged);
 	return down === undefined || guests.mark === 'pass'
-		? stateGuests(judged, guests, {latency, ofQuorum: ofQuorum?.finding})
+		? stateGuests(judged, guests, {latency, ofQuorum: ofQuorum?.finding, isAboveTable})
 		: {...base, word: 'unavailable', ...down, remarks: [...down.remarks, ...access]};
 }
 
