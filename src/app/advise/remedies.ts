@@ -41,7 +41,7 @@ import {
 	needsManualStep,
 	wantsRepair,
 } from './effects/repair-outcome.ts';
-import {type RepairSearch, searchFrom, type Variant} from './search/search.ts';
+import {type RepairSearch, searchFrom, type Variant, withChanges} from './search/search.ts';
 import type {Design} from '../design/design.ts';
 import {describeRepairDrawback, withStepsDrawback} from './steps/drawbacks.ts';
 import {trySilentRemedy, wantsSilentRemedy} from './steps/silent-remedy.ts';
@@ -198,8 +198,8 @@ const tryOtherOffers = (judgement: Advised, {search, plan}: SearchOutcome) => ({
 
 type Fix = {
 	readonly search: RepairSearch;
-	/** Whether all changes of `repaired` are among the next steps, which have their own drawbacks. */
-	readonly isPlanned: boolean;
+	/** The changes of `repaired` that are among the next steps, which have their own drawbacks. */
+	readonly planned: readonly Proposal[];
 	readonly repaired: Variant;
 	/** The repair that the finding would get by itself, where a step takes its place. */
 	readonly alternative: Variant | undefined;
@@ -224,7 +224,7 @@ function fixesOf(
 			const isOther = ownRepair?.proposals.some(({id}) => !isIn(plan.final, id)) === true;
 			fixes.set(finding, {
 				search,
-				isPlanned: repaired.proposals.every(({id}) => isIn(plan.final, id)),
+				planned: repaired.proposals.filter(({id}) => isIn(plan.final, id)),
 				repaired,
 				alternative: isOther && ownRepair !== repaired ? ownRepair : undefined,
 			});
@@ -304,9 +304,13 @@ const listFindingsToRepair = (judgement: Judgement): readonly Finding[] =>
 		...judgement.findings.filter(({id}) => id in REPAIRED_NOTES),
 	].filter(finding => wantsRepair(finding, judgement));
 
-function withFix(finding: Finding, {search, repaired, isPlanned, alternative}: Fix): Finding {
-	const drawbackOf = (after: Variant, {leavesRisk}: Finding): Pick<Finding, 'drawback'> => {
-		const drawback = describeRepairDrawback({before: search.base, after}, leavesRisk === true);
+function withFix(finding: Finding, {search, repaired, planned, alternative}: Fix): Finding {
+	const drawbackOf = (
+		after: Variant,
+		{leavesRisk}: Finding,
+		before = search.base,
+	): Pick<Finding, 'drawback'> => {
+		const drawback = describeRepairDrawback({before, after}, leavesRisk === true);
 		return drawback === null ? {} : {drawback};
 	};
 	const withMainRepair = withRepair(finding, repaired);
@@ -314,7 +318,8 @@ function withFix(finding: Finding, {search, repaired, isPlanned, alternative}: F
 	return {
 		...withMainRepair,
 		...findChangesByFailure(search, finding, repaired),
-		...(!isPlanned && drawbackOf(repaired, withMainRepair)),
+		...(planned.length < repaired.proposals.length &&
+			drawbackOf(repaired, withMainRepair, withChanges(search, planned))),
 		...(other && {
 			alternative: {
 				remedy: other.remedy,

@@ -105,7 +105,7 @@ const fastestAt = (lines: readonly CableOrUplink[], end: string): number =>
 	Math.max(0, ...lines.filter(({ends}) => ends.includes(end)).map(rateOf));
 
 /** The speed at which a switch of this design has to be bought, so that it has ports for all its cables. It is 0 if the design states none. */
-const switchRateBps = (spec: DesignSpec, name: string): number =>
+export const switchRateBps = (spec: DesignSpec, name: string): number =>
 	writtenRateBps(fastestRateAt(spec, [name]));
 
 function buyMachines({before, after, newMachines}: Difference): readonly PartToBuy[] {

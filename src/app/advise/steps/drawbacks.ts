@@ -75,28 +75,25 @@ const isClaimed = ({id, old}: ChangedRow, repairStep: RepairStep): boolean =>
 
 type BeforeAndAfter = Pick<RepairStep, 'before' | 'after'>;
 
-/** The drawback of a repair that is not among the next steps. With `isRestDescribed`, its remedy already says what is left of the risk. */
+/** The drawback of the changes that lead from `before` to `after`. With `isRestDescribed`, its remedy already says what is left of the risk. */
 export const describeRepairDrawback = (
 	change: BeforeAndAfter,
 	isRestDescribed: boolean,
 ): string | null =>
 	joinSentences(
-		...change.after.proposals.map(({weakens}) => weakens),
+		...change.after.proposals.map(
+			({id, weakens}) => !hasId(change.before.proposals, id) && weakens,
+		),
 		isRestDescribed ? null : describeStillLost(stillLostIn(change), change.after.judgement),
 		findLostFailoverIn(change)?.text,
 		describeHarmIn(change),
 	) || null;
 
-/** A finding whose repair includes next steps gets their drawbacks, which may come from a simulation, before what else its repair costs. */
+/** A finding whose repair includes next steps gets their drawbacks, which may come from a simulation, before that of its other changes. */
 export function withStepsDrawback(finding: Finding, steps: readonly NextStep[]): Finding {
 	const repairSteps = steps.filter(({change = ''}) => finding.repair?.includes(change) === true);
-	const ofSteps = joinSentences(...repairSteps.map(step => step.drawback));
-	if (ofSteps === '') {
-		return finding;
-	}
-	const ownSentences = finding.drawback?.split(/(?<=\.) /) ?? [];
-	const others = ownSentences.filter(sentence => !ofSteps.includes(sentence));
-	return {...finding, drawback: joinSentences(ofSteps, ...others)};
+	const drawback = joinSentences(...repairSteps.map(step => step.drawback), finding.drawback);
+	return drawback === '' ? finding : {...finding, drawback};
 }
 
 /** Returns the failover that a step gives up, unless the design `end`, after the later steps, has it again. */

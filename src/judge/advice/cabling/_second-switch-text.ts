@@ -10,7 +10,8 @@ import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {findMovableLine, isSwitch} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
-import {fastestRateAt, switchRate} from '../../../model/edit/speeds.ts';
+import {switchRateBps} from '../_new-parts.ts';
+import {switchRate} from '../../../model/edit/speeds.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listEntries, writtenRateBps} from '../_sections.ts';
 import {joinSentences} from '../../checks/_sentences.ts';
@@ -137,9 +138,7 @@ function describeNewSwitches(after: DesignSpec, newSwitches: readonly NewPartner
 		const speed = otherRates.length === 0 && rateBps > 0 ? ` of ${formatRateBps(rateBps)}` : '';
 		const oldNames = formatNamesBriefly(sameJoin.map(({old}) => old));
 		const place = sameJoin.length === 1 ? '' : ` beside each of ${oldNames}`;
-		const fastestBps = maxOf(
-			sameJoin.map(({name}) => writtenRateBps(fastestRateAt(after, [name]))),
-		);
+		const fastestBps = maxOf(sameJoin.map(({name}) => switchRateBps(after, name)));
 		const uplinkSpeed =
 			speed !== '' && fastestBps > rateBps ? ` (${formatRateBps(fastestBps)})` : '';
 		const extras = [

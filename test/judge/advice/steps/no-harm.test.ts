@@ -1,9 +1,13 @@
 /** Advice hides no danger, fits the platform and the place, and says what it rests on. */
 import test from 'ava';
+import type {Variant} from '../../../../src/app/advise/search/search.ts';
+import {describeRepairDrawback} from '../../../../src/app/advise/steps/drawbacks.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {check, init} from '../../../../src/app/index.ts';
+import type {Proposal} from '../../../../src/judge/advice/_change.ts';
 import {NO_PROBLEM} from '../../../../src/judge/advice/_problems.ts';
 import {fencing} from '../../../../src/judge/advice/votes/fencing.ts';
+import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
@@ -53,9 +57,22 @@ test('no latency is offered for acceptance that is beyond what the platform tole
 	t.is(offerIn(pair('20ms', PROXMOX)), '');
 	t.is(offerIn(pair('200ms', UNFENCED)), '');
 	tells(t, offerIn(pair('4ms', PROXMOX)), ['profile: pve-current']);
-	tells(t, offerIn(pair('1.2ms', PROXMOX)), ['rtt: p99 < 3.8ms']);
-	tells(t, offerIn(pair('20ms', UNFENCED)), ['rtt: p99 < 42ms']);
 });
+
+// A round trip takes the line twice, and up to 1.3 ms in the two hosts: 3.7 and 41.3 ms. An offer is the next figure of two digits above that.
+for (const [oneWay, stack, offeredMs, nextLowerMs] of [
+	['1.2ms', PROXMOX, 3.8, 3.7],
+	['20ms', UNFENCED, 42, 41],
+] as const) {
+	test(`the limit offered for a line of ${oneWay} is met, and the next lower one is not`, t => {
+		const statusUnder = (ms: number) =>
+			resultOf(pair(oneWay, stack, `requirements: {lines: ["rtt: p99 < ${ms}ms"]}`)).checks.find(
+				({id}) => id === 'ring-latency',
+			)?.status;
+		tells(t, offerIn(pair(oneWay, stack)), [`rtt: p99 < ${offeredMs}ms`]);
+		t.deepEqual([offeredMs, nextLowerMs].map(statusUnder), ['pass', 'unknown']);
+	});
+}
 
 test('the answer names the platform’s limit after a laxer one has replaced it', t => {
 	const answerWith = (oneWay: string, requirements: string): string =>
@@ -232,4 +249,21 @@ test('the upgrade of a cluster with Gluster says that version 9 lacks it', t => 
 		resultOf(text).checks.find(({id}) => id === 'release-supported')?.remedy ?? '';
 	t.regex(remedyIn(init({storage: 'gluster'}).text), /Install.*no GlusterFS/);
 	t.regex(remedyIn(shippedText('openvpn-two-node')), /running one\.$/);
+});
+
+test('a repair that builds on a step names only the drawback of its other changes', t => {
+	const text = pair('0.1ms', PROXMOX);
+	const {network} = check(text);
+	const [design, judgement] = [{spec: specOf(text), network}, judge({network, runs: []})];
+	const variantWith = (...ids: readonly string[]): Variant => ({
+		design,
+		judgement,
+		proposals: ids.map(id => ({id, weakens: `It weakens ${id}.`}) as Proposal),
+	});
+	const after = variantWith('step', 'other');
+	t.is(describeRepairDrawback({before: variantWith('step'), after}, false), 'It weakens other.');
+	t.is(
+		describeRepairDrawback({before: variantWith(), after}, false),
+		'It weakens step. It weakens other.',
+	);
 });
