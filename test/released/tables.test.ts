@@ -10,10 +10,12 @@ import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {quorumStateOf, resetsNodes} from '../../src/outcome/quorum.ts';
 import {resumesByHand, splitsGateway} from '../../src/outcome/rows.ts';
 import {consequenceOf} from '../../src/outcome/severity.ts';
+import {shortTable} from '../../src/report/summary/short-table.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {cellRowSchema} from '../../src/stored/cells.schema.ts';
 import {isNewerResult, migrateResult} from '../../src/stored/result.ts';
 import {migrateRow} from '../../src/stored/rows.ts';
+import {testSomeCases} from '../report/_support/claims/some-cases.ts';
 import {FIXTURES} from './_support/releases.ts';
 
 const tar = (...words: string[]) =>
@@ -71,9 +73,17 @@ for (const name of NAMES) {
 			(text, [was, is]) => text.replace(was, is),
 			tar('-xO', `tables/${name}.txt`),
 		);
-		// 0.13.0 did not say where a line's worst case is that of only some of its failures.
+		// 0.13.0 did not say where a line's worst case is that of only some of its failures, so the rows decide that.
 		const table = tablesOn(screenOf(result)).replaceAll(/in\s+some\s+cases,/g, '');
 		t.deepEqual(wordsOf(table), wordsOf(printed));
+		const {columns, lines, outsideLines} = shortTable(result);
+		const claims = [...lines, ...outsideLines].flatMap(({cells, rows}) =>
+			testSomeCases(cells[columns.indexOf('Guests')] ?? '', rows),
+		);
+		t.deepEqual(
+			claims.filter(({isTrue}) => !isTrue),
+			[],
+		);
 		t.like(result, {verdict: saved.verdict, score: saved.score});
 		t.deepEqual(
 			result.consequences.map(row => [row.id, row.status, consequenceOf(row)]),

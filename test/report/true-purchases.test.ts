@@ -14,6 +14,7 @@ import {type Changes, compiled, withKeys} from '../_support/key-edits.ts';
 import {shippedText} from '../_support/networks.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
 import type {CausedLoss} from '../../src/judge/advice/_caused-losses.ts';
+import {testSomeCases} from './_support/claims/some-cases.ts';
 
 const CEPH = `schemaVersion: 2
 name: five
@@ -95,6 +96,12 @@ test('a line of failures does not say of all what only some do', t => {
 	const {lines} = shortTable(check(PAIR).result);
 	const ofNodes = lines.find(({rows}) => rows.some(({id}) => id === 'server:db2'));
 	t.regex(ofNodes?.cells.at(-1) ?? '', /^in some cases, postgres restarts/);
+	const {cells = [], rows = []} = ofNodes ?? {};
+	const cell = cells.at(-1) ?? '';
+	const ofHost = rows.filter(({id}) => id === 'server:db1');
+	t.like(testSomeCases(cell, rows), [{isTrue: true}]);
+	t.like(testSomeCases(cell.replace('in some cases, ', ''), rows), [{isTrue: false}]);
+	t.like(testSomeCases(cell, ofHost), [{isTrue: false}]);
 });
 
 test('a BMC that dies with both supplies is named among what was not judged', t => {

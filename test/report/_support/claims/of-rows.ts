@@ -1,7 +1,9 @@
 /** The lines of the table of failures, held against the raw events of their runs. The screen and page 1 have its `short` form. */
+import type {Row} from '../../../../src/outcome/row.schema.ts';
 import {BUYER_STATUS_WORDS} from '../../../../src/report/words.ts';
 import {type Aftermath, type GuestFate, readAftermath} from './history.ts';
 import {type Claim, type Law, readDurationMs, readSection, type Reported} from './law.ts';
+import {testSomeCases} from './some-cases.ts';
 
 const STOPPED_WORK =
 	'(?:(?:some )?(?:replication stops|backups stop)|no failover (?:until the repair|for some guests))';
@@ -27,6 +29,7 @@ type Line = {
 	readonly title: string;
 	/** The printed cells, by the titles of their columns. */
 	readonly cells: Readonly<Record<string, string>>;
+	readonly rows: readonly Row[];
 	readonly aftermaths: readonly Aftermath[];
 	/** Whether each of its failures has a run that can show all its harm. */
 	readonly isAllSimulated: boolean;
@@ -46,6 +49,7 @@ function readLines(report: Reported, table: Table): readonly Line[] {
 		return {
 			title,
 			cells: Object.fromEntries(columns.map((name, at) => [name, printed[index]?.[at] ?? ''])),
+			rows,
 			aftermaths: runs
 				.filter(({id}) => ids.has(id))
 				.map(({events}) => readAftermath(network, events)),
@@ -163,6 +167,11 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 	'as many guests restart as a line says': countLaw('restart', ({state, hasRestarted}, cell) =>
 		cell.includes('their users are on it') ? hasRestarted : state === 'restarted',
 	),
+
+	'a line says “in some cases” exactly if some of its failures spare the guests': report =>
+		readLines(report, 'full').flatMap(({cells, rows}) =>
+			rows.length === 0 ? [] : testSomeCases(cells['Guests'] ?? '', rows),
+		),
 
 	'a restart is timed from the fault': timeLaw(RESTART, 'restarted'),
 
