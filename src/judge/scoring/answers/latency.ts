@@ -72,11 +72,23 @@ export function decideLatencyAnswer(
 		};
 	}
 	const about = finding?.id ?? null;
-	const answer = decideStateAndMark(state, behind);
+	const answer = unlessLimitIsOpen(decideStateAndMark(state, behind), judged, trips);
 	// Figures that assume the best case can show a flaw, but not that there is none.
 	const isOpen = answer.mark === 'unknown' && belowTarget !== 'no' && assumesBestCase(judged);
 	return {...answer, about, belowTarget: isOpen ? 'unknown' : belowTarget, limitMs, ...trips};
 }
+
+/** Beside a flaw that blocks, a check without an answer is only a note. Round trips that may miss their limit are still not allowed. */
+const unlessLimitIsOpen = (
+	answer: ReturnType<typeof decideStateAndMark>,
+	judged: AnswerInput,
+	{idle}: AnswerRoundTrips,
+): typeof answer =>
+	answer.mark === 'accepted' &&
+	answer.findings.includes(UNTESTED) &&
+	!isAllowedByOwner(idle, judged)
+		? {...answer, mark: 'unknown'}
+		: answer;
 
 const assumesBestCase = ({latency}: AnswerInput): boolean =>
 	latency?.assumesOneSite === true || latency?.assumesDirectPath === true;

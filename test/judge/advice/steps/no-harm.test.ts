@@ -74,6 +74,13 @@ for (const [oneWay, stack, offeredMs, nextLowerMs] of [
 	});
 }
 
+test('round trips that may miss the owner’s limit are not marked as allowed, also beside a split brain', t => {
+	const markUnder = (ms: number) =>
+		resultOf(pair('20ms', UNFENCED, `requirements: {lines: ["rtt: p99 < ${ms}ms"]}`)).answers
+			.latency?.mark;
+	t.deepEqual([42, 41, 40].map(markUnder), ['accepted', 'unknown', 'fail']);
+});
+
 test('the answer names the platform’s limit after a laxer one has replaced it', t => {
 	const answerWith = (oneWay: string, requirements: string): string =>
 		resultOf(pair(oneWay, PROXMOX, `requirements: {${requirements}}`)).answers.latency?.text ?? '';
