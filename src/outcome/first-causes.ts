@@ -33,14 +33,21 @@ export function withFirstCauses(
 	const roots = disruptions.filter(
 		root => (root.subject === 'store' || root.subject === 'cluster') && needsRepair(root),
 	);
+	// Copies that diverge fail requests only once they meet again. A guest whose wait ends in errors has reached no copy.
+	const rootsFor = ({fromMs}: Disruption, id: string): readonly Disruption[] =>
+		disruptions.some(
+			other => other.state === 'paused' && other.toMs === fromMs && other.ids.includes(id),
+		)
+			? roots.filter(({state}) => state !== 'diverged')
+			: roots;
 	const traced =
 		roots.length === 0
 			? disruptions
 			: disruptions.flatMap(disruption =>
 					disruption.subject === 'guest' && isLasting(disruption) && isFollowing(disruption)
-						? splitBy(disruption, id => findRoot(roots, disruption, guestNamed(network, id))).map(
-								([part, root]) => (root ? {...part, cause: root.cause} : part),
-							)
+						? splitBy(disruption, id =>
+								findRoot(rootsFor(disruption, id), disruption, guestNamed(network, id)),
+							).map(([part, root]) => (root ? {...part, cause: root.cause} : part))
 						: disruption,
 				);
 	return withStandbys(network, traced);

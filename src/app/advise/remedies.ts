@@ -2,6 +2,7 @@
  * Gives a judgement its next steps, and each finding a remedy: a repair that works in the forecast, a way to get a missing answer,
  * or advice that was not tried.
  */
+import {mapValues} from 'es-toolkit/object';
 import {counted} from '../../core/text.ts';
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {generalAdvice, describeManualTakeover} from '../../judge/advice/general/_general-advice.ts';
@@ -315,11 +316,21 @@ function withFix(finding: Finding, {search, repaired, planned, alternative}: Fix
 	};
 	const withMainRepair = withRepair(finding, repaired);
 	const other = alternative && withRepair(finding, alternative);
+	const {repairByFailure} = findChangesByFailure(search, finding, repaired);
+	const isPlanned = planned.length === repaired.proposals.length;
+	const {drawback} = isPlanned
+		? {}
+		: drawbackOf(repaired, withMainRepair, withChanges(search, planned));
+	const drawbackOfOnly = (ids: readonly string[]): string | null => {
+		const changes = repaired.proposals.filter(({id}) => ids.includes(id));
+		return drawbackOf(withChanges(search, changes) ?? repaired, withMainRepair).drawback ?? null;
+	};
 	return {
 		...withMainRepair,
-		...findChangesByFailure(search, finding, repaired),
-		...(planned.length < repaired.proposals.length &&
-			drawbackOf(repaired, withMainRepair, withChanges(search, planned))),
+		...(repairByFailure && {repairByFailure}),
+		...(drawback !== undefined && {drawback}),
+		...(drawback !== undefined &&
+			repairByFailure && {drawbackByFailure: mapValues(repairByFailure, drawbackOfOnly)}),
 		...(other && {
 			alternative: {
 				remedy: other.remedy,

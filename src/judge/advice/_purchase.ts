@@ -219,3 +219,20 @@ export function shoppingList(purchase: Purchase): readonly string[] {
 		return `${kind === 'diskGiB' ? formatTerabytes(count * 2 ** 30) : count} ${oneOrMany(count, one, many)}`;
 	});
 }
+
+/** No list of hardware has a line for these: they are places or services, or are bought only if the present part will not do. */
+const BEYOND_HARDWARE: readonly PurchaseItem[] = [
+	'sites',
+	'racks',
+	'routes',
+	'subnets',
+	'addresses',
+	'mlagSwitches',
+	'mlagPeers',
+	'fasterSwitches',
+	'controllers',
+];
+
+/** Lists in words that part of a purchase which no total includes or misses. */
+export const listBeyondHardware = (purchase: Purchase): readonly string[] =>
+	shoppingList(Object.fromEntries(BEYOND_HARDWARE.map(kind => [kind, purchase[kind] ?? 0])));

@@ -106,6 +106,10 @@ export const nextStepFields = {
 				.optional(),
 			risks: z.int().nonnegative(),
 			hardware: purchaseFields.hardware,
+			beyondHardware: z
+				.array(z.string())
+				.describe('What the steps buy that `hardware` has no line for, such as a site.')
+				.optional(),
 			outagesLeft: z
 				.array(
 					z.object({

@@ -30,7 +30,7 @@ export function describeRunOutages(
 ): readonly string[] {
 	const outcome = readOutcome(network, run, steps);
 	const entries = outcome.disruptions
-		.filter(({subject, state}) => !['node', 'cluster'].includes(subject) || state === 'overfilled')
+		.filter(({subject}) => !['node', 'cluster'].includes(subject))
 		.filter(({state}) => state !== 'diverged' && state !== 'failed')
 		.sort((a, b) => rankOf(a) - rankOf(b) || lengthOf(b) - lengthOf(a))
 		.flatMap(entry => entry.ids.map(id => ({...entry, ids: [id]})));

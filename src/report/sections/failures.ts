@@ -1,5 +1,5 @@
 /** The whole table of failures. A line has the words of the first screen, and beneath them the reason and the remedy of its finding. */
-import {intersection} from 'es-toolkit/array';
+import {intersection, uniq} from 'es-toolkit/array';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {joined} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -111,7 +111,7 @@ function explainFindings(line: ShortLine, all: readonly ShortLine[], sources: So
 	});
 }
 
-/** Leaves a finding only those changes of its repair that these failures need. */
+/** Leaves a finding only those changes of its repair that these failures need, and only their drawbacks. */
 function narrowRepair(finding: Finding, rows: readonly Row[]): Finding {
 	const {repair = [], repairByFailure = {}, steps = [], failures} = finding;
 	const wanted = rows.flatMap(({id}) =>
@@ -119,7 +119,14 @@ function narrowRepair(finding: Finding, rows: readonly Row[]): Finding {
 	);
 	const own = intersection(repair, wanted);
 	const remedy = own.map(change => steps[repair.indexOf(change)]).join(' ');
-	return own.length === repair.length ? finding : {...finding, repair: own, remedy, toBuy: []};
+	if (own.length === repair.length) {
+		return finding;
+	}
+	const {drawbackByFailure: drawbacks} = finding;
+	const drawback = drawbacks
+		? uniq(rows.flatMap(({id}) => drawbacks[id] ?? [])).join(' ') || undefined
+		: finding.drawback;
+	return {...finding, repair: own, remedy, toBuy: [], drawback};
 }
 
 /** A finding that a check explains keeps its place among the findings, and the line only points there. */

@@ -1,4 +1,5 @@
 /** The hardware as a list to order from: its lines, and a sum that says what it leaves out. */
+import {difference} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {counted, joined} from '../../core/text.ts';
 import {
@@ -82,14 +83,16 @@ export function describeStepsOnTop(result: Result): readonly string[] {
 	const buying = nextSteps.filter(({toBuy}) => toBuy.length > 0);
 	const hardware = buying.some(({need}) => need === 'needed') ? afterNeededSteps?.hardware : [];
 	const {amounts, gaps, total} = orderOf(hardware ?? []);
+	const present = orderOf(result.hardware ?? []);
 	// What has to be bought only if the owner's hardware lacks a feature is in neither total.
-	if (amounts === null || total === orderOf(result.hardware ?? []).total) {
+	if (amounts === null || total === present.total) {
 		return buying.length === 0 ? [] : ['The purchases in the steps come on top.'];
 	}
 	const isAll = buying.every(({need}) => need === 'needed');
+	const unlisted = afterNeededSteps?.beyondHardware ?? [];
 	return [
-		`With the needed steps: ${amounts}.`,
-		...gaps,
+		`With the needed steps: ${amounts}${unlisted.length === 0 ? '' : `, plus ${joined(unlisted)}`}.`,
+		...difference(gaps, present.gaps),
 		...(isAll ? [] : ['The purchases in the recommended steps come on top.']),
 	];
 }

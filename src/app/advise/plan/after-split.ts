@@ -183,6 +183,7 @@ function withoutRepair(finding: Finding): Finding {
 		toBuy,
 		steps,
 		drawback,
+		drawbackByFailure,
 		alternative,
 		leavesRisk,
 		riskLeft,

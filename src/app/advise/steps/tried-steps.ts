@@ -1,4 +1,5 @@
 /** Words the steps of a repair plan, with one entry for each change, and says where the needed ones end. */
+import {listBeyondHardware, sumPurchases} from '../../../judge/advice/_purchase.ts';
 import {listPurchases} from '../../../judge/advice/_proposal.ts';
 import {isLatencyUnknown} from '../../../judge/scoring/answers/state-and-mark.ts';
 import {
@@ -171,10 +172,16 @@ export function describeAfterNeeded(
 			...(blocker !== undefined && !isFatal(blocker) && {isUncertain: true}),
 			risks: listRisksToDecide(after).length,
 			hardware: hardwareOf(unblocked.design.network),
+			...describeBeyondHardware(unblocked),
 			outagesLeft: listLargeOutages(after),
 			...(missesTwoMs(after) && {missesTwoMs: true}),
 			...(isLatencyUnknown(after) && {isLatencyUnknown: true}),
 			evidence: proof === undefined ? 'static' : 'simulated',
 		},
 	};
+}
+
+function describeBeyondHardware({proposals}: RepairPlan['unblocked']) {
+	const beyondHardware = listBeyondHardware(sumPurchases(proposals.map(({purchase}) => purchase)));
+	return beyondHardware.length === 0 ? {} : {beyondHardware};
 }

@@ -1,5 +1,6 @@
 import {difference, intersection, isSubset} from 'es-toolkit/array';
 import {intersects} from '../../../core/lists.ts';
+import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
@@ -29,13 +30,20 @@ export const separateRisk: RepairKind = ({spec, network}, {losses}) => {
 		...devices.filter(device => isSwitch(spec, device)),
 		...cables,
 	];
-	const count = Math.min(GROUPS, parts.length);
+	return [spread(spec, name, {parts, count: Math.min(GROUPS, parts.length)})];
+};
+
+type Spreading = {readonly parts: readonly string[]; readonly count: number};
+
+function spread(spec: DesignSpec, name: string, {parts, count}: Spreading): Repair {
 	const groups = Array.from({length: count}, (_, group) =>
 		parts.filter(part => parts.indexOf(part) % count === group),
 	);
-	const spread: Repair = {
+	return {
 		id: `${REPAIRS.separateRisk}:${name}`,
 		title: titleOf(spec, name, groups),
+		listLeaner: () =>
+			count > 2 ? [{...spread(spec, name, {parts, count: count - 1}), mustDoAsWell: true}] : [],
 		change(draft) {
 			const risks = (draft.sharedRisks ??= {});
 			const {kind, reliability} = entryOf(risks, name);
@@ -56,8 +64,7 @@ export const separateRisk: RepairKind = ({spec, network}, {losses}) => {
 			}
 		},
 	};
-	return [spread];
-};
+}
 
 /** What keeps the parts of a shared risk apart. */
 function separationOf(spec: DesignSpec, name: string) {
@@ -76,10 +83,11 @@ function titleOf(
 ): string {
 	const {kind, title = name} = entryOf(spec.sharedRisks, name);
 	const {preposition, place} = separationOf(spec, name);
-	const rest = third === undefined ? '' : `, and ${formatNamesBriefly(third)} to a third`;
+	const rest = third === undefined ? '' : `, and ${formatNamesBriefly(third)} to another`;
 	const ifOther =
 		kind === undefined && place !== 'route'
 			? ` If ${name} is no rack, give it \`kind: chassis\` or \`kind: power\` under \`sharedRisks\` instead.`
 			: '';
-	return `Leave only ${formatNamesBriefly(stays)} ${preposition} ${title}. Move ${formatNamesBriefly(second)} to a second ${place}${rest}.${ifOther}`;
+	const own = `a ${place} of ${oneOrMany(second, 'its', 'their')} own`;
+	return `Leave only ${formatNamesBriefly(stays)} ${preposition} ${title}. Move ${formatNamesBriefly(second)} to ${own}${rest}.${ifOther}`;
 }

@@ -5,13 +5,15 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {lastingTieAt, describeAddressTie} from '../../../model/network/queries/guest-address.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
-import type {Check, Cost} from '../check.types.ts';
+import type {Check, CheckOutcome, Cost} from '../check.types.ts';
 import {listMissingPathCosts, missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 import {failsFor, about} from '../_costs.ts';
 import {figures} from '../_figures.ts';
 import {uniq} from 'es-toolkit/array';
+
+const ONLY_WITH_ADDRESS = 'Users reach a moved guest only once its address is moved too';
 
 export const usersReachServices: Check = {
 	id: 'users-reach-services',
@@ -54,15 +56,8 @@ export const usersReachServices: Check = {
 		)
 			? packets.evidence
 			: 'static';
-		const tested = new Set(placements.map(({name}) => name)).size;
-		const reached = passed(
-			`Users reach ${counted(tested, 'guest')} on every node that may run them.`,
-			values,
-			evidence,
-		);
-		const title = 'Users reach the guests that name them';
 		if (first === undefined) {
-			return tested < network.workload.services.length ? withOutcomeTitle(title, reached) : reached;
+			return passFor(network, placements, {values, evidence});
 		}
 		return failed(
 			{
@@ -81,13 +76,31 @@ export const usersReachServices: Check = {
 	},
 };
 
+/** The check's own title stands only if it is true of every guest, without anybody's help. */
+function passFor(
+	{workload}: Network,
+	placements: ReturnType<typeof judgePlacements>,
+	{values, evidence}: {readonly values: CheckOutcome['values']; readonly evidence: Evidence},
+): CheckOutcome {
+	const tested = new Set(placements.map(({name}) => name)).size;
+	const reason = `Users reach ${counted(tested, 'guest')} on every node that may run them.`;
+	if (placements.some(({isTied}) => isTied)) {
+		const byHand = `${reason} Somebody has to move the address of a guest that moves.`;
+		return withOutcomeTitle(ONLY_WITH_ADDRESS, passed(byHand, values, evidence));
+	}
+	const reached = passed(reason, values, evidence);
+	return tested < workload.services.length
+		? withOutcomeTitle('Users reach the guests that name them', reached)
+		: reached;
+}
+
 /** Judges each guest with named users on every node that may run it: by the runs' probes, or else by the design. `why` is `null` if it is reached. */
 function judgePlacements(network: Network, packets: ProbeResults) {
 	return network.workload.services.filter(statesUsers).flatMap(guest => {
 		const {name, server, group, highlyAvailable} = guest;
 		return (highlyAvailable ? group : [server]).map(place => {
-			const at = {name, place, isHome: place === server};
 			const tie = lastingTieAt(network, guest, place);
+			const at = {name, place, isHome: place === server, isTied: tie !== null};
 			if (tie?.kind === 'subnet') {
 				return {...at, isObserved: false, why: describeAddressTie(guest, tie)};
 			}

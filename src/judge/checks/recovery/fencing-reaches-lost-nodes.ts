@@ -1,5 +1,5 @@
-import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
+import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {judgeFenceTimeout} from './_fence-timeout.ts';
 import {listed} from '../../../core/text.ts';
 import {clusterHasFormed} from '../_premises.ts';
@@ -8,6 +8,7 @@ import {findFencingGaps} from '../../impact/fencing-gaps.ts';
 
 const TEXT = {
 	reached: 'Every node that one of these failures takes from the cluster can be fenced.',
+	unlessCutOff: 'A lost node can be fenced, unless the way to its fence device is down too',
 };
 
 export const fencingReachesLostNodes: Check = {
@@ -55,14 +56,14 @@ export const fencingReachesLostNodes: Check = {
 				values,
 			);
 		}
-		return (
-			timeout ??
-			passed(
-				latent.length === 0
-					? TEXT.reached
-					: `${TEXT.reached} At least one node cannot be fenced while one of these is down, so monitor them: ${listed(latent)}.`,
-				values,
-			)
-		);
+		return timeout ?? passWith(latent, values);
 	},
 };
+
+/** `latent` names the parts that take no node with them, but without which some node cannot be fenced. */
+function passWith(latent: readonly string[], values: CheckOutcome['values']): CheckOutcome {
+	const reason = `${TEXT.reached} At least one node cannot be fenced while one of these is down, so monitor them: ${listed(latent)}.`;
+	return latent.length === 0
+		? passed(TEXT.reached, values)
+		: withOutcomeTitle(TEXT.unlessCutOff, passed(reason, values));
+}

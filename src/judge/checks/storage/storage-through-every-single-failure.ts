@@ -1,13 +1,16 @@
 import {maxOf} from '../../../core/lists.ts';
 import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
-import {CANNOT_START, failed, passed} from '../_outcome.ts';
+import {CANNOT_START, failed, passed, withOutcomeTitle} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
 import type {Check} from '../check.types.ts';
 import {storageOutages, joinRowTitles} from './_storage-outages.ts';
 import {buildImpactTable} from '../../impact/table.ts';
 import {about} from '../../../outcome/disruptions.ts';
 import {longestPassingMs} from '../../../outcome/rows.ts';
+import {damagesData} from '../../../outcome/severity.ts';
 import {NO_SHARED_STORAGE} from '../_nothing-to-check.ts';
+
+const DIVERGES = 'No required failure stops all of the shared storage, but its data is at risk';
 
 export const storageThroughEverySingleFailure: Check = {
 	id: 'storage-through-every-single-failure',
@@ -40,11 +43,15 @@ export const storageThroughEverySingleFailure: Check = {
 		};
 		const [first] = outages.violated;
 		const reason = `Shared storage stops with the failure of ${joinRowTitles(outages.violated)}.`;
-		return first === undefined
-			? passed(
+		if (first !== undefined) {
+			return failed({reason}, values, first.evidence);
+		}
+		// Copies that diverge have a check of their own, but such storage has not survived.
+		return rows.some(({outcome}) => about(outcome.disruptions, 'storage').some(damagesData))
+			? withOutcomeTitle(DIVERGES, passed(`${DIVERGES}.${outages.note}`, values))
+			: passed(
 					'Shared storage is usable after every failure that it has to survive.' + outages.note,
 					values,
-				)
-			: failed({reason}, values, first.evidence);
+				);
 	},
 };

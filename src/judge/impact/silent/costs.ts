@@ -98,7 +98,7 @@ function findSilentRow(
 		...risked,
 	]
 		.filter(tested => cables.length > 0 && listWorseRespects(tested, row).length > 0)
-		.sort(heaviestFirst);
+		.sort((a, b) => heaviestFirst(a, b) || oneWayLast(a, b));
 	if (worst === undefined) {
 		return undefined;
 	}
@@ -115,6 +115,10 @@ function findSilentRow(
 		},
 	};
 }
+
+/** A cable that costs as much when it goes silent is named for that, with the others that do. */
+const oneWayLast = (a: SilentTest, b: SilentTest): number =>
+	Number(a.isOneWay ?? false) - Number(b.isOneWay ?? false);
 
 /** The worst that a failover can do if it takes longer than the watchdog waits. The guests that a lost link takes do not come back from it. */
 function resetEveryNode(network: Network, usual: Row): readonly Outcome[] {

@@ -71,6 +71,10 @@ export const findingSchema = z.object({
 		.describe('The changes of a repair in the order of work, each with what it buys.')
 		.optional(),
 	drawback: z.string().describe('What the repair costs besides money.').optional(),
+	drawbackByFailure: z
+		.record(z.string(), z.string().nullable())
+		.describe('For each failure in `repairByFailure`, the drawback of only its changes.')
+		.optional(),
 	alternative: z
 		.object({remedy: z.string(), toBuy: z.array(z.string()), drawback: z.string().optional()})
 		.describe('Another repair that was tried, where the remedy is one of `nextSteps`.')
