@@ -21,6 +21,8 @@ export type RepairHarm = {
 	readonly findings: readonly Finding[];
 	/** Set if it is not known which of several needed steps makes the failures cost more. */
 	readonly isOfAllSteps?: boolean;
+	/** Those of the findings for which that is not known. */
+	readonly risksOfAllSteps?: readonly Finding[];
 };
 
 /**
@@ -60,7 +62,7 @@ export function isHarmfulRepair(before: Judgement, after: Judgement): boolean {
 
 /** Words the harm as a drawback, or returns `null` if there is none. */
 export function describeRepairHarm(
-	{failures, findings, isOfAllSteps = false}: RepairHarm,
+	{failures, findings, isOfAllSteps = false, risksOfAllSteps = []}: RepairHarm,
 	after: Judgement,
 ): string | null {
 	const bySeverity = failures.toSorted((a, b) => severityOf(b) - severityOf(a));
@@ -68,11 +70,13 @@ export function describeRepairHarm(
 	const [worst, ...others] = groupBy(bySeverity, row => describeHigherCost(row.old, row));
 	const name = (rows: readonly Row[]): string =>
 		partsText(intersection(failures, rows), after.consequences);
+	const leadOf = (finding: Finding): string =>
+		risksOfAllSteps.includes(finding) ? 'New risk of all needed steps together' : 'New risk';
 	const sentences = [
 		worst &&
 			`${isOfAllSteps ? 'With all needed steps together, a' : 'A'} failure of ${name(worst[1])} then costs more: ${worst[0]}.`,
 		others.length > 0 && `So does a failure of ${name(others.flatMap(([, rows]) => rows))}.`,
-		...findings.map(finding => `New risk: ${describeNewRisk(finding, after)}`),
+		...findings.map(finding => `${leadOf(finding)}: ${describeNewRisk(finding, after)}`),
 	];
 	return joinSentences(...sentences) || null;
 }

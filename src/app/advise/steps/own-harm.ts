@@ -77,9 +77,12 @@ export function keepHarmOf(
 		const cost = costIn(harms.at(-1), id);
 		return isBroughtHere(harm => cost !== undefined && costIn(harm, id) === cost);
 	});
+	const hasOthers = proposals.length > 1;
+	const forecastRisks = harms.at(-1)?.findings ?? [];
 	return {
 		failures: own,
 		findings: findings.filter(({id}) => isBroughtHere(harm => hasId(harm.findings, id))),
-		isOfAllSteps: steps.length > 1 && own.some(({id}) => costIn(harms.at(-1), id) === undefined),
+		isOfAllSteps: hasOthers && own.some(({id}) => costIn(harms.at(-1), id) === undefined),
+		risksOfAllSteps: hasOthers ? findings.filter(({id}) => !hasId(forecastRisks, id)) : [],
 	};
 }
