@@ -75,10 +75,26 @@ services:
 requirements: {purpose: two-sites-ha}
 `;
 
+function costsOf(result: Result): string {
+	const document = {title: '', meta: '', blocks: [costsSection(result)]};
+	return documentText(document, {width: 400, colour: false}).replaceAll(/\s+/g, ' ');
+}
+
+test('a new LAG gets fast LACP, and so brings no risk of a reset', t => {
+	const text = costsOf(check(TWO_ROOMS).result);
+	t.regex(text, /with the first \(fast LACP\)\. To buy: 1 line between sites\. (?!Drawback)/);
+});
+
 test('a part of a fix has only its own drawback', t => {
-	const document = {title: '', meta: '', blocks: [costsSection(check(TWO_ROOMS).result)]};
-	const text = documentText(document, {width: 400, colour: false}).replaceAll(/\s+/g, ' ');
-	t.regex(text, /To buy: 1 line between sites\. Drawback: New risk: Slow LACP/);
+	const {result} = check(TWO_ROOMS);
+	const drawback = 'The line takes months to lay.';
+	const findings = result.findings.map(finding =>
+		finding.repairByFailure?.['cable:fibre'] === undefined
+			? finding
+			: {...finding, drawback, drawbackByFailure: {'cable:fibre': drawback}},
+	);
+	const text = costsOf({...result, findings});
+	t.regex(text, /To buy: 1 line between sites\. Drawback: The line takes months/);
 	t.regex(text, /To buy: 4 NIC ports and 4 cables\. (?!Drawback)/);
 });
 

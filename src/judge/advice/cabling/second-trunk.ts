@@ -20,6 +20,8 @@ const SENTENCES = {
 	peer: (ends: string) => `Join ${ends} by two cables in one LAG.`,
 	lag: (ends: string, route: string) =>
 		`Add a second cable between ${ends}, ${route}, in one LAG with the first.`,
+	newLag: (ends: string, route: string) =>
+		`Add a second cable between ${ends}, ${route}, in one LAG with the first (fast LACP).`,
 	tree: (ends: string, route: string) =>
 		`Add a line between ${ends}, ${route}, with RSTP against the loop.`,
 	uplink: (ends: string, route: string) => `Add a second uplink between ${ends}, ${route}.`,
@@ -98,7 +100,7 @@ function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[
 		([name, {ends}]) =>
 			isCut(loss, name) && ends.every(end => isSwitch(draft, end) && !isDeviceLost(loss, end)),
 	);
-	return trunks.flatMap(([, cable]) => {
+	return trunks.flatMap(([, cable]): AddedCable[] => {
 		const [first = '', second = ''] = cable.ends;
 		if (trunksAt(draft, first).some(({far, name}) => far === second && !isCut(loss, name))) {
 			return [];
@@ -112,11 +114,18 @@ function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[
 		const leavesItToRstp =
 			switches.every(({spanningTree}) => spanningTree === 'rstp') &&
 			!switches.every(({mlag, stack}) => (mlag ?? stack) !== undefined);
-		if (cable.lag !== undefined || !leavesItToRstp) {
-			cable.lag ??= freeLag(draft, `${first}-lag`);
+		if (cable.lag !== undefined) {
 			addedCable.lag = cable.lag;
+			return [{kind: 'lag', ends: [first, second]}];
 		}
-		return [{kind: addedCable.lag === undefined ? 'tree' : 'lag', ends: [first, second]}];
+		if (leavesItToRstp) {
+			return [{kind: 'tree', ends: [first, second]}];
+		}
+		// At the slow rate, a silent cable stays in the LAG for longer than the watchdogs wait.
+		const lag = {lag: freeLag(draft, `${first}-lag`), lacpRate: 'fast'} as const;
+		Object.assign(cable, lag);
+		Object.assign(addedCable, lag);
+		return [{kind: 'newLag', ends: [first, second]}];
 	});
 }
 
