@@ -50,6 +50,15 @@ export const SIDE = [
 	'long/against',
 	'report',
 
+	// Sweeps over advice and drafts. Their laws, and all that guards a verdict, are the core's.
+	'judge/advice',
+	'long/advice-ends-well',
+	'long/drafts-in-the-lab',
+	'long/idle-purchases',
+	'long/proven-steps',
+	'long/way-out',
+	'model/draft/draft',
+
 	// The project's own tools
 	'differences',
 	'runner',
