@@ -388,3 +388,20 @@ for (const [words, need] of Object.entries(GREATER_NEEDS)) {
 		}
 	});
 }
+
+test('a little more disk is named, and outweighs a lower price but not a risk', t => {
+	const [cheap, larger] = [
+		office({price: 500, guest: 'disk: 100GiB'}),
+		office({guest: 'disk: 106GiB'}),
+	];
+	t.regex(compared(cheap, larger).opening, /^Neither is clearly better\..*106 GiB of disk/);
+
+	const withDisks = (network: 'single' | 'redundant', disk: string) =>
+		init({...CEPH_DRAFT, network, guests: 2}).text.replaceAll('disk: 100GiB', `disk: ${disk}`);
+	const safe = withDisks('redundant', '100GiB');
+	t.regex(
+		compared(safe, withDisks('single', '106GiB')).opening,
+		/^\S+ is the better one\..* The other gives its guests 212 GiB of disk instead of 200 GiB/,
+	);
+	t.regex(compared(safe, withDisks('single', '120GiB')).opening, /^The two do different jobs\./);
+});

@@ -1,4 +1,4 @@
-/** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. One that does less than the other never wins. */
+/** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. One that does clearly less than the other never wins. */
 import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import {listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
 import {compareRisks} from '../../judge/scoring/score.ts';
@@ -38,7 +38,12 @@ function rank(pair: Side<ReportInput>, unaccepted: Side<ReportInput & JudgedDesi
 	const advantages = [advantagesOf(compared, 0), advantagesOf(compared, 1)] as const;
 	const needs = [listGreaterNeeds(compared, 0), listGreaterNeeds(compared, 1)] as const;
 	const ahead = betterSide(compared, advantages);
-	const better = ahead !== null && needs[otherSide(ahead)].length === 0 ? ahead : null;
+	const doesTheJob = (side: 0 | 1): boolean => {
+		// A little less disk may be the whole reason for a lower price.
+		const isSafer = advantages[side].some(({weight}) => weight === 'severe');
+		return needs[otherSide(side)].every(({isSlight}) => isSafer && isSlight === true);
+	};
+	const better = ahead !== null && doesTheJob(ahead) ? ahead : null;
 	return {...compared, advantages, needs, better};
 }
 

@@ -9,14 +9,15 @@ import type {ComparedPair, Comparison, Conclusion, Side} from './comparison.type
 import {listDrawbacks, otherSide} from './differing-findings.ts';
 import {describeDecidingGuesses} from './caveats.ts';
 import {describeChoiceAfterSteps} from './needed-steps.ts';
+import type {Need} from './needs.ts';
 import {cheaperSide, costText} from './price.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 export type RankedPair = ComparedPair &
 	Pick<Conclusion, 'better'> & {
 		readonly advantages: Side<readonly Advantage[]>;
-		/** What each design does beyond the other, worded to follow its name. */
-		readonly needs: Side<readonly string[]>;
+		/** What each design does beyond the other. */
+		readonly needs: Side<readonly Need[]>;
 	};
 
 export const NOT_COMPARED = 'Computing power and the speed of disks are not compared.';
@@ -38,7 +39,7 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 		comparison.verdict.every(verdict => verdict !== 'not-ready') &&
 		advantages[better].every(({weight}) => weight === 'minor' || weight === 'target');
 	const reasons = [
-		claimText('It', needs[better], null),
+		claimText('It', textsOf(needs[better]), null),
 		claimText(
 			'It',
 			isAsSafe
@@ -48,7 +49,7 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 		),
 		note,
 		missesTwoMs(pair[better].result) ? null : missedTargetText(comparison, better),
-		claimText('The other', others, null),
+		claimText('The other', [...textsOf(needs[otherSide(better)]), ...others], null),
 		readinessText(pair, ['The better one', 'the other'], better),
 		describeDecidingGuesses(pair[better]) === ''
 			? null
@@ -56,7 +57,8 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 		goalsText(pair),
 	];
 	const price = cheaperSide(comparison) === otherSide(better) ? ', at a higher price' : '';
-	const job = haveOtherJobs(needs) ? ' and does a bigger job' : '';
+	const doesMore = haveOtherJobs(needs) && needs[otherSide(better)].length === 0;
+	const job = doesMore ? ' and does a bigger job' : '';
 	const headline = `${names[better]} is the better one${job}${price}`;
 	return {better, headline, reasons: prose(reasons)};
 }
@@ -69,8 +71,8 @@ function explainTie({comparison, pair, advantages, needs}: RankedPair): string {
 	const isTrade = first.length + needs[0].length > 0 && second.length + needs[1].length > 0;
 	const count = isTrade || haveOtherJobs(needs) ? 1 : NAMED_MAX;
 	const claims = prose([
-		claimText(names[0], [...needs[0], ...first.slice(0, count)], null),
-		claimText(names[1], [...needs[1], ...second.slice(0, count)], clause),
+		claimText(names[0], [...textsOf(needs[0]), ...first.slice(0, count)], null),
+		claimText(names[1], [...textsOf(needs[1]), ...second.slice(0, count)], clause),
 	]);
 	const choice = describeChoiceAfterSteps(pair, names);
 	const trade = isTrade ? 'The trade: ' : '';
@@ -110,7 +112,10 @@ function namedOf(advantages: readonly Advantage[]): readonly string[] {
 	return (weighty.length > 0 ? weighty : advantages).slice(0, NAMED_MAX).map(({text}) => text);
 }
 
-const haveOtherJobs = (needs: RankedPair['needs']): boolean => needs.some(({length}) => length > 0);
+const haveOtherJobs = (needs: RankedPair['needs']): boolean =>
+	needs.flat().some(({isSlight}) => isSlight !== true);
+
+const textsOf = (needs: readonly Need[]): readonly string[] => needs.map(({text}) => text);
 
 function tieText({comparison: {verdict}, advantages, needs}: RankedPair): string {
 	if (verdict.every(sideVerdict => sideVerdict === 'not-ready')) {

@@ -1,4 +1,5 @@
 /** Finds where two designs do not answer the same need. One that carries less, or is asked less, is easily safer and cheaper. */
+import {partition} from 'es-toolkit/array';
 import {sumBy} from 'es-toolkit/math';
 import {counted} from '../../core/text.ts';
 import {
@@ -20,13 +21,27 @@ type Measure = {
 	readonly words: (total: number) => string;
 	/** What stands for a total of 0. */
 	readonly zero: string;
+	/** The factor up to which a larger total is still the same job. */
+	readonly margin?: number;
 };
+
+/** Something that one design does beyond the other. */
+export type Need = {
+	/** Worded to follow the design's name. */
+	readonly text: string;
+	/** Whether it is only a little more of a size. It is named, but does not outweigh safety. */
+	readonly isSlight?: boolean;
+};
+
+/** Two quotes for the same sizes can differ by this much through their units alone: 1 TiB is 1.1 TB. */
+const SIZE_MARGIN = 1.1;
 
 const size = (of: Measure['of'], format: (total: number) => string, noun: string): Measure => ({
 	of,
 	format,
 	words: total => `gives its guests ${format(total)}${noun}`,
 	zero: 'no stated size',
+	margin: SIZE_MARGIN,
 });
 
 /** The most telling first. */
@@ -55,19 +70,22 @@ const FAILURES: Readonly<Record<FailureClass, string>> = {
 	'cold-start': 'in a cold start',
 };
 
-/** What a design does beyond the other, worded to follow its name. It is empty if the other does all of its job. */
-export function listGreaterNeeds({unaccepted}: ComparedPair, side: 0 | 1): readonly string[] {
+/** What a design does beyond the other. It is empty if the other does all of its job. */
+export function listGreaterNeeds({unaccepted}: ComparedPair, side: 0 | 1): readonly Need[] {
 	const [own, other] = [unaccepted[side].network, unaccepted[otherSide(side)].network];
-	const built = [...describeWorkload(own, other).slice(0, 1), ...describeSites(own, other)];
+	const [slight, clear] = partition(compareWorkload(own, other), ({isSlight}) => isSlight);
+	const built = [...clear.slice(0, 1).map(({text}) => text), ...describeSites(own, other)];
 	// A goal often follows from the guests or the sites, which say it more plainly.
-	return built.length > 0 ? built : describeDemands(own, other).slice(0, 1);
+	const texts = built.length > 0 ? built : describeDemands(own, other).slice(0, 1);
+	return texts.length > 0 ? texts.map(text => ({text})) : slight.slice(0, 1);
 }
 
-const describeWorkload = (own: Network, other: Network): readonly string[] =>
-	WORKLOAD.flatMap(({of, format = String, words, zero}) => {
+const compareWorkload = (own: Network, other: Network): readonly Required<Need>[] =>
+	WORKLOAD.flatMap(({of, format = String, words, zero, margin = 1}) => {
 		const [total, others] = [sumBy(own.workload.services, of), sumBy(other.workload.services, of)];
+		const text = `${words(total)} instead of ${others === 0 ? zero : format(others)}`;
 		return total > others && format(total) !== format(others)
-			? `${words(total)} instead of ${others === 0 ? zero : format(others)}`
+			? {text, isSlight: total <= margin * others}
 			: [];
 	});
 
