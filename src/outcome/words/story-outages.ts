@@ -77,15 +77,18 @@ function tell(reading: Reading, own: Group): OutagePhrase {
 	const {network, run, within} = reading;
 	const [entry] = own;
 	const state = describeState(network, entry);
+	// The story tells of the faults and the resets, but nothing else in it shows a full node.
+	const why = entry.cause.kind === 'no-memory' ? ' (too little memory)' : '';
 	if (isLasting(entry)) {
-		return {entry, words: `${state} ${ENDING_WORDS[findEnding(reading, entry)]}`, longestMs: 0};
+		const ending = ENDING_WORDS[findEnding(reading, entry)];
+		return {entry, words: `${state} ${ending}${why}`, longestMs: 0};
 	}
 	// A guest on a node that is cut off runs on until the reset, so its users have waited since the fault.
 	const faultMs = runTimeline(network, run)
 		.faults.map(({fromMs}) => Math.round(fromMs - within.fromMs))
 		.findLast(atMs => atMs <= entry.fromMs);
 	if (!isRestart(entry) || faultMs === undefined) {
-		return {entry, words: `${state} for ${LENGTH}`, longestMs: lengthOf(entry)};
+		return {entry, words: `${state} for ${LENGTH}${why}`, longestMs: lengthOf(entry)};
 	}
 	// It is back only once its users reach it, which may wait for its address or its gateway.
 	const outages = mergeSpans(own.map(({fromMs, toMs}) => ({fromMs, toMs: toMs ?? Infinity})));

@@ -98,7 +98,7 @@ test('a story does not call guests back on a node that lacks their memory', asyn
 	t.regex(await storyOf(CEPH_CLUSTER), /back [^;]+ after the fault/);
 	const story = await storyOf(CEPH_CLUSTER.replace('2GiB', '13GiB'));
 	t.notRegex(story, /back [^;]+ after the fault/);
-	t.regex(story, /down (until|even after) the repair/);
+	t.regex(story, /down (until|even after) the repair \(too little memory\)/);
 });
 
 test('quorum that returns only after every node was reset has not held', async t => {

@@ -220,11 +220,11 @@ test('a shortage of memory counts while it lasts, and the largest is told', t =>
 	t.is(worst(7000, 8000).guests, '');
 	t.regex(
 		describeRunOutages(network, run, STEPS).join(),
-		/vm2, vm3 and vm4 down until the repair,vm1 down/,
+		/vm2 and vm3 down until the repair,vm4 down until the repair \(too little memory\),vm1 down/,
 	);
 	t.regex(
 		describeRunOutages(network, run, span(9000, 9050)).join(),
-		/^vm2, vm3 and vm4 down even after the repair$/,
+		/^vm2 and vm3 down even after the repair,vm4 down even after the repair \(too little memory\)$/,
 	);
 });
 
