@@ -1,8 +1,7 @@
 /** The guesses that a verdict rests on and what it does not cover, in the words of the design's own report. */
 import {difference, intersection} from 'es-toolkit/array';
-import {decidesVerdict} from '../../judge/scoring/deciding-guess.ts';
 import type {ReportInput} from '../report.types.ts';
-import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
+import {decidingGuessText, dependenceText, mayRestOnGuess} from '../summary/assumed.ts';
 import {describeLimits} from '../summary/limits.ts';
 import {describeTableGap} from '../summary/short-table.ts';
 import type {Side} from './comparison.types.ts';
@@ -10,15 +9,7 @@ import type {Side} from './comparison.types.ts';
 /** Returns an empty text if no guess is known to matter. */
 export function describeDecidingGuesses(input: ReportInput): string {
 	const {result} = input;
-	const mayDepend =
-		result.verdict === 'not-ready' ||
-		result.assumed.some(
-			guess =>
-				guess.matters !== undefined &&
-				guess.matters.isNote !== true &&
-				decidesVerdict(guess, result),
-		);
-	return [decidingGuessText(input), mayDepend && dependenceText(result, 'The verdict')]
+	return [decidingGuessText(input), mayRestOnGuess(result) && dependenceText(result, 'The verdict')]
 		.filter(Boolean)
 		.join(' ');
 }

@@ -1,8 +1,9 @@
 /** The engineer's part of a report, in the order of the page and of Markdown. Each fact has one section. */
 import {difference} from 'es-toolkit/array';
-import {list, section} from '../document/blocks.ts';
+import {list, section, text} from '../document/blocks.ts';
 import type {Blocks, SectionBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
+import {dependenceText, mayRestOnGuess} from '../summary/assumed.ts';
 import {listReportAssumptions, untestedOf} from '../summary/coverage.ts';
 import {testSections} from '../test/sections.ts';
 import {checksSection} from './checks.ts';
@@ -24,6 +25,8 @@ export type PageParts = {
 export function engineersSections(input: ReportInput, page?: PageParts): Blocks {
 	const {result, runs} = input;
 	const untested = untestedOf(input);
+	// Page 1 has the guesses that the verdict rests on.
+	const dependence = mayRestOnGuess(result) ? null : dependenceText(result, 'The verdict');
 	return [
 		costsSection(result, runs),
 		findingsSection(result, runs),
@@ -34,7 +37,10 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 		scenariosSection(result, page?.scenarioItems),
 		...(page?.evidence ?? []),
 		checksSection(result),
-		{...section('Assumed', list(listReportAssumptions(input))), id: 'assumptions'},
+		{
+			...section('Assumed', text(dependence), list(listReportAssumptions(input))),
+			id: 'assumptions',
+		},
 		{...section('Not tested', list(untested)), id: 'limits'},
 		{
 			...section(

@@ -1,8 +1,9 @@
 /** What to order, and the room that it leaves. */
-import {section, table, text} from '../document/blocks.ts';
+import {aside, section, table, text} from '../document/blocks.ts';
 import type {SectionBlock, TableBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {hardwareOf} from '../summary/hardware.ts';
+import {describeMadeUpParts} from '../summary/made-up-sizes.ts';
 import {describeStepsOnTop, orderOf} from '../summary/order.ts';
 import {workloadText} from '../summary/workload.ts';
 
@@ -20,6 +21,7 @@ export function hardwareSection(input: ReportInput): SectionBlock {
 	};
 	const blocks = [
 		order,
+		aside(describeMadeUpParts(input.network)),
 		text(total === null ? null : [total, ...describeStepsOnTop(input.result)].join(' ')),
 		text(workloadText(input)),
 	];

@@ -1,7 +1,5 @@
 /** The report's first page, for the buyer: the verdict with the four answers, what each failure does, the next steps, what it costs, and lines to sign on. */
-import {joined, oneOrMany} from '../../core/text.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {isMadeUp} from '../../model/network/compile/answered.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Blocks, SectionBlock} from '../document/document.types.ts';
@@ -9,7 +7,8 @@ import {blocksMarkup, prose} from '../document/html.ts';
 import {inLabSection} from '../in-lab.ts';
 import {markup, type Markup} from '../markup.ts';
 import type {ReportInput} from '../report.types.ts';
-import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
+import {decidingGuessText, dependenceText, mayRestOnGuess} from '../summary/assumed.ts';
+import {describeMadeUpSizes} from '../summary/made-up-sizes.ts';
 import {describeGoalForBuyer, triedText} from '../summary/verdict-scope.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
@@ -79,36 +78,19 @@ const whatIfBlocks = (result: Result): Blocks => [
 ];
 
 /**
- * The only place where the first page mentions guesses: those that the buyer has to confirm, and in small print whether others matter. The others
- * are written for an engineer, and are not listed.
+ * The only place where the first page mentions guesses: those that the buyer has to confirm, and in small print those that the verdict rests on.
+ * The others are written for an engineer, and are listed under “Assumed”.
  */
 function basisBlocks(input: ReportInput): Blocks {
 	const {result, network} = input;
-	const toConfirm = [decidingGuessText(input), madeUpText(network)];
-	const smallPrint = [dependenceText(result, 'The verdict'), evidenceText(result)];
+	const toConfirm = [decidingGuessText(input), describeMadeUpSizes(network)];
+	const smallPrint = [
+		mayRestOnGuess(result) && dependenceText(result, 'The verdict'),
+		evidenceText(result),
+	];
 	return [
 		text(toConfirm.filter(Boolean).join(' ')),
 		aside(smallPrint.filter(Boolean).join(' ')),
 		inLabSection(result),
 	];
-}
-
-const SIZES = [
-	['guestCount', 'the number of guests'],
-	['guestSize', 'the size of a guest'],
-	['nodeMemory', 'the RAM of a node'],
-] as const;
-
-/** Asks the buyer to check those `SIZES` that `init` made up, since the page prints them like any others. Returns `null` if there are none. */
-function madeUpText(network: Network): string | null {
-	const madeUp = SIZES.flatMap(([size, words]) => (isMadeUp(network, size) ? words : []));
-	// The list of parts leaves out the cores and disks that the design marks as made up. Without such a mark they are all shown, and may still
-	// be guesses.
-	const hidesGuessedSizes = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
-	const unstated = hidesGuessedSizes
-		? 'Cores and disks are shown only where you stated them.'
-		: 'It also guessed any cores and disks that you did not state.';
-	return madeUp.length === 0
-		? null
-		: `Ringproof guessed ${joined(madeUp)}, so check ${oneOrMany(madeUp, 'it', 'them')} before you order. ${unstated}`;
 }

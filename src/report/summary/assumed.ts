@@ -58,6 +58,14 @@ const names = (assumed: Assumed): string[] =>
 const guessedText = (assumed: Assumed): string | null =>
 	names(assumed).length === 0 ? null : `guessed ${joined(names(assumed))}`;
 
+/** Whether `dependenceText` can be a warning about the verdict itself, and not only about a finding. */
+export const mayRestOnGuess = (result: Result): boolean =>
+	result.verdict === 'not-ready' ||
+	result.assumed.some(guess => isOpen(guess) && decidesVerdict(guess, result));
+
+const isOpen = ({matters}: Assumed[number]): boolean =>
+	matters !== undefined && matters.isNote !== true;
+
 /**
  * Says whether the verdict depends on guesses, or returns `null` if nothing was guessed. A guess is tried only at its worse
  * end, so none makes a design ready that is not. For such a design, the text names the assumptions of its own that a blocker rests on.
@@ -70,7 +78,7 @@ export function dependenceText(
 	if (verdict === 'not-ready') {
 		return premisesText(assumed, findings.filter(isFatal));
 	}
-	const open = assumed.filter(({matters}) => matters !== undefined && matters.isNote !== true);
+	const open = assumed.filter(isOpen);
 	const deciding = guessedText(open.filter(guess => decidesVerdict(guess, result)));
 	if (deciding !== null) {
 		return `${subject} depends on ${deciding}.`;
