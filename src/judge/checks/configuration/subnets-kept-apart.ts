@@ -38,6 +38,7 @@ export const subnetsKeptApart: Check = {
 				reason:
 					`${listed(first.ports)} of ${listed(servers)} are in one broadcast domain, with ${listed(first.subnets)}. ` +
 					'Linux answers ARP on any of them, so traffic may use another NIC than the results assume.',
+				gist: `${listed(first.subnets)} share a broadcast domain, so their traffic may use the wrong NIC.`,
 				remedy:
 					'Give each subnet its own VLAN or switch, for example with `vlans: {untagged: 11}` on its cables.',
 			},
