@@ -3,10 +3,10 @@ import {workerData} from 'node:worker_threads';
 import workerpool from 'workerpool';
 import type {PoolSetting, Job, JobAnswer} from '../judge/explore/run/jobs.types.ts';
 import type {Performer} from '../judge/explore/run/perform.ts';
-import {simulatorFor} from '../judge/explore/run/simulator-jobs.ts';
+import {simulatorForPool} from '../judge/explore/run/simulator-jobs.ts';
 
 const setting = workerData as PoolSetting;
-const runScenario = simulatorFor(setting.network);
+const runScenario = simulatorForPool(setting.network);
 let performer: Performer | undefined;
 
 /** A proof sends only scenarios, so its threads never load the checks and the forecast. */

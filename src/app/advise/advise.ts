@@ -14,6 +14,7 @@ import {byEffort, harmlessFirst, includesChanges, unbeatenFirst} from './search/
 import {lineDiff} from './suggestions/line-diff.ts';
 import {shellLine} from '../shell-line.ts';
 import {risksLeftIn, describeTriedSet, listUnrepaired} from './suggestions/tried-set.ts';
+import {simulateIn} from './proofs/in-pool.ts';
 import {isVariantReady} from './proofs/proofs.ts';
 import {
 	type Candidate,
@@ -53,11 +54,12 @@ export type Advised = {
 export async function advise(source: DesignSource, options: AdviseOptions = {}): Promise<Advised> {
 	const {seed = 1, alone = false, workers = workAlone, onProgress = () => undefined} = options;
 	const design = openDesign(source, options.file);
-	await using pool = workers({network: design.network, seed});
+	const setting = {network: design.network, seed};
+	await using pool = workers(setting);
 	onProgress({kind: 'begin', title: `changes to ${design.network.name}`});
 	const tried = await proveRepairs({
 		design,
-		pool,
+		simulate: simulateIn(pool, setting),
 		alone,
 		onProgress: (done, total) => onProgress({kind: 'share', done, total}),
 	});

@@ -15,7 +15,7 @@ import {createSimulator} from '../../engines/simulator/simulator.ts';
 import type {Design} from '../design/design.ts';
 import {requireAble, findBlockingUnsupportedFeature} from '../unsupported-features.ts';
 import type {OnProgress} from '../progress.types.ts';
-import type {ProofForSearch} from '../../judge/explore/run/prove-network.ts';
+import type {Judgement} from '../../judge/scoring/judge.ts';
 
 export type SearchRequest = {
 	readonly options: SearchOptions;
@@ -35,7 +35,7 @@ export type Searched = {
 	readonly plan: SearchPlan;
 	readonly answers: TaskResults;
 	/** The result of `prove`, so that the two commands cannot disagree. It is `null` for a shard, or if nothing is simulated. */
-	readonly proof: ProofForSearch | null;
+	readonly proof: Judgement | null;
 };
 
 export async function search(design: Design, work: SearchRequest): Promise<Searched> {
@@ -65,8 +65,7 @@ export async function search(design: Design, work: SearchRequest): Promise<Searc
 		return answers;
 	};
 	// The longest job goes first, so that the other threads have work meanwhile.
-	const proving =
-		shard.count > 1 || options.simulate === 'none' ? null : pool.ask({kind: 'prove', network});
+	const proving = shard.count > 1 || options.simulate === 'none' ? null : pool.ask({kind: 'prove'});
 	// Its failure is thrown below.
 	proving?.catch(() => undefined);
 	const known = work.known ?? new Map();

@@ -1,11 +1,10 @@
 /** Compares a suggestion with the unchanged design as `prove --baseline` would, if a pull request made its changes. */
 import {FOLDERS_DESIGN} from '../../../core/design-commands.ts';
-import type {ProofForSearch} from '../../../judge/explore/run/prove-network.ts';
-import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {describeChange} from '../../../report/comparison/change-text.ts';
 import {compareWithBaseline} from '../../compare/baseline.ts';
 import {buildResult} from '../../prove/conclude.ts';
 import type {TriedSet} from '../advice.types.ts';
+import type {JudgementWithRuns} from '../proofs/in-pool.ts';
 import type {Candidate} from './prove-repairs.ts';
 import {describeTriedSet} from './tried-set.ts';
 import {type DesignChange, listChanges} from '../../../judge/compare/changes.ts';
@@ -63,7 +62,7 @@ const describeDrawback = (change: DesignChange): string =>
 		: describeChange(change);
 
 function toComparableProof({design: {network}, judgement, text}: Candidate, seed: number) {
-	const {runs = [], ...judged}: Judgement & Pick<ProofForSearch, 'runs'> = judgement;
+	const {runs = [], ...judged}: JudgementWithRuns = judgement;
 	const engine = {kind: 'simulator', evidence: 'simulated', versions: {}, notes: []} as const;
 	const design = {file: FOLDERS_DESIGN, text: text ?? '', network};
 	const found = {design, runs, engine, seed, startedAtMs: 0, durationMs: 0, command: ''};

@@ -4,18 +4,16 @@
  */
 import {uniq} from 'es-toolkit/array';
 import {listBlockingProblems, type ProblemToRepair} from '../../../judge/advice/_problems.ts';
-import type {WorkerPool} from '../../../judge/explore/run/jobs.types.ts';
 import {type Finding, listOpenFindings, isFatal} from '../../../judge/scoring/findings/read.ts';
 import {judge} from '../../../judge/scoring/judge.ts';
 import type {NextStep} from '../../../judge/scoring/next-steps.ts';
 import {isSimulated} from '../../../engines/simulator/unsupported.ts';
 import {specOf} from '../../../model/design/load-design.ts';
-import type {Network} from '../../../model/network/network.types.ts';
 import type {Design} from '../../design/design.ts';
 import {type RepairSearchBudget, budgetFor} from '../search/budget.ts';
 import {includesChanges, isOutOfProportion, isWaste} from '../search/effort.ts';
 import {findRepair, findRepairs} from '../search/find-repair.ts';
-import {isVariantReady, type Prover, proverFor} from '../proofs/proofs.ts';
+import {isVariantReady, type Prover, proverFor, type Simulate} from '../proofs/proofs.ts';
 import {provePlan} from '../proofs/prove-plan.ts';
 import {searchedBy, type SearchOutcome, withSearched} from '../remedies.ts';
 import {
@@ -36,7 +34,7 @@ import type {RepairPlan} from '../plan/plan-repairs.ts';
 
 type Request = {
 	readonly design: Design;
-	readonly pool: WorkerPool;
+	readonly simulate: Simulate;
 	/** Whether to try single changes only. */
 	readonly alone: boolean;
 	readonly onProgress: (done: number, total: number) => void;
@@ -80,8 +78,7 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	const forecast = {design, proposals: [], judgement: judge({network, runs: []})};
 	const isBlocked = blockersOf(forecast).length > 0;
 	const budget = budgetFor(network);
-	const simulate = (changed: Network) =>
-		request.pool.ask({kind: 'prove', network: changed, keepsRuns: true});
+	const {simulate} = request;
 	const [search, prove] = [searchFrom(forecast), proverFor(request.design, simulate)];
 	const work: Work = {...request, budget, search, prove, proven: []};
 	const base =

@@ -6,14 +6,19 @@ import type {Schedule} from '../random/schedule.types.ts';
 import type {Property} from '../random/properties.ts';
 import type {ShrunkSchedule} from '../random/shrink.ts';
 import type {TaskResult, Task} from './tasks.ts';
-import type {ProofForSearch} from './prove-network.ts';
+import type {Judgement} from '../../scoring/judge.ts';
 
 /** What every worker thread is given once. */
 export type PoolSetting = {readonly network: Network; readonly seed: number};
 
+export type PoolScenarioJob = ScenarioJob & {
+	/** Another network than the pool's own. A thread gets a copy with each job, and knows it again by its number. */
+	readonly changed?: {readonly number: number; readonly network: Network};
+};
+
 export type Job =
 	| Task
-	| ScenarioJob
+	| PoolScenarioJob
 	| {
 			/** Makes a schedule that violates the property as short as it gets. */
 			readonly kind: 'shrink';
@@ -21,17 +26,15 @@ export type Job =
 			readonly property: Property;
 	  }
 	| {
-			/** Proves another network than the pool's own, with the default suite. */
+			/** Proves the pool's network with the default suite, in one thread. */
 			readonly kind: 'prove';
-			readonly network: Network;
-			readonly keepsRuns?: boolean;
 	  };
 
 /** What a job of this kind is answered with. */
 export type JobAnswer<J extends Job> = J extends {readonly kind: 'shrink'}
 	? ShrunkSchedule
 	: J extends {readonly kind: 'prove'}
-		? ProofForSearch
+		? Judgement
 		: J extends ScenarioJob
 			? ScenarioRun
 			: TaskResult;

@@ -7,7 +7,7 @@ import {drawSchedule} from '../random/draw.ts';
 import {shrinkSchedule} from '../random/shrink.ts';
 import {trySchedule} from '../random/try-schedule.ts';
 import {proveNetwork} from './prove-network.ts';
-import {simulatorFor} from './simulator-jobs.ts';
+import {simulatorForPool} from './simulator-jobs.ts';
 import type {PoolSetting, Job, JobAnswer} from './jobs.types.ts';
 import type {Failure} from '../../../outcome/catalogue/failure.types.ts';
 import {failuresOf} from '../../../outcome/catalogue/failures.ts';
@@ -17,7 +17,7 @@ export type Performer = <J extends Job>(job: J) => Promise<JobAnswer<J>>;
 export function createPerformer(setting: PoolSetting): Performer {
 	const {network, seed} = setting;
 	const elements = failuresOf(network);
-	const runScenario = simulatorFor(network);
+	const runScenario = simulatorForPool(network);
 	let menu: Menu | undefined;
 	const perform = async (job: Job): Promise<JobAnswer<Job>> => {
 		switch (job.kind) {
@@ -34,7 +34,7 @@ export function createPerformer(setting: PoolSetting): Performer {
 			case 'scenario':
 				return runScenario(job);
 			case 'prove':
-				return proveNetwork(job.network, seed, job.keepsRuns);
+				return proveNetwork(network, seed);
 		}
 	};
 	return perform as Performer;

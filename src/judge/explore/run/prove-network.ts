@@ -16,15 +16,8 @@ import {loadDefaultSuite} from '../../../engines/scenario/suite.ts';
 import {predictedHarm} from '../../scoring/predicted-harm.ts';
 import {simulatorFor} from './simulator-jobs.ts';
 
-export type ProofForSearch = Judgement & {readonly runs?: readonly ScenarioRun[]};
-
-export async function proveNetwork(
-	network: Network,
-	seed: number,
-	keepsRuns = false,
-): Promise<ProofForSearch> {
-	const runs = await runSuite(network, {seed, run: simulatorFor(network)});
-	return {...judge({network, runs}), ...(keepsRuns && {runs})};
+export async function proveNetwork(network: Network, seed: number): Promise<Judgement> {
+	return judge({network, runs: await runSuite(network, {seed, run: simulatorFor(network)})});
 }
 
 type SuiteOptions = {

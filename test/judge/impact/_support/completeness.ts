@@ -3,10 +3,8 @@ import {sum} from 'es-toolkit/math';
 import {MINUTES_A_YEAR} from '../../../../src/judge/impact/yearly-downtime.ts';
 import {estimateGuestDowntime} from '../../../../src/judge/explore/availability/guest-downtime.ts';
 import {planCase, runPlan} from '../../../../src/judge/explore/cases/simulate.ts';
-import {
-	type ProofForSearch,
-	proveNetwork,
-} from '../../../../src/judge/explore/run/prove-network.ts';
+import {proveNetwork} from '../../../../src/judge/explore/run/prove-network.ts';
+import type {Judgement} from '../../../../src/judge/scoring/judge.ts';
 import {failuresOf, findFailure} from '../../../../src/outcome/catalogue/failures.ts';
 import {failureStep, unplugStep} from '../../../../src/outcome/catalogue/steps.ts';
 import {observationsOf} from '../../../../src/outcome/history/single-fault.ts';
@@ -109,7 +107,7 @@ function gains(part: string, before: Judged, after: Judged): readonly string[] {
 }
 
 /** A row says how many guests are down, and for how long the worst of the interrupted ones is away. */
-function downtimeLeftOut(network: Network, {consequences}: ProofForSearch): readonly string[] {
+function downtimeLeftOut(network: Network, {consequences}: Judgement): readonly string[] {
 	const implied = sum(
 		consequences.map(row => {
 			const {mtbfMs = Infinity, mttrMs = 0} = findFailure(network, row.id)?.reliability ?? {};
