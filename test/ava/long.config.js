@@ -2,9 +2,11 @@ import {readdirSync} from 'node:fs';
 import base from './unit.config.js';
 
 const {isInHalf} = await import('../../build/test/rooms/halves.js');
+const {ROOMS, isIn} = await import('../../build/test/rooms/rooms.js');
 
 const files = readdirSync('test/long', {recursive: true, encoding: 'utf8'})
 	.filter(name => name.endsWith('.test.ts') && isInHalf(`long/${name}`))
+	.filter(name => !ROOMS.long.some(part => isIn(part, `long/${name}`)))
 	.map(name => `test/long/${name}`);
 
 // Properties on many drawn designs, and the sweeps that the unit tests leave out. Labs run beside them.

@@ -2,6 +2,7 @@
 import {readFileSync} from 'node:fs';
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {type Design, openDesign} from '../../src/app/design/design.ts';
 import {check, prove} from '../../src/app/index.ts';
 import {findDepartures, listRecords} from '../report/_support/record-laws.ts';
@@ -26,6 +27,7 @@ import {sceneAt} from '../../src/studio/play/scene.ts';
 import {haGuest, smallCluster, TWO_NODE} from '../_support/small-clusters.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import type {Downtime} from '../../src/outcome/history/downtimes.ts';
+import {sampled} from '../rooms/halves.ts';
 
 /** `FIRST_DRAW=5001 DRAWS=40` draws other designs. */
 const FIRST = Number(process.env['FIRST_DRAW'] ?? 1);
@@ -200,7 +202,7 @@ function drawFaults({network}: Design, seed: number): readonly (readonly WhatIfF
 
 const BATCH = 20;
 
-for (let first = FIRST; first < FIRST + COUNT; first += BATCH) {
+for (const first of sampled(range(FIRST, FIRST + COUNT, BATCH))) {
 	const last = Math.min(first + BATCH, FIRST + COUNT) - 1;
 	test.serial(
 		`row, test, what-if and picture agree on the designs ${first} to ${last}`,
@@ -259,17 +261,18 @@ test.serial('they agree on the rare states too, and the law was put to every sta
 			.join('\n'),
 	);
 	t.deepEqual(found, []);
+	const designs = tally.get('designs') ?? 0;
 	t.deepEqual(
-		[...tally].filter(([what, times]) => COUNT >= 300 && what.startsWith('seen') && times === 0),
+		[...tally].filter(([what, times]) => designs >= 300 && what.startsWith('seen') && times === 0),
 		[],
 	);
-	t.true((tally.get('not asked: the faults were refused') ?? 0) <= COUNT / 10);
+	t.true((tally.get('not asked: the faults were refused') ?? 0) <= designs / 10);
 });
 
 /** The reports are functions of the rows. Rendering them all takes longer, so fewer designs are drawn. */
 const SOME = Math.min(10, COUNT);
 
-for (let seed = FIRST; seed < FIRST + SOME; seed += 1) {
+for (const seed of sampled(range(FIRST, FIRST + SOME))) {
 	test.serial(`every format quotes the rows of design ${seed}`, async t => {
 		t.timeout(600_000);
 		// AVA hears of the tests before this one only when the event loop turns.

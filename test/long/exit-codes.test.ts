@@ -1,17 +1,19 @@
 /** A drawn design exits with 0 exactly if its screen doubts neither latency, quorum nor split brain, and the printed lines settle what they name. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {blockerIdOf, pipelineOf} from '../../src/judge/scoring/pipeline.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {withPrintedAcceptance} from '../_support/accept-risks.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 const PURPOSES = ['home', 'company', 'home-ha'] as const;
 
-for (let seed = 1; seed <= DRAWS; seed += 1) {
+for (const seed of sampled(range(1, 1 + DRAWS))) {
 	test.serial(`the exit code of design ${seed} is that of its screen`, async t => {
 		t.timeout(600_000);
 		// AVA hears of the tests before this one only when the event loop turns.

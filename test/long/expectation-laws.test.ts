@@ -4,6 +4,7 @@ import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {range} from 'es-toolkit/math';
 import type {Claim} from '../../src/engines/interface/expectation.types.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 import type {DesignSpec} from '../../src/model/design/design.types.ts';
 import type {Disruption} from '../../src/outcome/outcome.types.ts';
@@ -236,9 +237,8 @@ for (const [title, law] of Object.entries(LAWS)) {
 			const counts: Record<string, number> = {};
 			const count: Tally = what => void (counts[what] = (counts[what] ?? 0) + 1);
 			const breaches: string[] = [];
-			for (const [index, design] of range(ROUNDS[which])
-				.flatMap(() => designs)
-				.entries()) {
+			const questions = range(ROUNDS[which]).flatMap(() => designs);
+			for (const [index, design] of sampled(questions.entries())) {
 				breaches.push(...(await law(design, createPrng(index, title), count)));
 				// The runner of the tests needs a turn now and then.
 				await setImmediate();

@@ -5,6 +5,7 @@ import test from 'ava';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {pacemakerDesign} from '../_support/realistic/pacemaker.ts';
 import {milderThanHeldFailures} from '../judge/impact/_support/held-law.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 /** `MORE_DESIGNS="a.yaml b.yaml"` adds files. */
@@ -18,7 +19,7 @@ const DESIGNS = new Map([
 	]).flat(),
 ]);
 
-for (const [name, text] of DESIGNS) {
+for (const [name, text] of sampled(DESIGNS)) {
 	test.serial(`the rows of ${name} hold if their failures last`, async t => {
 		t.timeout(600_000);
 		await setImmediate();

@@ -1,5 +1,6 @@
 /** No name or title decides anything. `_support/renamed.ts` says which names keep their order or their meaning, because real software reads them. */
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {proposalsFor} from '../../src/app/design/changed-design.ts';
 import {init} from '../../src/app/init/init.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
@@ -9,6 +10,7 @@ import {networkOf, shippedText} from '../_support/networks.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {renameParts} from '../_support/renamed.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 /** The drawn designs have neither sites nor providers nor tunnels. */
@@ -46,7 +48,7 @@ const repairsOf = (text: string): readonly string[] =>
 		)
 		.sort();
 
-for (let draw = 0; draw < 2 * DRAWS; draw += 1) {
+for (const draw of sampled(range(2 * DRAWS))) {
 	const seed = 1661 + draw;
 	test.serial(`new names and titles change nothing in design ${seed}`, async t => {
 		t.timeout(600_000);

@@ -1,6 +1,7 @@
 /** A step removes its harm for every guest that had it, and renaming a node's NICs changes no offer. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {
 	describeOffers,
 	listHarmKept,
@@ -9,11 +10,14 @@ import {
 } from '../judge/advice/_support/offer-laws.ts';
 import {designOf} from '../judge/advice/_support/remedies-work.ts';
 import {unevenDesign} from '../judge/advice/_support/uneven.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
+
+const SEEDS = sampled(range(1, 1 + DRAWS));
 
 let purchases = 0;
 
-for (let seed = 1; seed <= DRAWS; seed++) {
+for (const seed of SEEDS) {
 	for (const [name, draw] of [
 		['design', designOf],
 		['uneven design', unevenDesign],
@@ -35,5 +39,5 @@ for (let seed = 1; seed <= DRAWS; seed++) {
 }
 
 test.serial('the designs need purchases', t => {
-	t.true(purchases >= DRAWS / 2);
+	t.true(purchases >= SEEDS.length / 2);
 });

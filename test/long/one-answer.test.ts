@@ -1,16 +1,20 @@
 /** Drawn designs give one answer, and their remedies work: by the forecast, and for every fifth also in the simulator. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {designOf, tryRemedies} from '../judge/advice/_support/remedies-work.ts';
 import {contradictionsIn} from '../judge/scoring/_support/one-answer.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 /** `FIRST_DRAW=5001` draws other designs. */
 const FIRST = Number(process.env['FIRST_DRAW'] ?? 101);
 
+const SEEDS = sampled(range(FIRST, FIRST + DRAWS));
+
 let repaired = 0;
 
-for (let seed = FIRST; seed < FIRST + DRAWS; seed += 1) {
+for (const seed of SEEDS) {
 	for (const engine of seed % 5 === 0
 		? (['forecast', 'simulator'] as const)
 		: (['forecast'] as const)) {
@@ -26,5 +30,5 @@ for (let seed = FIRST; seed < FIRST + DRAWS; seed += 1) {
 }
 
 test.serial('some of the findings had a repair', t => {
-	t.true(repaired >= 4);
+	t.true(repaired >= 0.4 * SEEDS.length);
 });

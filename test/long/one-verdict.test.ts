@@ -1,12 +1,14 @@
 /** On drawn designs, summary, findings and verdict agree, and better hardware never gets a worse result. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {check} from '../../src/app/index.ts';
 import {createPrng} from '../../src/core/prng.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {drawShape, pick, type Shape} from '../_support/realistic/shape.ts';
 import {contradictionsIn} from '../judge/scoring/_support/one-answer.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 const FIRST = Number(process.env['FIRST_DRAW'] ?? 101);
@@ -58,7 +60,7 @@ function gradesOf(result: Result) {
 	};
 }
 
-for (let seed = FIRST; seed < FIRST + DRAWS; seed += 1) {
+for (const seed of sampled(range(FIRST, FIRST + DRAWS))) {
 	test.serial(`design ${seed} has one verdict, which better hardware does not worsen`, async t => {
 		t.timeout(600_000);
 		await setImmediate();

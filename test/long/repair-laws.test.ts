@@ -1,6 +1,7 @@
 /** The laws that every repair keeps, over drawn designs. They read only results, and use none of the search's own rules. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {parse, stringify} from 'yaml';
 import {openDesign} from '../../src/app/design/design.ts';
 import {advise, check} from '../../src/app/index.ts';
@@ -13,6 +14,7 @@ import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
 import {drawn} from '../judge/advice/_support/cases.ts';
 import {withFlaw} from '../judge/advice/_support/flaws.ts';
 import {designOf} from '../judge/advice/_support/remedies-work.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 const QUESTIONS = ['latency', 'quorum', 'guests'] as const;
@@ -77,7 +79,7 @@ function withIdleKeys(text: string): string {
 const repairedIn = (findings: readonly Finding[]): readonly Finding[] =>
 	findings.filter(({repair}) => repair !== undefined);
 
-for (let seed = 4001; seed < 4001 + DRAWS; seed++) {
+for (const seed of sampled(range(4001, 4001 + DRAWS))) {
 	test.serial(`the repairs of design ${seed} keep the laws`, async t => {
 		t.timeout(600_000);
 		// AVA hears of the tests before this one only when the event loop turns.

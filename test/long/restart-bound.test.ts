@@ -1,11 +1,13 @@
 /** The time in a row holds for every HA master and every moment of the failure, so like nodes get the same one. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
+import {range} from 'es-toolkit/math';
 import {clip, longestMsOf} from '../../src/engines/interface/spans.ts';
 import {runTimeline} from '../../src/engines/interface/timeline.ts';
 import {downtimeOf} from '../../src/outcome/history/spans/away.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 import type {Row} from '../../src/outcome/row.schema.ts';
 import {about, durationMs, isRestart} from '../../src/outcome/disruptions.ts';
@@ -23,7 +25,7 @@ function failureOfMaster(node: string, nodes: readonly string[], fault: object):
 	return JSON.stringify({schemaVersion: 2, title: 'Master', steps, expect: {splitBrain: 'none'}});
 }
 
-for (let seed = 1501; seed < 1501 + DRAWS; seed += 1) {
+for (const seed of sampled(range(1501, 1501 + DRAWS))) {
 	test.serial(`the restarts of design ${seed} are bounds`, async t => {
 		t.timeout(600_000);
 		await setImmediate();

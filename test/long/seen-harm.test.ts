@@ -6,6 +6,7 @@ import {realisticDesign} from '../_support/realistic/design.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 import {leasedDesign} from '../judge/impact/_support/leased-design.ts';
 import {milderThanRuns} from '../judge/impact/_support/seen-harm.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 /** `MORE_DESIGNS="a.yaml b.yaml"` adds other files. */
@@ -27,7 +28,7 @@ const DESIGNS = new Map([
 	),
 ]);
 
-for (const [name, text] of DESIGNS) {
+for (const [name, text] of sampled(DESIGNS)) {
 	test.serial(`the table and the answers of ${name} have all that its runs saw`, async t => {
 		t.timeout(600_000);
 		await setImmediate();

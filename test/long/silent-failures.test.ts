@@ -6,6 +6,7 @@ import {networkOf} from '../_support/networks.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {listSilentBreaches} from '../judge/impact/_support/silent-law.ts';
 import {twoBonds} from '../judge/impact/_support/two-bonds.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 /** `MORE_DESIGNS="a.yaml b.yaml"` adds other files. */
@@ -31,7 +32,7 @@ const DESIGNS = new Map([
 	),
 ]);
 
-for (const [name, text] of DESIGNS) {
+for (const [name, text] of sampled(DESIGNS)) {
 	test.serial(`silent failures of ${name} cost what was forecast`, async t => {
 		t.timeout(600_000);
 		await setImmediate();

@@ -8,6 +8,7 @@ import {FENCING_PAIR, minis, oneBond, twoSpeeds} from '../judge/advice/_support/
 import {designOf} from '../judge/advice/_support/remedies-work.ts';
 import {brokenLaws} from '../judge/advice/_support/step-laws.ts';
 import {unevenDesign} from '../judge/advice/_support/uneven.ts';
+import {sampled} from '../rooms/halves.ts';
 import {DRAWS} from './_draws.ts';
 
 const written = ['topology', 'topology/gallery', 'test/fixtures/reality/flawed'].flatMap(folder =>
@@ -38,7 +39,7 @@ const common = [
 	{name: 'a bond to a stack', text: oneBond('stack: top')},
 ];
 
-for (const {name, text} of [...written, ...common, ...drawn, ...uneven]) {
+for (const {name, text} of sampled([...written, ...common, ...drawn, ...uneven])) {
 	test.serial(`the steps of ${name} keep the laws`, async t => {
 		t.timeout(600_000);
 		// AVA hears of the tests before this one only when the event loop turns.
@@ -47,7 +48,7 @@ for (const {name, text} of [...written, ...common, ...drawn, ...uneven]) {
 	});
 }
 
-for (const links of [['slow0'], ['fast0'], ['slow0', 'fast0'], ['fast0', 'slow0']]) {
+for (const links of sampled([['slow0'], ['fast0'], ['slow0', 'fast0'], ['fast0', 'slow0']])) {
 	test.serial(`one Ceph switch has its repair, with corosync on ${links.join(' and ')}`, t => {
 		const text = twoSpeeds({links});
 		t.is(check(text).result.afterNeededSteps?.blocker, null);

@@ -8,6 +8,7 @@ import {groupBy} from '../../src/core/group-by.ts';
 import {nodesOf} from '../../src/model/workload/participants.ts';
 import {chaos, chaosTest} from '../_support/chaos.ts';
 import {TWO_RACKS} from '../_support/small-clusters.ts';
+import {sampled} from '../rooms/halves.ts';
 
 const SHIPPED = [
 	'reference-three-node',
@@ -84,7 +85,7 @@ const subjects = new Map<string, Awaited<ReturnType<typeof subjectOf>>>();
 
 function law(title: string, hold: (t: ExecutionContext, subject: Subject) => Promise<void>) {
 	test.serial(title, async t => {
-		for (const [name, text] of DESIGNS) {
+		for (const [name, text] of sampled(DESIGNS)) {
 			const subject = subjects.get(name) ?? (await subjectOf(text));
 			subjects.set(name, subject);
 			const run = async (body: object | string, design = text) => {

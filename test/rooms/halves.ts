@@ -64,7 +64,34 @@ export const SIDE = [
 	'runner',
 ];
 
-/** Whether a file's long tests are in the half that `test/run.mjs` asks for, if it asks for one. The path is below `test`. */
-export function isInHalf(path: string, half = process.env['RINGPROOF_HALF']): boolean {
-	return half === undefined || SIDE.some(part => isIn(part, path)) === (half === 'side');
+/** These files are in both halves. The core has a sample of their designs, and the side half has all. */
+export const SAMPLED = [
+	'app/compare/each-edit',
+	'long/agreement',
+	'long/exit-codes',
+	'long/expectation-laws',
+	'long/held-failures',
+	'long/name-laws',
+	'long/offer-laws',
+	'long/one-answer',
+	'long/one-verdict',
+	'long/repair-laws',
+	'long/restart-bound',
+	'long/seen-harm',
+	'long/silent-failures',
+	'long/step-laws',
+	'long/test-laws',
+];
+
+/** The half that `test/run.mjs` asks for, if it asks for one. */
+const HALF = process.env['RINGPROOF_HALF'];
+
+/** Whether a file has long tests in that half. The path is below `test`. */
+export function isInHalf(path: string, half = HALF): boolean {
+	const isAmong = (parts: readonly string[]): boolean => parts.some(part => isIn(part, path));
+	return half === undefined || isAmong(SAMPLED) || isAmong(SIDE) === (half === 'side');
 }
+
+/** Every fourth of the cases in the core half, and otherwise all. Only the files of `SAMPLED` call it. */
+export const sampled = <Case>(cases: Iterable<Case>, half = HALF): readonly Case[] =>
+	[...cases].filter((_, index) => half !== 'core' || index % 4 === 0);

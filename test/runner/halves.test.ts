@@ -2,7 +2,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import {resolve} from 'node:path';
 import test from 'ava';
 import {DAEMON_TESTS} from '../live/_support/daemon-tests.ts';
-import {isInHalf, SIDE} from '../rooms/halves.ts';
+import {isInHalf, SAMPLED, sampled, SIDE} from '../rooms/halves.ts';
 import {isIn, ROOMS} from '../rooms/rooms.ts';
 
 const FILES = readdirSync('test', {recursive: true, encoding: 'utf8'}).filter(path =>
@@ -11,13 +11,22 @@ const FILES = readdirSync('test', {recursive: true, encoding: 'utf8'}).filter(pa
 
 const halvesOf = (path: string) => ['core', 'side'].filter(half => isInHalf(path, half));
 
-test('every test file is in exactly one half of the long suites', t => {
+test('every test file is in one half of the long suites, or in both if the core samples it', t => {
+	const isSampled = (path: string) =>
+		!path.startsWith('runner/') &&
+		/\bsampled\b.*halves\.ts/.test(readFileSync(`test/${path}`, 'utf8'));
 	t.deepEqual(
-		FILES.filter(path => halvesOf(path).length !== 1),
+		FILES.filter(path => halvesOf(path).length !== (isSampled(path) ? 2 : 1)),
 		[],
 	);
 	t.deepEqual(halvesOf('long/package.test.ts'), ['side']);
 	t.deepEqual(halvesOf('operations/plan/orders.test.js'), ['side']);
+});
+
+test('only the core leaves cases out', t => {
+	const cases = [1, 2, 3, 4, 5, 6];
+	t.deepEqual(sampled(cases, 'core'), [1, 5]);
+	t.deepEqual(sampled(cases, 'side'), cases);
 });
 
 test('new files, the laws, the contract and a lab for each daemon are the core’s', t => {
@@ -50,7 +59,7 @@ test('CI runs the slow unit tests, which `npm test` leaves out', async t => {
 });
 
 test('the side half and the rooms name only tests that exist', t => {
-	const parts = [...SIDE, ...Object.values(ROOMS).flat()];
+	const parts = [...SIDE, ...SAMPLED, ...Object.values(ROOMS).flat()];
 	t.deepEqual(
 		parts.filter(part => !FILES.some(path => isIn(part, path))),
 		[],

@@ -11,6 +11,7 @@ import {type Changes, withKeys} from '../../_support/key-edits.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {forecast, gate} from '../../_support/pull-requests.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
+import {sampled} from '../../rooms/halves.ts';
 
 const CLINIC = `schemaVersion: 2
 name: clinic
@@ -172,7 +173,7 @@ const UNRELATED: readonly Changes[] = [
 	{'times/guestDiskTimeout': '5min', 'switches/spare': {}},
 ];
 
-for (const seed of range(1, 9)) {
+for (const seed of sampled(range(1, 9))) {
 	const design = (changes: Changes) => withKeys(realisticDesign(seed), changes);
 	const isValid = (changes: Changes): boolean =>
 		attempt(() => forecast(design(changes)))[0] === null;
