@@ -3,7 +3,7 @@ import {resolve} from 'node:path';
 import test from 'ava';
 import {DAEMON_TESTS} from '../live/_support/daemon-tests.ts';
 import {isInHalf, SAMPLED, sampled, SIDE} from '../rooms/halves.ts';
-import {isIn, ROOMS} from '../rooms/rooms.ts';
+import {isIn, OWN_PROCESS, ROOMS} from '../rooms/rooms.ts';
 
 const FILES = readdirSync('test', {recursive: true, encoding: 'utf8'}).filter(path =>
 	path.endsWith('.test.ts'),
@@ -58,8 +58,24 @@ test('CI runs the slow unit tests, which `npm test` leaves out', async t => {
 	t.regex(readFileSync('.ci/run', 'utf8'), /^npm test -- --only core$/m);
 });
 
+test('a unit test is in a room unless it changes its process, since only a room leaves its long tests out', t => {
+	const placed = [
+		...Object.values(ROOMS).flat(),
+		...OWN_PROCESS,
+		'contract',
+		'live',
+		'long',
+		'machine',
+	];
+	t.deepEqual(
+		FILES.filter(path => !placed.some(part => isIn(part, path))),
+		[],
+		'Add it to test/rooms/rooms.ts.',
+	);
+});
+
 test('the side half and the rooms name only tests that exist', t => {
-	const parts = [...SIDE, ...SAMPLED, ...Object.values(ROOMS).flat()];
+	const parts = [...SIDE, ...SAMPLED, ...OWN_PROCESS, ...Object.values(ROOMS).flat()];
 	t.deepEqual(
 		parts.filter(part => !FILES.some(path => isIn(part, path))),
 		[],
