@@ -56,7 +56,7 @@ async function listedTitles(page: Page): Promise<readonly string[]> {
 const linkTo = (shared: object): string => site.address + fragmentOf(shared);
 
 test.serial(
-	'a file with a mistake is a design of its own, and leaves the open one alone',
+	'a file with a mistake is a design of its own, and leaves the open one alone (long)',
 	async t => {
 		const {page, incidents} = await visit(t, browser, site);
 		await retitle(page, 'First');
@@ -82,39 +82,42 @@ test.serial(
 	},
 );
 
-test.serial('YAML with a mistake comes back after Undo, and after it was discarded', async t => {
-	const {page, incidents} = await visit(t, browser, site);
-	await retitle(page, 'Mine');
-	await showTab(page, 'YAML');
-	await editor(page).press('Control+End');
-	await page.keyboard.insertText('# A long thought.\ntraffic: 5');
-	await mistake(page).waitFor();
-	await showTab(page, 'Properties');
-	await button(page, 'Undo').click();
-	await button(page, 'Undo').click();
-	await showsTitle(page, 'Three nodes and one switch');
-	await page.reload();
-	await button(page, 'Redo').dblclick();
-	await mistake(page).waitFor();
+test.serial(
+	'YAML with a mistake comes back after Undo, and after it was discarded (long)',
+	async t => {
+		const {page, incidents} = await visit(t, browser, site);
+		await retitle(page, 'Mine');
+		await showTab(page, 'YAML');
+		await editor(page).press('Control+End');
+		await page.keyboard.insertText('# A long thought.\ntraffic: 5');
+		await mistake(page).waitFor();
+		await showTab(page, 'Properties');
+		await button(page, 'Undo').click();
+		await button(page, 'Undo').click();
+		await showsTitle(page, 'Three nodes and one switch');
+		await page.reload();
+		await button(page, 'Redo').dblclick();
+		await mistake(page).waitFor();
 
-	await button(page, 'Discard what was typed').click();
-	await mistake(page).waitFor({state: 'detached'});
-	await button(page, 'Undo').click();
-	await mistake(page).waitFor();
+		await button(page, 'Discard what was typed').click();
+		await mistake(page).waitFor({state: 'detached'});
+		await button(page, 'Undo').click();
+		await mistake(page).waitFor();
 
-	// An edit ends Redo, but not the draft.
-	await button(page, 'Undo').click();
-	await button(page, 'Add switch').click();
-	await button(page, /^switch switch2/).waitFor();
-	await button(page, 'Undo').dblclick();
-	await mistake(page).waitFor();
-	await button(page, 'Share').click();
-	t.is(
-		await downloaded(page, 'Download it as typed'),
-		`${titled('Mine')}# A long thought.\ntraffic: 5`,
-	);
-	t.deepEqual(incidents, []);
-});
+		// An edit ends Redo, but not the draft.
+		await button(page, 'Undo').click();
+		await button(page, 'Add switch').click();
+		await button(page, /^switch switch2/).waitFor();
+		await button(page, 'Undo').dblclick();
+		await mistake(page).waitFor();
+		await button(page, 'Share').click();
+		t.is(
+			await downloaded(page, 'Download it as typed'),
+			`${titled('Mine')}# A long thought.\ntraffic: 5`,
+		);
+		t.deepEqual(incidents, []);
+	},
+);
 
 const FILL_STORAGE = `for (let size = 2 ** 22, count = 0; size >= 1; count += 1) {
 	try {
@@ -124,7 +127,7 @@ const FILL_STORAGE = `for (let size = 2 ** 22, count = 0; size >= 1; count += 1)
 	}
 }`;
 
-test.serial('“Saved in this browser” is shown only while it is true', async t => {
+test.serial('“Saved in this browser” is shown only while it is true (long)', async t => {
 	const {page, incidents} = await visit(t, browser, site);
 	await retitle(page, 'Mine');
 	await saysSaved(page);
@@ -164,38 +167,41 @@ test.serial('“Saved in this browser” is shown only while it is true', async 
 	t.deepEqual(incidents, []);
 });
 
-test.serial('a double click is one click, and no shortcut works behind a dialog', async t => {
-	const {page, incidents} = await visit(t, browser, site);
-	const twice = {delay: 50};
-	await button(page, /Not ready/).click();
-	await button(page, 'Repair').dblclick(twice);
-	await button(page, /No (fatal )?flaw/).waitFor();
-	t.is(await page.getByRole('alert').count(), 0);
+test.serial(
+	'a double click is one click, and no shortcut works behind a dialog (long)',
+	async t => {
+		const {page, incidents} = await visit(t, browser, site);
+		const twice = {delay: 50};
+		await button(page, /Not ready/).click();
+		await button(page, 'Repair').dblclick(twice);
+		await button(page, /No (fatal )?flaw/).waitFor();
+		t.is(await page.getByRole('alert').count(), 0);
 
-	await button(page, 'Compare').click();
-	await page.getByRole('dialog').waitFor();
-	await page.keyboard.press('Control+z');
-	await button(page, 'Close').click();
-	await Promise.all([page.waitForEvent('download'), button(page, 'Report').dblclick(twice)]);
-	t.true(await button(page, 'Redo').isDisabled());
+		await button(page, 'Compare').click();
+		await page.getByRole('dialog').waitFor();
+		await page.keyboard.press('Control+z');
+		await button(page, 'Close').click();
+		await Promise.all([page.waitForEvent('download'), button(page, 'Report').dblclick(twice)]);
+		t.true(await button(page, 'Redo').isDisabled());
 
-	await button(page, 'New cluster').click();
-	await button(page, 'Create').waitFor();
-	// Enter, pressed twice, is no double click.
-	await page.evaluate(
-		`for (const _ of [1, 2]) document.querySelector('dialog form').requestSubmit()`,
-	);
-	await showsTitle(page, '3 nodes in one room');
-	await saysSaved(page);
-	await button(page, 'Open').click();
-	await button(page, 'Delete').dblclick(twice);
-	await button(page, 'Really delete').waitFor();
-	await button(page, 'Close').click();
-	t.is((await listedTitles(page)).length, 2);
-	t.deepEqual(incidents, []);
-});
+		await button(page, 'New cluster').click();
+		await button(page, 'Create').waitFor();
+		// Enter, pressed twice, is no double click.
+		await page.evaluate(
+			`for (const _ of [1, 2]) document.querySelector('dialog form').requestSubmit()`,
+		);
+		await showsTitle(page, '3 nodes in one room');
+		await saysSaved(page);
+		await button(page, 'Open').click();
+		await button(page, 'Delete').dblclick(twice);
+		await button(page, 'Really delete').waitFor();
+		await button(page, 'Close').click();
+		t.is((await listedTitles(page)).length, 2);
+		t.deepEqual(incidents, []);
+	},
+);
 
-test.serial('an edit keeps what it takes out of the design, and says so', async t => {
+test.serial('an edit keeps what it takes out of the design, and says so (long)', async t => {
 	const {page, incidents} = await visit(t, browser, site);
 	const message = page.locator('.message');
 	const own = titled('Tuned')
@@ -227,7 +233,7 @@ test.serial('an edit keeps what it takes out of the design, and says so', async 
 	t.deepEqual(incidents, []);
 });
 
-test.serial('a link holds every click, however late, and Events has every line', async t => {
+test.serial('a link holds every click, however late, and Events has every line (long)', async t => {
 	const cut = (id: string) => ({fault: 'cable-cut', target: 'cable:node3-switch1', id});
 	const early = Array.from({length: 160}, (_, index) => [
 		{atMs: 1000 + index * 200, step: cut(`b${index}`)},
@@ -253,31 +259,34 @@ test.serial('a link holds every click, however late, and Events has every line',
 	t.deepEqual(incidents, []);
 });
 
-test.serial('a form that is closed before it was sent opens with what was entered', async t => {
-	const {page, incidents} = await visit(t, browser, site);
-	await button(page, 'New cluster').click();
-	await page.getByLabel('Nodes', {exact: true}).fill('7');
-	await page.locator('input[value="sites"]').check();
-	await page.getByLabel('Where is the second site?').fill('Oslo');
-	await page.keyboard.press('Escape');
-	await showTab(page, 'Findings');
-	await button(page, 'Paste a ping').click();
-	await page.getByRole('dialog').getByRole('textbox').fill('64 bytes\nfrom');
-	await page.keyboard.press('Escape');
-	await button(page, 'Accept this risk').click();
-	await page.getByLabel('Why can you live with it?').fill('We have a');
+test.serial(
+	'a form that is closed before it was sent opens with what was entered (long)',
+	async t => {
+		const {page, incidents} = await visit(t, browser, site);
+		await button(page, 'New cluster').click();
+		await page.getByLabel('Nodes', {exact: true}).fill('7');
+		await page.locator('input[value="sites"]').check();
+		await page.getByLabel('Where is the second site?').fill('Oslo');
+		await page.keyboard.press('Escape');
+		await showTab(page, 'Findings');
+		await button(page, 'Paste a ping').click();
+		await page.getByRole('dialog').getByRole('textbox').fill('64 bytes\nfrom');
+		await page.keyboard.press('Escape');
+		await button(page, 'Accept this risk').click();
+		await page.getByLabel('Why can you live with it?').fill('We have a');
 
-	await page.reload();
-	await showTab(page, 'Findings');
-	t.is(await page.getByLabel('Why can you live with it?').inputValue(), 'We have a');
-	await button(page, 'Paste a ping').click();
-	t.is(await page.getByRole('dialog').getByRole('textbox').inputValue(), '64 bytes\nfrom');
-	await button(page, 'Close').click();
-	await button(page, 'New cluster').click();
-	t.is(await page.getByLabel('Where is the second site?').inputValue(), 'Oslo');
-	t.is(await page.getByLabel('Nodes', {exact: true}).inputValue(), '7');
-	t.deepEqual(incidents, []);
-});
+		await page.reload();
+		await showTab(page, 'Findings');
+		t.is(await page.getByLabel('Why can you live with it?').inputValue(), 'We have a');
+		await button(page, 'Paste a ping').click();
+		t.is(await page.getByRole('dialog').getByRole('textbox').inputValue(), '64 bytes\nfrom');
+		await button(page, 'Close').click();
+		await button(page, 'New cluster').click();
+		t.is(await page.getByLabel('Where is the second site?').inputValue(), 'Oslo');
+		t.is(await page.getByLabel('Nodes', {exact: true}).inputValue(), '7');
+		t.deepEqual(incidents, []);
+	},
+);
 
 test.serial('a design that 0.13.0 has saved opens with its history and its draft', async t => {
 	const {page, incidents} = await visit(t, browser, site);

@@ -36,7 +36,7 @@ const centre = async (page: Page, name: string): Promise<{x: number; y: number; 
 };
 
 test.serial(
-	'the start page has three ways in, and each opens a picture that fits a phone',
+	'the start page has three ways in, and each opens a picture that fits a phone (long)',
 	async t => {
 		const viewport = {width: 390, height: 800};
 		const {page, incidents} = await arrive(t, browser, {...site, viewport, bypassCSP: true});
@@ -97,7 +97,7 @@ test.serial(
 );
 
 test.serial(
-	'a visitor cuts a cable, sees who is reset and where the guests go, and does it differently',
+	'a visitor cuts a cable, sees who is reset and where the guests go, and does it differently (long)',
 	async t => {
 		const {page, incidents} = await visit(t, browser, site);
 		await sees(page, 'node node3: quorate, 3 of 3 members');
