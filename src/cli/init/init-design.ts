@@ -1,5 +1,6 @@
 /** Runs `init`: asks for what the flags leave open, writes the design, and breaks it in the simulator. */
 import {dirname, join} from 'node:path';
+import {openDesign} from '../../app/design/design.ts';
 import {flatteringGuesses} from '../../app/init/flattering-guesses.ts';
 import {draftFrom, init} from '../../app/init/init.ts';
 import {prove} from '../../app/prove/prove.ts';
@@ -10,6 +11,7 @@ import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {ownText} from '../../core/files/own.ts';
 import {filesHere, readPathKind, readInput} from '../../core/files/read.ts';
 import {withSlashes} from '../../core/files/windows.ts';
+import {workersFor} from '../engines.ts';
 import {writeAsItIs} from '../runs/write-output.ts';
 import {type Answers, flagOf} from '../../model/draft/answers.types.ts';
 import type {Draft} from '../../model/draft/draft.ts';
@@ -46,7 +48,8 @@ export async function initDesign(flags: InitFlags, terminal: Terminal): Promise<
 	await writeAsItIs(output, draft.text, {command: 'init', terminal});
 	terminal.restartClock?.();
 	const onProgress = showProgress(createProgress(terminal, {quiet: false}));
-	const run = await prove(draft.text, {file: output, onProgress});
+	const design = openDesign(draft.text, output);
+	const run = await prove(design, {onProgress, ...(await workersFor(design.network))});
 	const isReady = run.result.verdict.startsWith('ready') && draft.unanswered.length > 0;
 	const decidingGuesses = isReady ? flatteringGuesses(answers, draft) : undefined;
 	const result = {...run.result, ...(decidingGuesses && {decidingGuesses})};
