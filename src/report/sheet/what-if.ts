@@ -3,7 +3,7 @@ import {type Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {table} from '../document/blocks.ts';
 import type {TableBlock} from '../document/document.types.ts';
-import {explainOutsideLines, listWorstOutsideLines, shortTable} from '../summary/short-table.ts';
+import {describeOutsideLines, listWorstOutsideLines, shortTable} from '../summary/short-table.ts';
 import {describeCardRemedies} from '../summary/card-lines.ts';
 import {shortTone} from '../summary/findings.ts';
 import {BUYER_STATUS_WORDS, TONE_MARKS} from '../words.ts';
@@ -33,14 +33,14 @@ function acceptanceText(finding: Finding | undefined): string | null {
 	return by === 'purpose' ? ALLOWED : 'Accepted, with no reason given';
 }
 
-/** Explains the lines with the mark `~` beyond their status, with what to do about the cards among them. */
-export function explainOutsideMark(result: Result): string {
+/** Explains the lines with the mark `~`, if there are any, with what to do about the cards among them. */
+export function explainOutsideMark(result: Result): string | null {
 	const short = shortTable(result);
-	const kind = explainOutsideLines(short);
-	return [
-		kind !== null && `${TONE_MARKS.rare} Rarer: ${kind}.`,
+	const [heading, remedies] = [
+		describeOutsideLines(short),
 		describeCardRemedies(result, short.outsideLines),
-	]
-		.filter(Boolean)
-		.join(' ');
+	];
+	return heading === null
+		? null
+		: [`${TONE_MARKS.rare} ${heading}.`, remedies].filter(Boolean).join(' ');
 }

@@ -133,19 +133,14 @@ export const listWorstOutsideLines = ({outsideLines}: ShortTable): readonly Shor
 		).values(),
 	].map(([worst]) => worst);
 
-/** What the lines outside the verdict have in common, if they are all of one kind. */
-export const explainOutsideLines = ({outsideLines}: ShortTable): string | null =>
-	outsideLines.length > 0 && outsideLines.every(({isSilent}) => isSilent)
-		? 'a part fails with its links still up'
-		: null;
-
 /** The heading of these lines, or `null` if there are none. */
-export function describeOutsideLines(table: ShortTable): string | null {
-	if (table.outsideLines.length === 0) {
+export function describeOutsideLines({outsideLines}: ShortTable): string | null {
+	if (outsideLines.length === 0) {
 		return null;
 	}
-	const kind = explainOutsideLines(table);
-	return kind === null ? 'Not in the verdict' : `Rarer, and not in the verdict: ${kind}`;
+	return outsideLines.every(({isSilent}) => isSilent)
+		? 'Rarer, and not in the verdict: a part fails with its links still up'
+		: 'Not in the verdict';
 }
 
 /** Warns of a blocking flaw that is no failure, and so has no line. Returns `null` if there is none. */
