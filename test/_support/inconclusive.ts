@@ -10,7 +10,8 @@ type Judged = {
 	readonly tests?: readonly {readonly claims: readonly {readonly status: string}[]}[] | undefined;
 };
 
-const note = (t: ExecutionContext, why: string): void => t.log(`the lab could not tell: ${why}`);
+export const noteCouldNotTell = (t: ExecutionContext, why: string): void =>
+	t.log(`the lab could not tell: ${why}`);
 
 /** Notes a live result that a busy host has left open. Without such a note, the test's failure stands. */
 export function noteIfInconclusive(t: ExecutionContext, result: Judged): void {
@@ -22,7 +23,7 @@ export function noteIfInconclusive(t: ExecutionContext, result: Judged): void {
 				tests.some(({claims}) => claims.some(({status}) => status === 'unknown'));
 	const why = scenarios.map(({untrusted}) => untrusted).find(text => typeof text === 'string');
 	if (isOpen && why !== undefined) {
-		note(t, why);
+		noteCouldNotTell(t, why);
 	}
 }
 
@@ -32,7 +33,7 @@ export async function notingInconclusive<T>(t: ExecutionContext, call: Promise<T
 		return await call;
 	} catch (error) {
 		if (error instanceof RingproofError && error.exitCode === EXIT.inconclusive) {
-			note(t, error.message);
+			noteCouldNotTell(t, error.message);
 		}
 		throw error;
 	}

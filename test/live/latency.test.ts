@@ -3,8 +3,12 @@ import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {prove} from '../../src/app/prove/prove.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
-import {atLeast, roundTripsOf} from '../../src/engines/interface/round-trip-bounds.ts';
-import {noteIfInconclusive} from '../_support/inconclusive.ts';
+import {
+	atLeast,
+	isSlowMotion,
+	roundTripsOf,
+} from '../../src/engines/interface/round-trip-bounds.ts';
+import {noteCouldNotTell, noteIfInconclusive} from '../_support/inconclusive.ts';
 import {latencyDesign} from '../_support/latency-design.ts';
 
 /** Four cables and one tunnel make 1.4 ms. */
@@ -35,15 +39,19 @@ test.serial(
 			result.scenarios[0]?.expectations.map(({status}) => status),
 			['pass', 'fail', 'fail'],
 		);
-		// The detour crosses eight cables and two tunnels, and only one pair takes it.
-		const fastestMs = roundTripsOf(runs[0]?.events ?? []).map(pairs =>
-			pairs.map(({minMs}) => Number(minMs?.toFixed(1))),
+		const probes = roundTripsOf(runs[0]?.events ?? []);
+		if (!probes.every(isSlowMotion)) {
+			noteCouldNotTell(t, 'it had to time some round trips at real speed');
+		}
+		// The detour crosses eight cables and two tunnels, and only one pair takes it. A slow host raises only the upper bounds.
+		t.deepEqual(
+			probes.map(pairs => pairs.map(pair => Number(atLeast(pair).p50Ms?.toFixed(1)))),
+			[
+				[1.4, 1.4, 1.4],
+				[2.6, 2.6, 2.6],
+				[1.4, 2.8, 1.4],
+			],
 		);
-		t.deepEqual(fastestMs, [
-			[1.4, 1.4, 1.4],
-			[2.6, 2.6, 2.6],
-			[1.4, 2.8, 1.4],
-		]);
 	},
 );
 
@@ -66,4 +74,21 @@ test.serial('jitter that only the lab’s cables have fails the design', async t
 			`the median alone would pass: ${JSON.stringify(pair)}`,
 		);
 	}
+});
+
+test.serial('the design’s tunnel counts in round trips that are too long to slow down', async t => {
+	const far = {kind: 'vxlan', oneWayDelayMs: 13, tunnelMs: 10} as const;
+	const {result, runs} = await prove(latencyDesign(far), {
+		engine: createDockerEngine,
+		scenario: scenario('{expect: {roundTripMax: 58ms}}'),
+	});
+	const [pairs = []] = roundTripsOf(runs[0]?.events ?? []);
+	t.false(isSlowMotion(pairs));
+	// Four cables and the tunnel make 62 ms.
+	t.deepEqual(
+		pairs.map(pair => (atLeast(pair).minMs ?? 0) <= 62.1 && (pair.p50Ms ?? 0) >= 61.9),
+		[true, true, true],
+	);
+	noteIfInconclusive(t, result);
+	t.is(result.scenarios[0]?.expectations[0]?.status, 'fail');
 });

@@ -85,17 +85,23 @@ export function paceOfAll(paces: readonly HostPace[]): HostPace {
 export const isTooSlow = ({handOverUs, lateUs}: HostPace): boolean =>
 	handOverUs.p50 > TOO_SLOW_US.handOver || lateUs.p50 > TOO_SLOW_US.late;
 
+const estimateUs = ({handOverUs: {min, p50}}: HostPace, handOvers: number): number =>
+	handOvers * Math.min(p50, HAND_OVER_SPREAD_MAX * min);
+
+/** The least that the lab's own work takes in a round trip with so many hand-overs. */
+export const leastLabWorkUs = (pace: HostPace, handOvers: number): number =>
+	isTooSlow(pace) ? 0 : ESTIMATE_RATIO.min * estimateUs(pace, handOvers);
+
 /** Estimates the lab's own work in a round trip with so many hand-overs. The slower the host is, the further apart are the two figures. */
 export function labWork(pace: HostPace, handOvers: number): LabWork {
-	const {min, p50} = pace.handOverUs;
-	const estimateUs = handOvers * Math.min(p50, HAND_OVER_SPREAD_MAX * min);
+	const likelyUs = estimateUs(pace, handOvers);
 	return {
 		allowedUs: Math.min(
-			ESTIMATE_RATIO.max * estimateUs,
-			ESTIMATE_RATIO.min * estimateUs + UNSEEN_US_MAX,
+			ESTIMATE_RATIO.max * likelyUs,
+			ESTIMATE_RATIO.min * likelyUs + UNSEEN_US_MAX,
 		),
 		mostUs: isTooSlow(pace)
 			? Infinity
-			: ESTIMATE_RATIO.certain * handOvers * p50 + WAITING_PLACES * pace.lateUs.p50,
+			: ESTIMATE_RATIO.certain * handOvers * pace.handOverUs.p50 + WAITING_PLACES * pace.lateUs.p50,
 	};
 }

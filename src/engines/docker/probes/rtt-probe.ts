@@ -15,7 +15,14 @@ import type {Probe, ProbeResult, RttPair} from '../../interface/probe.types.ts';
 import {byOne, prepareProberCommands, probersAtOnce} from './ask-peers.ts';
 import {OPEN_VSWITCH_GAP_MS, openVswitchHops} from './gentle-interval.ts';
 import {handOversUnder} from './hand-overs.ts';
-import {type HostPace, hostPace, isTooSlow, labWork, paceOfAll} from './host-pace.ts';
+import {
+	type HostPace,
+	hostPace,
+	isTooSlow,
+	labWork,
+	leastLabWorkUs,
+	paceOfAll,
+} from './host-pace.ts';
 import type {Lab} from '../lab.ts';
 import {placeIn} from '../processes/placed-command.ts';
 import {LATE_US, probeLateness, slowHost} from './probe-lateness.ts';
@@ -118,10 +125,9 @@ async function measureAsItRuns(
 	}
 	const handOvers = handOversUnder(lab);
 	return trips.map(pairTrips => {
-		const pair = rttPair(
-			lab.traffic.connections.length > 0 ? withDesignedTunnels(lab, probe, pairTrips) : pairTrips,
-		);
-		const mostUs = labWork(pace, handOvers(pairTrips)).mostUs / lab.traffic.scale.slowdown;
+		const count = handOvers(pairTrips);
+		const pair = rttPair(withDesignedTunnels(lab, probe, pairTrips, leastLabWorkUs(pace, count)));
+		const mostUs = labWork(pace, count).mostUs / lab.traffic.scale.slowdown;
 		return {...pair, labMsMax: Math.min(Math.round(mostUs) / 1000, pair.minMs ?? 0)};
 	});
 }
@@ -140,21 +146,27 @@ function rememberOwnWork({traffic}: Lab, probe: RttProbe, pairs: readonly RttPai
 }
 
 /**
- * Under load, the design's cost of the tunnels replaces the work that the lab's software did for the idle round trips. What those
- * showed beyond the cables counts in full, though the scale model has divided it.
+ * Puts the design's cost of the tunnels into round trips, because the lab's own tunnels may be faster.
+ *
+ * Under load, it replaces the work that the lab's software did for the idle round trips. What those showed beyond the cables counts
+ * in full, though the scale model has divided it. Otherwise that work is not known, and the cost replaces only its least amount.
  */
 function withDesignedTunnels(
 	{network, active, traffic}: Lab,
 	probe: RttProbe,
 	trips: PairRoundTrips,
+	leastWorkUs: number,
 ): PairRoundTrips {
+	const {slowdown} = traffic.scale;
+	const tunnelMs = tunnelMsUnder(network, active())(trips);
 	const idle = traffic.unslowed?.get(pairKey(probe, trips.from.device, trips.to.device));
-	if (idle === undefined) {
-		return trips;
-	}
-	const rightMs = tunnelMsUnder(network, active())(trips) + idle.beyondCablesMs;
-	const shiftUs = 1000 * (rightMs - (idle.labMs + idle.beyondCablesMs) / traffic.scale.slowdown);
-	return {...trips, rttsUs: trips.rttsUs.map(us => Math.max(0, Math.round(us + shiftUs)))};
+	const shiftUs =
+		idle === undefined || traffic.connections.length === 0
+			? Math.max(0, 1000 * tunnelMs - leastWorkUs / slowdown)
+			: 1000 * (tunnelMs + idle.beyondCablesMs - (idle.labMs + idle.beyondCablesMs) / slowdown);
+	return shiftUs === 0
+		? trips
+		: {...trips, rttsUs: trips.rttsUs.map(us => Math.max(0, Math.round(us + shiftUs)))};
 }
 
 /** The interval from which probers mostly wait, as in a ramp, and need no core of their own. */
