@@ -126,7 +126,8 @@ async function measureAsItRuns(
 	const handOvers = handOversUnder(lab);
 	return trips.map(pairTrips => {
 		const count = handOvers(pairTrips);
-		const pair = rttPair(withDesignedTunnels(lab, probe, pairTrips, leastLabWorkUs(pace, count)));
+		const leastWorkUs = leastLabWorkUs(pace, count);
+		const pair = rttPair(withDesignedTunnels(lab, probe, {trips: pairTrips, leastWorkUs}));
 		const mostUs = labWork(pace, count).mostUs / lab.traffic.scale.slowdown;
 		return {...pair, labMsMax: Math.min(Math.round(mostUs) / 1000, pair.minMs ?? 0)};
 	});
@@ -154,8 +155,7 @@ function rememberOwnWork({traffic}: Lab, probe: RttProbe, pairs: readonly RttPai
 function withDesignedTunnels(
 	{network, active, traffic}: Lab,
 	probe: RttProbe,
-	trips: PairRoundTrips,
-	leastWorkUs: number,
+	{trips, leastWorkUs}: {readonly trips: PairRoundTrips; readonly leastWorkUs: number},
 ): PairRoundTrips {
 	const {slowdown} = traffic.scale;
 	const tunnelMs = tunnelMsUnder(network, active())(trips);
