@@ -31,5 +31,5 @@ export async function startLab(
 	return labStarter(createDockerEngine)(source, options);
 }
 
-/** Starts workers on all cores, for `explore` and `advise`. */
+/** Starts workers on all cores, for `prove`, `explore`, `advise` and `explain`. */
 export const allCores: StartWorkers = setting => startWorkers(setting, null);

@@ -13,6 +13,7 @@ import {clusterLogOf} from '../../operations/explain/reading/cluster-log.ts';
 import type {NamedLog} from '../../operations/explain/reading/rename.ts';
 import type {MergedLog} from '../../operations/explain/reading/observation.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import type {StartWorkers} from '../../judge/explore/run/jobs.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type Clock, platformClock} from '../clock.ts';
 import {nameCause} from './name-cause.ts';
@@ -35,6 +36,8 @@ export type ExplainOptions = {
 	readonly clock?: Clock;
 	/** Whether all names and addresses are replaced, and only understood lines are quoted. */
 	readonly mask?: boolean;
+	/** The workers that simulate the design's failures; the result is the same. Default: this thread alone. */
+	readonly workers?: StartWorkers;
 	readonly onProgress?: OnProgress;
 	readonly signal?: AbortSignal;
 };
@@ -71,10 +74,11 @@ export async function explain(
 	const onTried = (done: number, total: number): void => {
 		onProgress({kind: 'share', done, total});
 	};
+	await using pool = options.workers?.({network, seed: 1});
 	const cause = await nameCause(
 		design,
 		{log, explanation},
-		{seeds: [1, 2, 3, 4, 5], onTried, signal},
+		{seeds: [1, 2, 3, 4, 5], onTried, signal, pool},
 	);
 	onProgress({kind: 'end', status: 'completed', reason: null});
 	return {explanation: {...explanation, cause}, run, network, design: text};

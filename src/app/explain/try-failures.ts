@@ -2,6 +2,7 @@
  * Simulates every failure that a design can have, and collects the signatures that each leaves in the nodes' logs. A signature is a short string
  * for one logged event, such as `1 link 2/0`: node 1 lost node 2 on link 0.
  */
+import {mapAsync} from 'es-toolkit/array';
 import {bug} from '../../core/errors.ts';
 import {inferNodelist} from '../../operations/explain/reading/nodelist.ts';
 import {compareClocks} from '../../operations/explain/reading/clocks.ts';
@@ -17,6 +18,7 @@ import {simulateLogs} from '../../operations/explain/design/simulated-logs.ts';
 import type {SimulatedFailure} from '../../operations/explain/design/suspects.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runWithoutHa} from '../../judge/explore/cases/simulate.ts';
+import type {WorkerPool} from '../../judge/explore/run/jobs.types.ts';
 import {menuFor} from '../../judge/explore/random/menu.ts';
 import {
 	type ScenarioWords,
@@ -30,6 +32,7 @@ import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {planRuns} from '../../engines/scenario/plan.ts';
+import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import type {LogEventKind} from '../../engines/logs/words/sign.types.ts';
 
 /** What may have caused an outage: one fault, or several that strike at once. */
@@ -40,6 +43,8 @@ export type TryOptions = {
 	readonly seeds: readonly number[];
 	readonly onTried?: (done: number, total: number) => void;
 	readonly signal?: AbortSignal | undefined;
+	/** The threads that simulate. Without them, this thread does. */
+	readonly pool?: WorkerPool | undefined;
 };
 
 export function listSuspectFailures(network: Network): readonly SuspectFailure[] {
@@ -67,26 +72,33 @@ export const pairOf = (first: SuspectFailure, second: SuspectFailure): SuspectFa
 	steps: [...first.steps, ...second.steps],
 });
 
+/** Enough failures at once to keep a pool busy. With all at once, none would get its second seed until the very end. */
+const FAILURES_AT_ONCE = 32;
+
 export async function tryFailures(
 	network: Network,
 	failures: readonly SuspectFailure[],
-	{seeds, onTried, signal}: TryOptions,
+	{seeds, onTried, signal, pool}: TryOptions,
 ): Promise<readonly SimulatedFailure<SuspectFailure>[]> {
-	const tried: SimulatedFailure<SuspectFailure>[] = [];
+	const simulate = (failure: SuspectFailure, seed: number): Promise<ScenarioRun> =>
+		pool?.ask({kind: 'plan', plan: planFailure(network, failure, seed), seed}) ??
+		runFailure(network, failure, seed);
 	let count = 0;
-	for (const failure of failures) {
-		signal?.throwIfAborted();
+	const tryOne = async (failure: SuspectFailure) => {
 		const outcomes: LogSignatures[] = [];
 		for (const seed of seeds) {
-			outcomes.push(signaturesOfRun(network, await runFailure(network, failure, seed)));
+			signal?.throwIfAborted();
+			outcomes.push(signaturesOfRun(network, await simulate(failure, seed)));
 			if (outcomes.length > 1 && !variesByChance(outcomes)) {
 				break;
 			}
 		}
-		tried.push(...outcomes.map(signatures => ({failure, signatures})));
 		count += 1;
 		onTried?.(count, failures.length);
-	}
+		return outcomes.map(signatures => ({failure, signatures}));
+	};
+	const concurrency = pool === undefined ? 1 : FAILURES_AT_ONCE;
+	const tried = (await mapAsync(failures, tryOne, {concurrency})).flat();
 	// A failure that leaves no signature cannot be the one that the logs show.
 	return tried.filter(({signatures}) => signatures.size > 0);
 }
@@ -106,21 +118,17 @@ export function formatFailureScenario(failure: SuspectFailure): string {
 	return formatScheduleAsScenario({events}, wordsFor(failure));
 }
 
-export async function runFailure(
+function planFailure(network: Network, failure: SuspectFailure, seed: number): PlannedRun {
+	const scenario = parseScenario(formatFailureScenario(failure), 'as-in-the-logs.yaml');
+	const [plan] = planRuns([scenario], {network, seed});
+	return plan ?? bug('A scenario whose targets have names has one run.');
+}
+
+export const runFailure = (
 	network: Network,
 	failure: SuspectFailure,
 	seed: number,
-): Promise<ScenarioRun> {
-	const scenario = parseScenario(formatFailureScenario(failure), 'as-in-the-logs.yaml');
-	const [plan] = planRuns([scenario], {
-		network,
-		seed,
-	});
-	if (plan === undefined) {
-		bug('A scenario whose targets have names has one run.');
-	}
-	return runWithoutHa(network, plan, seed);
-}
+): Promise<ScenarioRun> => runWithoutHa(network, planFailure(network, failure, seed), seed);
 
 function signaturesOfRun(network: Network, run: ScenarioRun): LogSignatures {
 	const writer = logMerger(0);

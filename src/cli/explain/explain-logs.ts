@@ -1,11 +1,13 @@
 /** Runs `explain`: streams the logs, prints the answer and writes the page. */
 import {resolve} from 'node:path';
 import {shellLine} from '../../app/shell-line.ts';
-import {explain, type LogFile} from '../../app/explain/explain.ts';
+import {openDesign} from '../../app/design/design.ts';
+import {explain, type ExplainOptions, type LogFile} from '../../app/explain/explain.ts';
 import {EXIT, usage} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {readStreamText, textOfFile} from '../../core/files/lines.ts';
 import {filesAt, readInput} from '../../core/files/read.ts';
+import {workersFor} from '../engines.ts';
 import {writeOutput} from '../runs/write-output.ts';
 import {explanationPage} from '../../report/explanation/page.ts';
 import {explanationText} from '../../report/explanation/document.ts';
@@ -76,7 +78,7 @@ async function explainOutage(
 	const explained = await explain(logs, {
 		mask,
 		onProgress: showProgress(progress),
-		...(design !== undefined && {design: await readInput(design, 'design'), file: design}),
+		...(design !== undefined && (await designOptions(design))),
 	});
 	const {explanation} = explained;
 	progress.end();
@@ -118,4 +120,9 @@ function nextCommands(design: string | undefined, scenario: string | undefined):
 					: [shellLine(['ringproof', 'prove', design, '--scenario', scenario])]),
 				shellLine(['ringproof', 'advise', design]),
 			];
+}
+
+async function designOptions(file: string): Promise<ExplainOptions> {
+	const design = openDesign(await readInput(file, 'design'), file);
+	return {design, ...(await workersFor(design.network))};
 }

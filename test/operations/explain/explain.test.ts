@@ -4,9 +4,11 @@ import {
 	type SuspectFailure,
 	listSuspectFailures,
 	runFailure,
+	tryFailures,
 } from '../../../src/app/explain/try-failures.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {explain, type Explained} from '../../../src/app/explain/explain.ts';
+import {startWorkers} from '../../../src/workers/worker-pool.ts';
 import {simulateLogs} from '../../../src/operations/explain/design/simulated-logs.ts';
 import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
@@ -195,6 +197,15 @@ test('a line that a backup fills is among the causes of what looks like a bad ca
 	}));
 	const {explanation} = await explain(logs, {design});
 	t.regex(explanation.cause?.suspects[0]?.titles.join() ?? '', /b-sw full of bulk traffic/);
+});
+
+test('threads find the same signatures of each failure as one thread does', async t => {
+	const {network} = openDesign(LAN);
+	const failures = listSuspectFailures(network).filter((_, index) => index % 8 === 0);
+	const alone = await tryFailures(network, failures, {seeds: [1, 2, 3]});
+	await using pool = startWorkers({network, seed: 1}, 2);
+	t.true(alone.length > 0);
+	t.deepEqual(await tryFailures(network, failures, {seeds: [1, 2, 3], pool}), alone);
 });
 
 test('settings that differ from the design’s are named: a token that is too short, votes that are counted otherwise (long)', async t => {

@@ -2,6 +2,7 @@
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {ScenarioJob} from '../../../engines/scenario/isolated.ts';
+import type {PlannedRun} from '../../../engines/scenario/plan.types.ts';
 import type {Schedule} from '../random/schedule.types.ts';
 import type {Property} from '../random/properties.ts';
 import type {ShrunkSchedule} from '../random/shrink.ts';
@@ -16,9 +17,13 @@ export type PoolScenarioJob = ScenarioJob & {
 	readonly changed?: {readonly number: number; readonly network: Network};
 };
 
+/** Simulates a plan without the HA manager. */
+export type PlanJob = {readonly kind: 'plan'; readonly plan: PlannedRun; readonly seed: number};
+
 export type Job =
 	| Task
 	| PoolScenarioJob
+	| PlanJob
 	| {
 			/** Makes a schedule that violates the property as short as it gets. */
 			readonly kind: 'shrink';
@@ -35,7 +40,7 @@ export type JobAnswer<J extends Job> = J extends {readonly kind: 'shrink'}
 	? ShrunkSchedule
 	: J extends {readonly kind: 'prove'}
 		? Judgement
-		: J extends ScenarioJob
+		: J extends ScenarioJob | PlanJob
 			? ScenarioRun
 			: TaskResult;
 

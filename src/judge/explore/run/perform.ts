@@ -1,7 +1,7 @@
 /** Answers one job of a search. The same setting and job give the same answer in any thread and on any machine. */
 import {effectsOfSteps} from '../../../engines/scenario/step-effects.ts';
 import {simulateGuests} from '../cases/simulate-guests.ts';
-import {type CaseRequest, simulateCase} from '../cases/simulate.ts';
+import {type CaseRequest, runWithoutHa, simulateCase} from '../cases/simulate.ts';
 import {type Menu, menuFor} from '../random/menu.ts';
 import {drawSchedule} from '../random/draw.ts';
 import {shrinkSchedule} from '../random/shrink.ts';
@@ -33,6 +33,8 @@ export function createPerformer(setting: PoolSetting): Performer {
 				return shrinkSchedule(network, {...job, seed});
 			case 'scenario':
 				return runScenario(job);
+			case 'plan':
+				return runWithoutHa(network, job.plan, job.seed);
 			case 'prove':
 				return proveNetwork(network, seed);
 		}
