@@ -1,9 +1,12 @@
 import base from './unit.config.js';
 
+const {isInHalf} = await import('../../build/test/rooms/halves.js');
 const {ROOMS, isIn} = await import('../../build/test/rooms/rooms.js');
 const {SLOW_TITLES} = await import('../../build/test/rooms/slow.js');
 
-const paths = [...SLOW_TITLES].map(title => title.replaceAll(' › ', '/'));
+const paths = [...SLOW_TITLES]
+	.map(title => title.replaceAll(' › ', '/'))
+	.filter(path => isInHalf(path));
 
 // AVA fails a room without a test.
 const rooms = Object.keys(ROOMS).filter(

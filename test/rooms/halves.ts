@@ -1,7 +1,7 @@
 /** The long suites have two halves. CI runs `core`, and `npm run test:all` also runs `side`. */
 import {isIn} from './rooms.ts';
 
-/** The long tests of these folders and files are the side half. All others are the core's. */
+/** The long and the slow tests of these folders and files are the side half. All others are the core's. */
 export const SIDE = [
 	// import, export, audit, plan and explain
 	'operations',

@@ -14,7 +14,7 @@ import type {TestTime} from './times.ts';
 
 const LOG = resolve('build/test-times.jsonl');
 
-const {values: options} = parseArgs({options: {seconds: {type: 'string', default: '0.25'}}});
+const {values: options} = parseArgs({options: {seconds: {type: 'string', default: '0.5'}}});
 const limitSeconds = Number(options.seconds);
 if (!(limitSeconds > 0)) throw new Error('--seconds takes a number above 0.');
 

@@ -19,7 +19,7 @@ const TESTS = new URL('../', import.meta.url);
 export async function openRoom(name: Exclude<keyof typeof ROOMS, 'long'>): Promise<void> {
 	const wantsSlow = process.env['RINGPROOF_SLOW'] === 'true';
 	const isWanted = (path: string): boolean =>
-		!isInLongRoom(path) && (!wantsSlow || hasSlowTest(path));
+		!isInLongRoom(path) && (!wantsSlow || (hasSlowTest(path) && isInHalf(path)));
 	for (const file of await readFiles(ROOMS[name], isWanted)) {
 		const tests = file.tests.filter(one => !isLong(one));
 		const [slow, quick] = [tests.filter(isSlow), tests.filter(one => !isSlow(one))];

@@ -1,6 +1,6 @@
 /**
- * The unit tests that take most of the processor time. `npm test` leaves them to the group `slow`, which CI runs whole, whatever half
- * their files are in. `npm run task slow-tests` keeps the list. A test that is renamed returns to `npm test` until then.
+ * The unit tests that take most of the processor time. `npm test` leaves them to the group `slow`, which has the two halves of
+ * the long suites. `npm run task slow-tests` keeps the list. A test that is renamed returns to `npm test` until then.
  */
 import {readFileSync} from 'node:fs';
 

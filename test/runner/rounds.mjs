@@ -21,8 +21,7 @@ export function roundsOf(args) {
 	if (args.length !== 2 || option !== '--only') return undefined;
 	// test/runner/halves.test.ts holds that the core has no test of `machine`.
 	if (group === 'core') return [LONG.filter(name => name !== 'machine')];
-	if (group === 'side') return [LONG.filter(name => name !== 'slow')];
-	if (group === 'long') return [LONG];
+	if (group === 'side' || group === 'long') return [LONG];
 	return [...QUICK, ...LONG].includes(group) ? [[group]] : undefined;
 }
 
