@@ -18,8 +18,8 @@ inputs:
     description: docker (a live lab), simulator, or auto (the simulator only where no lab can run, and it says so)
     default: auto
   seed:
-    description: Random seed
-    default: "1"
+    description: Runs only this seed; if not given, each test is tried with several, as by `ringproof prove`
+    default: ""
   baseline:
     description: A result.json to compare with, in place of a pull request's target branch
     default: ""

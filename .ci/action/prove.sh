@@ -10,7 +10,8 @@ summary=${GITHUB_STEP_SUMMARY:-/dev/null}
 # New and outside of the checkout: what a pull request brings along is none of our runs.
 out=$(mktemp -d "${RUNNER_TEMP:-${TMPDIR:-/tmp}}/ringproof-runs-XXXXXXXX")
 
-options=(--engine "$ENGINE" --seed "$SEED" --out "$out" --keep-going)
+options=(--engine "$ENGINE" --out "$out" --keep-going)
+[ -z "${SEED:-}" ] || options+=(--seed "$SEED")
 [ -z "$BASELINE" ] || options+=(--baseline "$BASELINE")
 [ "$STRICT" != true ] || options+=(--strict)
 [ -z "${SEEDS:-}" ] || options+=(--seeds "$SEEDS")

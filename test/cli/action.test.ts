@@ -8,8 +8,10 @@ import {join, resolve} from 'node:path';
 import {promisify} from 'node:util';
 import test from 'ava';
 import {parse} from 'yaml';
-import {MAIN} from '../_support/cli.ts';
+import type {Result} from '../../src/judge/scoring/result.types.ts';
+import {MAIN, ringproof} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
+import {runAction, runnerWith} from '../_support/pipelines.ts';
 
 const PROVE = resolve('.ci/action/prove.sh');
 const DESIGN = 'topology/openvpn-two-node.yaml';
@@ -128,6 +130,34 @@ test('each job of a matrix runs its folder of tests, and has an artifact name of
 	t.is(names[0], 'ringproof');
 	t.is(new Set(names).size, 3);
 	t.regex(readFileSync(join(cwd, 'summary.md'), 'utf8'), /^# Passed: .*in each of 2 runs/s);
+});
+
+test('with its defaults, the action tries a test with the seeds of the command (long)', async t => {
+	const runner = await runnerWith(
+		t,
+		{},
+		{
+			'design.yaml': readFileSync('topology/reference-three-node.yaml', 'utf8'),
+			'crash.yaml':
+				"schemaVersion: 2\nsteps: [{fault: node-kill, target: 'node:node1'}]\nexpect: {quorate: others}",
+		},
+	);
+	const inputs = {
+		designs: 'design.yaml',
+		scenarios: 'crash.yaml',
+		engine: 'simulator',
+		compare: 'false',
+	};
+	const words = 'prove design.yaml --scenario crash.yaml --engine simulator --json'.split(' ');
+	const testsOf = (json: string) =>
+		(JSON.parse(json) as Result).tests?.map(({outcome, seeds}) => ({outcome, seeds}));
+	const byAction = async (given: Record<string, string>) => {
+		const {uploaded = ''} = await runAction(runner, {...inputs, ...given});
+		return testsOf(await readFile(join(uploaded, 'latest/result.json'), 'utf8'));
+	};
+	const byCommand = testsOf((await ringproof(words, {cwd: runner.cwd})).stdout);
+	t.deepEqual(await byAction({}), byCommand);
+	t.notDeepEqual(await byAction({seed: '1'}), byCommand);
 });
 
 test('the action leaves the job’s Node.js alone, and saves the image before a proof can fail', t => {

@@ -6,6 +6,7 @@ import {isPlaceholder} from '../../model/design/reason.ts';
 import {readKey, writeKey} from './acceptance-keys.ts';
 import {listFindingsAbout} from './causes.ts';
 import {type Regression, toBlockers} from './regressions.ts';
+import {idsByShortName} from './test-identity.ts';
 
 type Decision = Pick<Pipeline, 'blockers' | 'acceptable' | 'causes' | 'accepted' | 'unusedEntries'>;
 
@@ -57,8 +58,9 @@ export function acceptRegressions(all: Causes, baseline: Result, result: Result)
 
 function readEntries(causes: Causes, baseline: Result, result: Result) {
 	const earlier = readReasons(baseline);
+	const aliasOf = idsByShortName(result);
 	return [...readReasons(result)].map(([id, because]) => {
-		const clauses = readKey(id);
+		const clauses = readKey(id, aliasOf);
 		return {
 			id,
 			because,

@@ -125,8 +125,8 @@ type Clause = {
 	readonly listCovered: <One extends Costly>(cause: readonly One[]) => readonly One[];
 };
 
-/** The list is empty if the key names no subjects and amounts. */
-export function readKey(stored: string): readonly Clause[] {
+/** The list is empty if the key names no subjects and amounts. `aliasOf` gives another id by which a key may name a regression. */
+export function readKey(stored: string, aliasOf = (id: string): string => id): readonly Clause[] {
 	const key = migrateAcceptanceKey(stored);
 	const parts = key.split(BETWEEN_CLAUSES);
 	// A stored key may hold the separator in a command.
@@ -136,7 +136,8 @@ export function readKey(stored: string): readonly Clause[] {
 			head.replaceAll(BETWEEN_CLAUSES, BETWEEN_CLAUSES.toLowerCase()),
 			BETWEEN_IDS,
 		);
-		const names: Clause['names'] = regression => ids.has(shortId(regression));
+		const names: Clause['names'] = ({id}) =>
+			[id, aliasOf(id)].some(one => ids.has(shortId({id: one})));
 		const listCovered: Clause['listCovered'] = cause => {
 			const named = cause.filter(names);
 			// The ids that it only counts are of the same cause, and first of all of the same kind.

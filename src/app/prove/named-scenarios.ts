@@ -1,5 +1,6 @@
 /** The scenarios that a caller of the library names, in any of the forms that `--scenario` suggests. */
 import {parseScenario} from '../../engines/scenario/load-scenario.ts';
+import {withDistinctNames} from '../../engines/scenario/names.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {findShippedScenario} from '../../engines/scenario/suite.ts';
 
@@ -13,7 +14,9 @@ type Named = {readonly scenario?: ScenarioSource | readonly ScenarioSource[] | u
 
 /** Returns `undefined` if no scenario was named, so that the default suite runs. */
 export const namedScenarios = ({scenario}: Named): readonly Scenario[] | undefined =>
-	scenario === undefined ? undefined : withOwnSources([scenario].flat().map(loaded));
+	scenario === undefined
+		? undefined
+		: withDistinctNames(withOwnSources([scenario].flat().map(loaded)));
 
 /** A test is identified by its `source` file. All scenarios that were given as text have the same placeholder there, so the later ones are numbered. */
 function withOwnSources(scenarios: readonly Scenario[]): readonly Scenario[] {

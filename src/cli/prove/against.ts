@@ -1,5 +1,6 @@
 /** Handles `--against`: makes a baseline from the same files in another folder, such as a checkout of the target branch. */
 import {basename, join, relative} from 'node:path';
+import {uniqBy} from 'es-toolkit/array';
 import {unlessUnavailable, type BaselineOptions} from '../../app/compare/baseline.ts';
 import type {Design} from '../../app/design/design.ts';
 import {designFor} from '../../app/prove/patched-design.ts';
@@ -7,12 +8,13 @@ import {EXIT, isFailure, usage} from '../../core/errors.ts';
 import {realPlace} from '../../core/files/place.ts';
 import {filesAt, readPathKind} from '../../core/files/read.ts';
 import type {ComparedSide} from '../../engines/interface/containers.ts';
+import {withDistinctNames} from '../../engines/scenario/names.ts';
 import {composeOf} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {readDesign} from '../runs/read-design.ts';
-import {type ReadScenario, readScenarios} from '../runs/read-scenario.ts';
+import {pathOf, type ReadScenario, readScenarios} from '../runs/read-scenario.ts';
 
 export type Against = {
 	/** The folder that corresponds to the working folder. */
@@ -143,7 +145,7 @@ async function copiesIn(folder: string, {names}: ProvedChange): Promise<readonly
 		const path = await counterpart(folder, name);
 		copies.push(...((path === null ? null : await unlessRefused(readScenarios([path]))) ?? []));
 	}
-	return copies;
+	return withDistinctNames(uniqBy(copies, pathOf));
 }
 
 const isSameFile = (folder: string, copy: ReadScenario, changed: ReadScenario): boolean =>
@@ -240,13 +242,15 @@ async function proveEarlier(
 }
 
 const earlierSide = ({changed, earlier, excuses}: Pair): ReadScenario =>
-	excuses && earlier !== undefined ? onSide(earlier, 'earlier') : changed;
+	excuses && earlier !== undefined
+		? {...onSide(earlier, 'earlier'), name: changed.name, shortName: changed.shortName}
+		: changed;
 
 /** Marks a scenario's services as those of one side. */
 export const onSide = (scenario: ReadScenario, side: ComparedSide): ReadScenario =>
 	scenario.compose === undefined ? scenario : {...scenario, compose: {...scenario.compose, side}};
 
-/** Removes from the baseline the expectations of the tests that have to pass, so that it excuses none. A copied file often keeps its original's name. */
+/** Removes from the baseline the expectations of the tests that have to pass, so that it excuses none. */
 function withoutOtherTests(result: Result, pairs: readonly Pair[]): Result {
 	const others = new Set(pairs.flatMap(({changed, excuses}) => (excuses ? [] : changed.name)));
 	const runs = new Set(testsOf(result).flatMap(test => (others.has(test.name) ? test.runs : [])));

@@ -2,6 +2,7 @@
 import {dirname, join} from 'node:path';
 import {uniq} from 'es-toolkit/array';
 import {type BaselineOptions, unlessUnavailable} from '../../app/compare/baseline.ts';
+import {withTodaysTests} from '../../app/compare/test-identity.ts';
 import {designFor} from '../../app/prove/patched-design.ts';
 import {shellLine} from '../../app/shell-line.ts';
 import {type Design, openDesign} from '../../app/design/design.ts';
@@ -20,7 +21,7 @@ import {regressionsOf} from '../../report/summary/regressions.ts';
 import {CHECK_STATUS_WORDS} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {oneOrMany} from '../../core/text.ts';
-import type {ReadScenario} from '../runs/read-scenario.ts';
+import {pathOf, type ReadScenario} from '../runs/read-scenario.ts';
 import type {Terminal} from '../text/terminal.ts';
 import type {ProvedChange} from './against.ts';
 
@@ -30,10 +31,17 @@ export function inputsOf(
 	{text: design}: Design,
 	scenarios: readonly ReadScenario[] = [],
 ): NonNullable<Result['inputs']> {
-	const digests = scenarios.flatMap(({name, text}) =>
-		text === undefined ? [] : [[name, digestOf(text)] as const],
+	const read = scenarios.filter(({text}) => text !== undefined);
+	const digests = read.map(({name, text = ''}) => [name, digestOf(text)] as const);
+	const files = read.map(
+		one => [one.name, {path: pathOf(one), shortName: one.shortName ?? one.name}] as const,
 	);
-	return {build: buildDigest(), design, scenarios: Object.fromEntries(digests)};
+	return {
+		build: buildDigest(),
+		design,
+		scenarios: Object.fromEntries(digests),
+		...(files.length > 0 && {files: Object.fromEntries(files)}),
+	};
 }
 
 /** Finds the baseline's design, and judges it with this build and this run's scenarios unless it was judged so already. */
@@ -41,8 +49,8 @@ export async function openBaseline(
 	saved: Baseline,
 	change: ProvedChange,
 ): Promise<BaselineOptions> {
-	const {result: baseline} = saved;
 	const {design, result, scenarios} = change;
+	const baseline = withTodaysTests(saved.result, result);
 	const isSame = baseline.design.sha256 === result.design.sha256;
 	const serviceTests = scenarios.flatMap(({name, compose}) => (compose === undefined ? [] : name));
 	const rejudge = async (earlier: Design): Promise<Result> => {

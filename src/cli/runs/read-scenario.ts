@@ -1,9 +1,12 @@
 /** What `--scenario` names: a shipped scenario, a file, or a folder of them. */
+import {relative} from 'node:path';
+import {uniqBy} from 'es-toolkit/array';
 import {invalid, usage} from '../../core/errors.ts';
 import {filesAt, readPathKind, readInput} from '../../core/files/read.ts';
 import {withSlashes} from '../../core/files/windows.ts';
 import {documentKind} from '../../engines/scenario/document-kind.ts';
 import {parseScenario} from '../../engines/scenario/load-scenario.ts';
+import {withDistinctNames} from '../../engines/scenario/names.ts';
 import {mapCollectingProblems} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {SHIPPED_TEXTS} from '../../engines/scenario/shipped-texts.ts';
@@ -13,6 +16,10 @@ import {isSavedInput} from './run-names.ts';
 
 /** A scenario with the text of its file. A shipped scenario has no text. */
 export type ReadScenario = Scenario & {readonly text?: string};
+
+/** The path of a scenario's file from the working folder, alike on every system. */
+export const pathOf = ({source = ''}: ReadScenario): string =>
+	withSlashes(relative('.', source)).normalize();
 
 const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
 
@@ -39,7 +46,9 @@ export async function readScenarios(names: readonly string[]): Promise<readonly 
 			loaders.push(() => shipped);
 		}
 	}
-	return mapCollectingProblems(loaders, load => load());
+	const read = mapCollectingProblems(loaders, load => load());
+	// A file may be named by itself and by its folder.
+	return withDistinctNames(uniqBy(read, one => (one.text === undefined ? one : pathOf(one))));
 }
 
 /** Returns the scenario file of this name in the working directory, or the name itself if it has none or is a folder. */

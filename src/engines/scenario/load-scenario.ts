@@ -10,9 +10,10 @@ import {readYaml} from '../../core/yaml.ts';
 import {problemsOfCommands} from './commands/command-problems.ts';
 import {type composeSchema, isCommandText} from './commands/command.schema.ts';
 import {SCENARIO_HINTS} from './key-hints.ts';
+import {nameOfFile} from './names.ts';
 import {readStep} from './read-step.ts';
 import type {Scenario} from './scenario.types.ts';
-import {SCENARIO_NAME_LENGTH_MAX, scenarioSchema} from './schema.ts';
+import {scenarioSchema} from './schema.ts';
 import {expectsNothing, faultsTooLong, problemsOfSteps, unusedKeys} from './cross-step-checks.ts';
 import {isCopyOfShipped, migrateScenario} from '../../stored/scenario.ts';
 import {AT_ONCE} from './driver/step-kinds.ts';
@@ -101,16 +102,6 @@ function emptyExpectations(
 	return (['expect', 'expectAfterRepair'] as const)
 		.flatMap(key => expectSteps(head, key))
 		.flatMap(({expected, path}) => expectsNothing(expected, path, placeOf));
-}
-
-function nameOfFile(file: string): string {
-	const stem = file.replace(/^.*[/\\]/, '').replace(/\.[^.]*$/, '');
-	const words = stem
-		.normalize('NFKD')
-		.replaceAll(/\p{Mark}/gu, '')
-		.toLowerCase()
-		.match(/[a-z0-9]+/g);
-	return words?.join('-').slice(0, SCENARIO_NAME_LENGTH_MAX).replace(/-$/, '') ?? 'scenario';
 }
 
 function settingsOf(

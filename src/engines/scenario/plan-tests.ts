@@ -166,7 +166,7 @@ function forTurn(step: PlannedStep, turn: string): PlannedStep {
 	return step.kind === 'heal' || step.kind === 'job' ? withTurnId(step) : step;
 }
 
-/** Makes the ids of runs unique, because a copied scenario file often keeps its `name`. */
+/** Makes the ids of runs unique, because a shipped scenario keeps its name beside a copy of it. */
 function withDistinctIds(plans: readonly PlannedRun[]): readonly PlannedRun[] {
 	const counts = new Map<string, number>();
 	return plans.map(plan => {

@@ -67,7 +67,8 @@ export function planRuns(
 	return mapCollectingProblems(scenarios, scenario => {
 		const compose = composeOf(scenario, network);
 		const containers = compose === undefined ? running : containersOf(compose.nodes);
-		const prng = createPrng(seed, scenario.name);
+		// A test draws the same targets alone and beside a namesake.
+		const prng = createPrng(seed, scenario.shortName ?? scenario.name);
 		const isOwnTest = areNamed && scenario.isShipped !== true;
 		const aim = {network, prng, compose, containers, isOwnTest, isNamed: areNamed, each: null};
 		const plan = (variant: Scenario) => planScenario({...aim, scenario: variant}, each);

@@ -11,8 +11,10 @@ import type {Expected} from './expect.schema.ts';
 import type {scenarioSchema} from './schema.ts';
 
 export type Scenario = {
-	/** The scenario's name in kebab-case. The ids of its runs start with it. */
+	/** The scenario's name in kebab-case, or the end of its path. The ids of its runs start with it. */
 	readonly name: string;
+	/** The name in kebab-case, if `name` is a path. */
+	readonly shortName?: string | undefined;
 	readonly title: string;
 	/** What the scenario is meant to find out, in a sentence. */
 	readonly purpose: string;

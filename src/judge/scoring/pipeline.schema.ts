@@ -105,4 +105,14 @@ export const inputsSchema = z.object({
 	build: z.string().describe('Identifies the build of Ringproof.'),
 	design: z.string().describe('The text of the design.'),
 	scenarios: z.record(z.string(), z.string()).describe('SHA-256 of each scenario file, by name.'),
+	files: z
+		.record(
+			z.string(),
+			z.object({
+				path: z.string().describe('From the working folder.'),
+				shortName: z.string().describe('Its `name`, or the default for that.'),
+			}),
+		)
+		.describe('Each scenario file, by name.')
+		.optional(),
 });

@@ -143,10 +143,10 @@ test('targets take the names of reports, and ranges', async t => {
 	t.deepEqual(
 		result.scenarios.map(({id, expectations}) => [id, expectations.length]),
 		[
-			['chaos', 1],
-			['chaos~2', 10],
-			['chaos:ring1', 1],
-			['chaos:ring2', 1],
+			['test1.yaml', 1],
+			['test2.yaml', 10],
+			['test3.yaml:ring1', 1],
+			['test3.yaml:ring2', 1],
 		],
 	);
 	await t.throwsAsync(chaos('steps: []\nexpect: {services: {vm19..21: running}}'), {
