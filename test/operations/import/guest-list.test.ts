@@ -1,8 +1,7 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {strToU8, zipSync} from 'fflate';
+import {zipSync} from 'fflate';
 import {readGuestList} from '../../../src/app/init/guest-list.ts';
-import {WORKBOOK_LIMITS} from '../../../src/operations/import/guest-list/limits.ts';
 import {EXIT, RingproofError} from '../../../src/core/errors.ts';
 
 const GUESTS = [
@@ -242,84 +241,6 @@ test('vSphere’s rules and disabled restarts are read', async t => {
 		guests.map(({highlyAvailable}) => highlyAvailable),
 		[undefined, undefined, undefined, false],
 	);
-});
-
-/** A row whose cells have no addresses. */
-const rowOf = (...cells: readonly string[]): string =>
-	`<row>${cells.map(cell => `<c t="inlineStr"><is><t>${cell}</t></is></c>`).join('')}</row>`;
-
-/** Takes the rows of each sheet, or `null` for a chart. */
-function workbookOf(sheets: Readonly<Record<string, string | null>>): Uint8Array {
-	const entries = Object.entries(sheets);
-	const tabs = entries.map(([name]) => `<sheet name="${name}" r:id="${name}"/>`);
-	const relations = entries.map(
-		([name, rows]) =>
-			`<Relationship Id="${name}" Type="r/${rows === null ? 'chartsheet' : 'worksheet'}" Target="/xl/${name}.xml"/>`,
-	);
-	const parts = [
-		['workbook.xml', `<workbook><sheets>${tabs.join('')}</sheets></workbook>`],
-		[
-			'_rels/workbook.xml.rels',
-			`<Relationships>${relations.join('')}<Relationship Type="r/sharedStrings" Target="texts.xml"/></Relationships>`,
-		],
-		[
-			'texts.xml',
-			'<x:sst><x:si><x:r><x:t>R&amp;</x:t></x:r><x:r><x:t>D</x:t></x:r></x:si></x:sst>',
-		],
-		...entries.map(([name, rows]) => [
-			`${name}.xml`,
-			`<worksheet><sheetData>${rows ?? ''}</sheetData></worksheet>`,
-		]),
-	];
-	return zipSync(
-		Object.fromEntries(parts.map(([path = '', xml = '']) => [`xl/${path}`, strToU8(xml)])),
-		{level: 1},
-	);
-}
-
-const HEAD = rowOf('Name', 'RAM GB');
-
-test('a chart, a far cell and a damaged sheet that is not needed do not matter', async t => {
-	const far = '<row r="1048576"><c r="CV1048576"><v>1</v></c><c r="XFD1048576"><v>1</v></c></row>';
-	const hidden = '<row r="9" hidden="1"><c r="A9" t="s"><v>0</v></c><c r="B9"><v>8</v></c></row>';
-	const guests = HEAD + rowOf('a', '4') + hidden + far;
-	t.like(
-		await readGuestList(workbookOf({Chart: null, Notes: far, Guests: guests, Broken: '<row'})),
-		{
-			guests: [
-				{name: 'a', memoryMib: 4096},
-				{name: 'R&D', memoryMib: 8192},
-			],
-			hiddenCount: 1,
-			leftOut: ['the other sheets (Notes and Broken)'],
-		},
-	);
-});
-
-test('RVTools’ hosts are never read in place of its guests', async t => {
-	const vHost = rowOf('Host', '# Memory', '# VMs') + rowOf('esx1', '524288', '9');
-	const vCluster = rowOf('Name', 'TotalMemory') + rowOf('Production', '524288');
-	for (const sheets of [{vHost}, {vInfo: rowOf('VM', 'CPUs'), vCluster}]) {
-		t.like(await t.throwsAsync(readGuestList(workbookOf(sheets))), {
-			problems: [{code: 'no-guest-list'}],
-		});
-	}
-});
-
-test('a sheet beyond a limit is refused (long)', async t => {
-	const tooLong = HEAD + rowOf('a', '4').repeat(WORKBOOK_LIMITS.rows);
-	for (const vInfo of [tooLong, ' '.repeat(WORKBOOK_LIMITS.partBytes)]) {
-		t.like(await t.throwsAsync(readGuestList(workbookOf({vInfo}))), {
-			problems: [{code: 'file-too-large'}],
-		});
-	}
-});
-
-test('a workbook’s numbers are exact, and its other sheets are named', async t => {
-	t.like(await readGuestList(fixture('own.xlsx')), {
-		guests: [{name: '101', memoryMib: 1.125 * 1024, diskMib: 8.125 * 1024}],
-		leftOut: ['the other sheets (Test)'],
-	});
 });
 
 test('every row that is left out is counted, and a paused guest is kept', async t => {

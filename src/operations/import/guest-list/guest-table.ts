@@ -22,15 +22,18 @@ export const isRvToolsSheet = ({sheet = ''}: Pick<Table, 'sheet'>): boolean =>
 	/^(?:tab)?vInfo$/i.test(sheet);
 
 /** @throws RingproofError (65) if no table has the headings, or if a row does not fit them */
-export function findGuestTable(tables: readonly Table[], file: string): GuestTable {
+export async function findGuestTable(tables: readonly Table[], file: string): Promise<GuestTable> {
 	const vInfo = tables.find(isRvToolsSheet);
 	for (const table of vInfo === undefined ? tables : [vInfo]) {
-		const found = belowHeadings(table, file);
-		if (found !== null) return withBestNames(withFittingRows(found));
+		const found = await belowHeadings(table, file);
+		if (found !== null) return withOneRowEach(withBestNames(withFittingRows(found)));
 	}
+	const hidden = tables.some(({sheet}) => sheet === undefined)
+		? ''
+		: ' Hidden sheets and columns are not read.';
 	throw invalid(
 		'no-guest-list',
-		`No row of ${vInfo ? 'the sheet vInfo in ' : ''}${file} has headings for a guest’s name and its memory.`,
+		`No row of ${vInfo ? 'the sheet vInfo in ' : ''}${file} has headings for a guest’s name and its memory.${hidden}`,
 		'Call those columns `Name` and `Memory (GiB)`, and save the table as CSV. From RVTools, take the sheet vInfo; from vCenter, export `Memory Size` too.',
 	);
 }
@@ -44,10 +47,10 @@ const tidied = (cell: string): string =>
 		.replaceAll(/[\s\p{Cc}]+/gu, ' ')
 		.trim();
 
-function belowHeadings(table: Table, file: string): GuestTable | null {
+async function belowHeadings(table: Table, file: string): Promise<GuestTable | null> {
 	let found: Pick<GuestTable, 'head' | 'columns'> | null = null;
 	const rows: Row[] = [];
-	for (const written of table.rows) {
+	for await (const written of table.rows) {
 		const row = {...written, cells: written.cells.map(tidied)};
 		if (found !== null) {
 			rows.push(row);
@@ -115,6 +118,26 @@ function withBestNames(table: GuestTable): GuestTable {
 	// A few repeated names do not outweigh the better heading.
 	const name = nameCount(columns.name) < 0.8 * nameCount(best) ? best : columns.name;
 	return {...table, columns: {...columns, name}};
+}
+
+/** A guest whose name is merged over several rows, such as one for each of its addresses, is one guest. */
+function withOneRowEach(table: GuestTable): GuestTable {
+	const {name, memory, cores, disk} = table.columns;
+	const rows = table.rows.filter(row => {
+		const isFromAbove = (column?: Column) => row.fromAbove?.has(column?.index ?? -1) === true;
+		if (!isFromAbove(name)) return true;
+		const own = [memory, cores, disk].find(at => !isFromAbove(at) && cellAt(row, at) !== '');
+		if (own === undefined) return false;
+		throw mistakeAt(
+			table,
+			[row, own],
+			[
+				`it is a second figure for \`${cellAt(row, name)}\`, whose name is merged over several rows.`,
+				'Give each guest one row, with the sum of its disks.',
+			],
+		);
+	});
+	return {...table, rows};
 }
 
 /** Returns the error for a row, or for one of its cells. */

@@ -23,7 +23,7 @@ export async function readGuestList(
 	{file = 'the guest list', askUnit, ...options}: GuestListOptions = {},
 ): Promise<GuestList> {
 	const tables = await readTables(content, file);
-	const table = findGuestTable(tables, file);
+	const table = await findGuestTable(tables, file);
 	const {columns} = table;
 	const sorted = sortRows(table);
 	const running = {...table, rows: sorted.get(undefined) ?? []};

@@ -39,10 +39,20 @@ export type SortedRows = ReadonlyMap<string | undefined, readonly Row[]>;
 export function sortRows(table: GuestTable): SortedRows {
 	const reasonOf = (row: Row) =>
 		REASONS.find(([, kind, words]) => words.test(cellAt(row, table.columns[kind])))?.[0];
-	const totals = findTotals(table, row => reasonOf(row) === undefined);
-	const sorted = groupBy(table.rows, row => (totals.has(row) ? 'total' : reasonOf(row)));
+	const rows = table.rows.filter(row => !isSectionHeading(row, table));
+	const totals = findTotals({...table, rows}, row => reasonOf(row) === undefined);
+	const sorted = groupBy(table.rows, row => {
+		if (isSectionHeading(row, table)) return 'section heading';
+		return totals.has(row) ? 'total' : reasonOf(row);
+	});
 	for (const row of sorted.get(undefined) ?? []) requireOneGuest(row, table);
 	return sorted;
+}
+
+/** A cell that is merged across the table, such as `Production`, stands in all its columns. */
+function isSectionHeading(row: Row, {columns}: GuestTable): boolean {
+	const name = cellAt(row, columns.name);
+	return /\p{L}/u.test(name) && name === cellAt(row, columns.memory);
 }
 
 function requireOneGuest(row: Row, table: GuestTable): void {

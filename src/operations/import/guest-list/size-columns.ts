@@ -20,8 +20,8 @@ export type Sizes = {
 export async function readSizeColumns(source: Source): Promise<Sizes> {
 	const {rows, columns} = source;
 	const withFigures = (column: Column | undefined) =>
-		// A column of words, such as the names of datastores under `Storage`, is not the one that its heading suggests.
-		rows.some(row => /^\d/.test(cellAt(row, column))) ? column : undefined;
+		// A column of words, such as the names of datastores under `Storage`, is not the one that its heading suggests. Formulas and their errors are no words.
+		rows.some(row => /^[\d=#]/.test(cellAt(row, column))) ? column : undefined;
 	const memory = await sizesIn(columns.memory, 'memory', source);
 	const startup = await sizesIn(withFigures(columns.startupMemory), 'memory', source);
 	const disk = await sizesIn(withFigures(columns.disk), 'disk', source);
@@ -88,7 +88,9 @@ function whyNoSize(text: string, readings: readonly number[]): Mistake {
 	const what = readings.length === 0 ? 'no size' : `${readings.join()} MiB, which no guest has`;
 	return [
 		text === '' ? 'it is empty.' : `\`${text}\` is ${what}.`,
-		'Write a size such as `16 GiB`, or delete the row.',
+		text.startsWith('=')
+			? 'The file has no result for this formula. Open it in a spreadsheet, and save it again.'
+			: 'Write a size such as `16 GiB`, or delete the row.',
 	];
 }
 
