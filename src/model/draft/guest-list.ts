@@ -1,6 +1,6 @@
 /** The real guests of a draft: their names in a design, their nodes, and what a draft says about them. */
 import {minBy, uniq} from 'es-toolkit/array';
-import {sumBy} from 'es-toolkit/math';
+import {sum, sumBy} from 'es-toolkit/math';
 import {deburr} from 'es-toolkit/string';
 import {bug} from '../../core/errors.ts';
 import {counted, joined, listed} from '../../core/text.ts';
@@ -38,10 +38,10 @@ export type ListedCluster = {
 /** Chooses every cluster of a list. */
 export const ALL_CLUSTERS = 'all';
 
-const memoryText = (mib: number): string => formatGiB(mib * 2 ** 20);
+const sizeText = (mib: number): string => formatGiB(mib * 2 ** 20);
 
 export const clusterText = ({name, guestCount, memoryMib}: ListedCluster): string =>
-	`${name} (${counted(guestCount, 'guest')}, ${memoryText(memoryMib)})`;
+	`${name} (${counted(guestCount, 'guest')}, ${sizeText(memoryMib)})`;
 
 export type GuestList = {
 	readonly file: string;
@@ -53,6 +53,12 @@ export type GuestList = {
 	readonly hiddenCount?: number;
 	/** The columns that the sizes were read from. */
 	readonly columns?: readonly string[];
+	/** The columns that look like sizes and were not read, and hidden ones that would be. */
+	readonly unreadColumns?: readonly string[];
+	/** Those of them that may be further disks. */
+	readonly furtherDisks?: readonly string[];
+	/** Whether the list has only the disks that the guests boot from. */
+	readonly hasOnlyBootDisks?: boolean;
 	/** A phrase for each kind of row that is no running guest, such as `1 template (base)`. */
 	readonly leftOut?: readonly string[];
 };
@@ -137,20 +143,30 @@ export function guestNames({guests}: GuestList, devices: readonly string[]): rea
 }
 
 /** Says what was read, and what was left out. */
-export function guestListText({file, guests, columns = [], leftOut = []}: GuestList): string {
-	const memory = memoryText(sumBy(guests, ({memoryMib}) => memoryMib));
+export function guestListText(list: GuestList): string {
+	const {file, guests, columns = [], unreadColumns = [], leftOut = []} = list;
+	const memory = sizeText(sumBy(guests, ({memoryMib}) => memoryMib));
 	const largest = guests
 		.toSorted((a, b) => b.memoryMib - a.memoryMib)
 		.slice(0, 3)
-		.map(({name, memoryMib}) => `${name} (${memoryText(memoryMib)})`);
+		.map(({name, memoryMib}) => `${name} (${sizeText(memoryMib)})`);
 	return [
-		`From ${file}: ${counted(guests.length, 'guest')} with ${memory} of memory.`,
+		`From ${file}: ${counted(guests.length, 'guest')} with ${memory} of memory and ${disksText(list)}.`,
 		guests.length > 1 && `The largest are ${joined(largest)}.`,
 		columns.length > 0 && `Sizes are from ${joined(columns)}.`,
+		unreadColumns.length > 0 && `Not read: ${joined(unreadColumns)}.`,
 		leftOut.length > 0 && `Left out: ${joined(leftOut)}.`,
 	]
 		.filter(Boolean)
 		.join(' ');
+}
+
+function disksText({guests, hasOnlyBootDisks = false}: GuestList): string {
+	const disks = guests.flatMap(({diskMib}) => diskMib ?? []);
+	const owners = disks.length < guests.length ? ` for ${disks.length} of them` : '';
+	return disks.length === 0
+		? 'no disk sizes'
+		: `${sizeText(sum(disks))} of ${hasOnlyBootDisks ? 'boot disks' : 'disks'}${owners}`;
 }
 
 /** Records where the guests of the draft may differ from the real ones. */
@@ -184,7 +200,21 @@ export function guestListQuestions({
 			hiddenCount,
 			`Do the guests in hidden rows move too? That is assumed for ${hiddenCount}; delete their rows if not.`,
 		),
+		guestList ? diskQuestion(guestList) : [],
 		lacking('cpuCores', 'cores', `${guestCores} vCPU`),
 		lacking('diskMib', 'disk', guestDisk),
 	].flat();
+}
+
+/** Capacity, rebuilds, backups and replication all rest on the disks, so the verdict waits for their real total. */
+function diskQuestion({
+	hasOnlyBootDisks = false,
+	furtherDisks = [],
+}: GuestList): readonly Question[] {
+	if (!hasOnlyBootDisks && furtherDisks.length === 0) return [];
+	const doubt = hasOnlyBootDisks
+		? 'The draft has only their boot disks.'
+		: `The draft leaves out ${listed(furtherDisks)}.`;
+	const text = `How large are the guests’ disks in all? ${doubt} Give the list a column \`Total disk (GiB)\`, or correct each guest’s \`disk\`.`;
+	return [{weight: 3, text, path: ['services'], holdsVerdict: true}];
 }

@@ -5,6 +5,7 @@ import {init} from '../../../src/app/init/init.ts';
 import {findGuestOrderThreshold} from '../../../src/judge/assumptions/guest-order.ts';
 import {specOf} from '../../../src/model/design/load-design.ts';
 import type {Answers} from '../../../src/model/draft/answers.types.ts';
+import {type GuestList, guestListText} from '../../../src/model/draft/guest-list.ts';
 import {serverMemory} from '../../../src/model/workload/capacity.ts';
 import {fatesWithout, lacksMemory} from '../../../src/model/workload/placement.ts';
 
@@ -159,4 +160,19 @@ test('without HA, every rule is named as left out', t => {
 		),
 	);
 	t.true(questions.some(question => question.text.includes('(DCs, ERP and Too many)')));
+});
+
+test('a list that may lack disks leaves their total unconfirmed', t => {
+	const listed = listOf([['a', 4]]);
+	const questionsOf = (doubts: Partial<GuestList>) => {
+		const {text} = init({...COMPANY, storage: 'ceph', guestList: {...listed, ...doubts}});
+		return loadNetwork(text, 'cluster.yaml').unconfirmed.filter(entry =>
+			entry.text.includes('Total disk'),
+		).length;
+	};
+	t.deepEqual(
+		[{}, {hasOnlyBootDisks: true}, {furtherDisks: ['`Data disk`']}].map(questionsOf),
+		[0, 1, 1],
+	);
+	t.regex(guestListText(listed), /1 guest with 4 GiB of memory and 120 GiB of disks/);
 });

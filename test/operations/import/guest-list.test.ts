@@ -283,6 +283,36 @@ test('a column without a unit takes the only likely one, or gets a question', as
 	await t.throwsAsync(memoryOf([256, 512]), {message: /may be MiB or GiB.*`RAM \(GiB\)`/});
 });
 
+test('each column that looks like a size and is not read is named', async t => {
+	const list = await readGuestList(
+		lines(
+			'Name,RAM GB,RAM GB,Disk (GB),Data disk (GB),BackupGB,Archive,,Datastore,VLAN,Swap MB,Note,Note',
+			'a,4,4,50,900,20,2 TB,1 TB,ssd1,10,0,x,y',
+		),
+	);
+	t.deepEqual(list.unreadColumns, ['`Data disk (GB)`', '`BackupGB`', '`Archive`', 'column 8']);
+	t.deepEqual(list.furtherDisks, ['`Data disk (GB)`']);
+	t.like(await readGuestList(SAME_GUESTS.RVTools), {furtherDisks: []});
+});
+
+test('a unit may stand in the next cell', async t => {
+	t.like(await readGuestList('Name,RAM GB,Disk,Unit\na,4,80,GB\nb,4,20,TB'), {
+		guests: [{diskMib: 80 * 1024}, {diskMib: 20 * 1024 ** 2}],
+	});
+});
+
+test('Proxmox VE lists only boot disks, and a total beside them counts instead', async t => {
+	const lists = [
+		['name,maxmem,disk,maxdisk\na,4 GiB,0 B,32 GiB', 32, true],
+		['NAME,MEM(MB),BOOTDISK(GB)\na,4096,32', 32, true],
+		['name,maxmem,maxdisk,Total disk (GiB)\na,4 GiB,32 GiB,900', 900, false],
+		['Name,RAM GB,Disk GB\na,4,32', 32, false],
+	] as const;
+	for (const [text, gib, hasOnlyBootDisks] of lists) {
+		t.like(await readGuestList(text), {guests: [{diskMib: gib * 1024}], hasOnlyBootDisks}, text);
+	}
+});
+
 const MISTAKES = {
 	'a word for a size': ['Name,RAM GB\na,4\n\nb,lots', 4, 2],
 	'a guest without memory': ['Name,RAM GB\na,4\nb,', 3, 2],
@@ -311,6 +341,9 @@ const MISTAKES = {
 	'two names in one cell': ['Name,RAM GB\nweb1 / web2,4', 2, 1],
 	'a list of clusters': ['Name,NumHosts,TotalMemory\nProduction,4,524288', 2, 2],
 	'a row that may be a total or a guest': ['Name,RAM GB\nPlex,4\nWiki,4\nRazem,8', 4, 1],
+	'two tables side by side': ['Name,RAM GB,,Name,RAM GB\na,4,,b,96', 1, 4],
+	'a second table below the first one’s end': ['Name,RAM GB,NAME,RAM GB\na,4,,\n,,b,96', 1, 3],
+	'two disks with one heading': ['Name,RAM GB,Disk GB,Disk GB\na,4,50,900', 1, 4],
 	'an open quotation mark': ['Name,RAM GB,Note\na,4,"open\nb,8,', 2, 1],
 } as const;
 

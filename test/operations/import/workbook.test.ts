@@ -197,6 +197,7 @@ test('hidden sheets and columns are not read', async t => {
 		shown,
 	);
 	t.deepEqual(await sizesIn(workbook), [['a', 32, 0]]);
+	t.like(await readGuestList(workbook), {unreadColumns: ['`RAM GB` (hidden)'], leftOut: []});
 	await t.throwsAsync(readGuestList(await saved({rows: [['Notes']]}, {...old, hidden: true})), {
 		message: /Hidden sheets and columns are not read/,
 	});

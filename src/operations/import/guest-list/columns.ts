@@ -18,8 +18,8 @@ const HEADINGS = {
 		'maxcpu cpus (?:#|#of|num|numberof|anzahl)?v?cpus?(?:count|#)? (?:#|#of)?(?:v?cpu)?(?:cores|kerne) ' +
 		'processor(?:s|count) prozessoren',
 	disk:
-		'maxdisk totaldiskcapacity provisioned(?:space|storage)? (?:total)?(?:disk|storage)(?:size|space|capacity)? ' +
-		'bootdisk hdd (?:fest)?platten? speicher(?:platz)? disque disco',
+		'total(?:disk|storage)(?:size|space|capacity)? maxdisk provisioned(?:space|storage)? (?:disk|storage)(?:size|space|capacity)? ' +
+		'hdd (?:fest)?platten? speicher(?:platz)? disque disco (?:boot|root|os|system)disk(?:size)?',
 	/** Hyper-V's guests with dynamic memory may hold less now than they need to start. */
 	startupMemory: 'memorystartup',
 	state: 'power(?:state|status|edon)? state (?:betriebs)?zustand status running',
@@ -85,5 +85,13 @@ export function columnsIn(headings: readonly string[]): Columns | null {
 	]);
 	return {...(Object.fromEntries(others) as Partial<Columns>), name, memory};
 }
+
+/** Whether the heading is one of any kind that is read. */
+export const isKnownHeading = (heading: string): boolean =>
+	(Object.keys(HEADINGS) as Kind[]).some(kind => columnsOfKind(kind, [heading]).length > 0);
+
+/** Proxmox VE's `maxdisk` is a VM's first boot disk, or a container's root (qemu-server, `bootdisk_size`). */
+export const isBootDisk = ({heading}: Column): boolean =>
+	/maxdisk|(?:boot|root|os|system)\W?disk/i.test(heading);
 
 export const hasGuestHeadings = (cells: readonly string[]): boolean => columnsIn(cells) !== null;

@@ -1,5 +1,5 @@
 /** Finds the table of guests in a file, and makes sure that each of its cells stands below its heading. */
-import {maxBy} from 'es-toolkit/array';
+import {compact, maxBy} from 'es-toolkit/array';
 import {invalid, invalidInput} from '../../../core/errors.ts';
 import {plainLine} from '../../../core/input.ts';
 import {counted} from '../../../core/text.ts';
@@ -26,7 +26,10 @@ export async function findGuestTable(tables: readonly Table[], file: string): Pr
 	const vInfo = tables.find(isRvToolsSheet);
 	for (const table of vInfo === undefined ? tables : [vInfo]) {
 		const found = await belowHeadings(table, file);
-		if (found !== null) return withOneRowEach(withBestNames(withFittingRows(found)));
+		if (found === null) continue;
+		const guests = withOneRowEach(withBestNames(withFittingRows(found)));
+		requireHeadingsOnce({...guests, rows: found.rows.filter(row => !isDecoration(row))});
+		return guests;
 	}
 	const hidden = tables.some(({sheet}) => sheet === undefined)
 		? ''
@@ -138,6 +141,29 @@ function withOneRowEach(table: GuestTable): GuestTable {
 		);
 	});
 	return {...table, rows};
+}
+
+/** A second column with the same heading may be another table or another disk. It does no harm if it is empty or repeats the first. */
+function requireHeadingsOnce(table: GuestTable): void {
+	const {head, rows, columns} = table;
+	const headings = head.cells.map(cell => cell.toLowerCase());
+	for (const column of compact(Object.values(columns))) {
+		const index = headings.findIndex(
+			(heading, at) =>
+				heading === column.heading.toLowerCase() &&
+				rows.some(row => !['', cellAt(row, column)].includes(cellAt(row, {...column, index: at}))),
+		);
+		if (index >= 0) {
+			throw mistakeAt(
+				table,
+				[head, {...column, index}],
+				[
+					`this heading stands twice, in columns ${column.index + 1} and ${index + 1}.`,
+					'Put a second table below the first, add up a guest’s disks in one column, or rename the column that does not count.',
+				],
+			);
+		}
+	}
 }
 
 /** Returns the error for a row, or for one of its cells. */

@@ -9,6 +9,7 @@ import {leftOutPhrases, sortRows} from './rows.ts';
 import {rulesIn} from './rules.ts';
 import {type AskUnit, readSizeColumns} from './size-columns.ts';
 import {readTables} from './tables.ts';
+import {listFurtherDisks, listUnreadColumns} from './unread-columns.ts';
 
 export type GuestListOptions = ClusterOptions & {
 	/** The name that messages and the design show. */
@@ -40,6 +41,7 @@ export async function readGuestList(
 	const rows = chosen.map(([row]) => row);
 	const otherSheets = tables.flatMap(({sheet}) => (sheet === table.sheet ? [] : (sheet ?? [])));
 	const otherClusters = others.map(({name}) => name);
+	const unreadColumns = listUnreadColumns({...table, rows});
 	return {
 		file,
 		...(clusters && {clusters}),
@@ -51,6 +53,9 @@ export async function readGuestList(
 		rules: rulesIn({...table, rows}),
 		hiddenCount: rows.filter(({isHidden}) => isHidden === true).length,
 		columns: sizes.labels,
+		unreadColumns,
+		furtherDisks: listFurtherDisks(table, unreadColumns),
+		hasOnlyBootDisks: sizes.hasOnlyBootDisks,
 		leftOut: [
 			...leftOutPhrases(sorted, table, isChosen),
 			...(others.length > 0

@@ -1,46 +1,51 @@
 /** Turns a sheet into the rows that a spreadsheet shows. */
-import type {Cell, Sheet} from 'hucre/xlsx';
+import type {Cell, MergeRange, Sheet} from 'hucre/xlsx';
 import {format} from 'numfmt';
 import {WORKBOOK_LIMITS} from './limits.ts';
 import {exactNumber} from './sizes.ts';
 import type {Row} from './table.types.ts';
 
-/** A merged cell, as each of its columns sees it. */
-type Merged = {readonly text: string; readonly startRow: number; readonly endRow: number};
+type Cells = ReadonlyMap<number, Cell>;
 
 /** Yields the rows that have content of their own. A merged cell stands in every cell of its range. */
 export function* shownRows(sheet: Sheet): Iterable<Row> {
-	const merges = new Map(
-		sheet.merges?.map(merge => [`${merge.startRow},${merge.startCol}`, merge]),
-	);
-	const merged = new Map<number, Merged>();
+	const mergedIn = followMerges(sheet);
 	for (const [row, own] of cellsByRow(sheet)) {
-		const texts = new Map<number, string>();
-		for (const [column, cell] of own) {
-			const text = shownText(cell);
-			texts.set(column, text);
-			const {endCol = -1, endRow = row} = merges.get(`${row},${column}`) ?? {};
-			for (let at = column; at <= endCol && at < WORKBOOK_LIMITS.columns; at++) {
-				merged.set(at, {text, startRow: row, endRow});
-			}
-		}
-		const fromAbove = new Set<number>();
-		for (const [column, {text, startRow, endRow}] of merged) {
-			if (endRow < row) merged.delete(column);
-			else texts.set(column, text);
-			if (startRow < row && row <= endRow) fromAbove.add(column);
-		}
+		const merged = [...mergedIn(row, own)];
 		const [cells, hiddenCells]: [string[], string[]] = [[], []];
-		for (const [column, text] of texts) {
-			(sheet.columns?.[column]?.hidden === true ? hiddenCells : cells)[column] = text;
+		for (const [column, cell] of [...own, ...merged.map(([at, by]) => [at, by.cell] as const)]) {
+			(sheet.columns?.[column]?.hidden === true ? hiddenCells : cells)[column] = shownText(cell);
 		}
+		const fromAbove = new Set(merged.flatMap(([at, {startRow}]) => (startRow < row ? at : [])));
 		const isHidden = sheet.rowDefs?.get(row)?.hidden === true;
 		yield {number: row + 1, cells, hiddenCells, fromAbove, isHidden};
 	}
 }
 
+type Merged = MergeRange & {readonly cell: Cell};
+
+/** Returns a function that takes the rows from the top, and gives the merged cell in each column of one. */
+function followMerges({
+	merges = [],
+}: Sheet): (row: number, own: Cells) => ReadonlyMap<number, Merged> {
+	const byStart = new Map(merges.map(range => [`${range.startRow},${range.startCol}`, range]));
+	const open = new Map<number, Merged>();
+	return (row, own) => {
+		for (const [column, {endRow}] of open) {
+			if (endRow < row) open.delete(column);
+		}
+		for (const [column, cell] of own) {
+			const range = byStart.get(`${row},${column}`);
+			for (let at = column; range && at <= range.endCol && at < WORKBOOK_LIMITS.columns; at++) {
+				open.set(at, {...range, cell});
+			}
+		}
+		return open;
+	};
+}
+
 /** Returns the cells with content by row and column, both from 0. */
-function cellsByRow({cells}: Sheet): ReadonlyArray<readonly [number, ReadonlyMap<number, Cell>]> {
+function cellsByRow({cells}: Sheet): readonly (readonly [number, Cells])[] {
 	const rows = new Map<number, Map<number, Cell>>();
 	for (const [address, cell] of cells ?? []) {
 		const [row = 0, column = 0] = address.split(',').map(Number);

@@ -1,7 +1,7 @@
 /** Reads the memory, the disk and the cores of each guest. A figure that may mean two things is asked about, or is an error. */
 import {joined} from '../../../core/text.ts';
 import type {ListedGuest} from '../../../model/draft/guest-list.ts';
-import type {Column} from './columns.ts';
+import {type Column, isBootDisk} from './columns.ts';
 import {cellAt, type GuestTable, mistakeAt} from './guest-table.ts';
 import {isWithin, likelyUnits, readSizes, type SizeKind, SIZES, type SizeUnit} from './sizes.ts';
 import type {Mistake, Row} from './table.types.ts';
@@ -15,6 +15,8 @@ export type Sizes = {
 	readonly byRow: ReadonlyMap<Row, Omit<ListedGuest, 'name'>>;
 	/** The columns that they were read from, for a sentence. */
 	readonly labels: readonly string[];
+	/** Whether the disks are only those that the guests boot from. */
+	readonly hasOnlyBootDisks: boolean;
 };
 
 export async function readSizeColumns(source: Source): Promise<Sizes> {
@@ -24,7 +26,8 @@ export async function readSizeColumns(source: Source): Promise<Sizes> {
 		rows.some(row => /^[\d=#]/.test(cellAt(row, column))) ? column : undefined;
 	const memory = await sizesIn(columns.memory, 'memory', source);
 	const startup = await sizesIn(withFigures(columns.startupMemory), 'memory', source);
-	const disk = await sizesIn(withFigures(columns.disk), 'disk', source);
+	const diskColumn = withFigures(columns.disk);
+	const disk = await sizesIn(diskColumn, 'disk', source);
 	const cores = withFigures(columns.cores);
 	const entries = rows.map((row, index) => {
 		const sizes = {
@@ -37,6 +40,7 @@ export async function readSizeColumns(source: Source): Promise<Sizes> {
 	return {
 		byRow: new Map(entries),
 		labels: [memory.label, startup.label, cores ? `\`${cores.heading}\`` : [], disk.label].flat(),
+		hasOnlyBootDisks: diskColumn !== undefined && isBootDisk(diskColumn),
 	};
 }
 
@@ -62,12 +66,12 @@ async function sizesIn(
 	if (column === undefined) {
 		return {sizes: [], label: []};
 	}
-	const cells = source.rows.map(row => cellAt(row, column));
+	const cells = source.rows.map(row => withUnitBeside(row, column));
 	const likely = column.unit === undefined ? likelyUnits(cells, kind) : null;
 	const unit = likely && (await chooseUnit(likely, column, source));
 	const readingsByRow = readSizes(cells, kind, unit ?? column.unit ?? 'MiB');
 	const sizes = source.rows.map((row, index) => {
-		const [cell, readings = []] = [cellAt(row, column), readingsByRow[index]];
+		const [cell = '', readings = []] = [cells[index], readingsByRow[index]];
 		const [mib = cell === '' ? 0 : -1] = readings;
 		if (readings.length > 1 || !isWithin(mib, SIZES[kind].possible)) {
 			throw mistakeAt(source, [row, column], whyNoSize(cell, readings));
@@ -75,6 +79,14 @@ async function sizesIn(
 		return mib;
 	});
 	return {sizes, label: [`\`${column.heading}\`${unit ? ` in ${unit}` : ''}`]};
+}
+
+const ONLY_UNIT = /^[kmgt]i?[bo]$/i;
+
+/** A figure may have its unit in the next cell. */
+function withUnitBeside(row: Row, column: Column): string {
+	const [cell, next = ''] = [cellAt(row, column), row.cells[column.index + 1]];
+	return /\d$/.test(cell) && ONLY_UNIT.test(next) ? `${cell} ${next}` : cell;
 }
 
 function whyNoSize(text: string, readings: readonly number[]): Mistake {
