@@ -40,6 +40,11 @@ const EXIT_INTERRUPTED = 130;
 /** Running the tool takes neither compiled tests nor checked types. */
 const TOOL_ONLY = {tests: false, types: false};
 
+/** Between them, these need the images that the live tests run on: those of Debian 12 and 13 with all daemons. */
+const TESTED_DESIGNS = ['dedibox-gluster', 'reference-three-node'].map(name =>
+	join(ROOT, `topology/${name}.yaml`),
+);
+
 let isHandedOver = false;
 
 /** What cannot work without: the right Node, the packages, the compiled tool. */
@@ -121,7 +126,7 @@ async function main(argv) {
 	if (wanted.verb === 'test') return test(wanted, startMs);
 	if (wanted.verb === 'start') return start(wanted, startMs);
 	if (!(await provideUnbundledTool(installPackages))) return EXIT_UNAVAILABLE;
-	const [hasLab, isBundled] = await provideLabAndBundles([], wanted);
+	const [hasLab, isBundled] = await provideLabAndBundles(TESTED_DESIGNS, wanted);
 	if (!isBundled) return EXIT_UNAVAILABLE;
 	sayReady(startMs, hasLab);
 	return hasLab ? 0 : EXIT_UNAVAILABLE;
@@ -153,7 +158,7 @@ async function test(wanted, startMs) {
 	for (const tool of tools) await attempt(() => provideTestTool(tool, allowed));
 	// The tests use the `docker` command, which the tool does without.
 	const hasDocker = wantsLab && (await attempt(() => provideDockerDaemon(allowed)));
-	const hasLab = hasDocker && (await provideFor([], allowed));
+	const hasLab = hasDocker && (await provideFor(TESTED_DESIGNS, allowed));
 	sayReady(startMs, hasLab || !wantsLab);
 	return handOver('test/run.mjs', wanted.rest);
 }

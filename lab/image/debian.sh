@@ -5,7 +5,7 @@
 #
 # It runs as any user, on any machine with apt and Debian's keys, and unpacks on all processors. `Dockerfile.system` then has
 # dpkg run the packages' own scripts once. That is a quarter of the work of installing the packages one after the other.
-# FOLDER keeps the package lists, for the next system of the same release.
+# FOLDER keeps the package lists, for the next system of the same release. The caller removes it.
 set -euo pipefail
 umask 022
 folder=$1 release=$2
@@ -13,7 +13,6 @@ shift 2
 keys=/usr/share/keyrings/debian-archive-keyring.gpg
 
 work=$(mktemp -d "$folder/system-XXXXXX")
-trap 'rm -rf "$work"' EXIT
 root=$work/root
 info=$root/var/lib/dpkg/info
 mkdir -p "$folder/lists/partial" "$work/archives/partial" "$info" "$root"/{dev,usr/{bin,sbin,lib,lib64}}
@@ -36,8 +35,10 @@ apt() {
 		-o Dir::Etc::preferences=/dev/null -o Dir::Etc::preferencesparts=/dev/null -o APT::Default-Release= \
 		-o APT::Sandbox::User=root -o Debug::NoLocking=true -o APT::Install-Recommends=false -o Acquire::Languages=none "$@" >&2
 }
+# By default, apt tries a mirror that does not answer for minutes, and then only warns.
 fetch_lists() {
-	use_mirror "$1" && apt update && echo "$1" >"$folder/mirror"
+	use_mirror "$1" && apt -o APT::Update::Error-Mode=any -o Acquire::Retries=1 -o Acquire::http::Timeout=10 update &&
+		echo "$1" >"$folder/mirror"
 }
 (
 	flock 9
@@ -55,9 +56,10 @@ unpack() {
 		name=${deb##*/}
 		name=${name%%_*}
 		dpkg-deb --ctrl-tarfile "$deb" | tar -xp -C "$info" --transform "s,^\./\(.\),$name.\1,"
-		# Nobody reads manuals in a lab, or leaves it for a place with certificates.
+		# Nobody reads manuals in a lab, leaves it for a place with certificates, or repairs Ceph's disks and gateways.
 		dpkg-deb --fsys-tarfile "$deb" | tar -xpv -C "$root" --keep-directory-symlink \
-			--exclude=./usr/share/{man,locale,ca-certificates}/* --exclude='./usr/share/doc/*/*[!t]' >"$info/$name.list"
+			--exclude=./usr/share/{man,locale,ca-certificates}/* --exclude='./usr/share/doc/*/*[!t]' \
+			--exclude=./usr/bin/{ceph-{objectstore,kvstore,monstore,osdomap}-tool,'cephfs-*',radosgw-admin} --exclude='*/librgw.so.*' >"$info/$name.list"
 	done
 }
 export -f unpack
@@ -66,7 +68,6 @@ export root info
 unpack "$work"/archives/base-files_*.deb
 find "$work/archives" -name '*.deb' ! -name 'base-files_*' -print0 |
 	xargs -0 -n 8 -P "$(nproc)" bash -o pipefail -ec 'unpack "$@"' bash
-rm -r "$work/archives"
 
 # What dpkg notes when it unpacks.
 sed -i 's,^\.,,; s,/$,,; s,^$,/.,' "$info"/*.list

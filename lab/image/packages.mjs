@@ -9,20 +9,17 @@ const RELEASES = {
 
 /** What the lab's own commands, and the packages' scripts, need of any system. */
 const SYSTEM = `
-	base-files base-passwd bash bsdutils coreutils dash debianutils diffutils dpkg findutils grep gzip hostname libc-bin mawk mount perl-base
-	procps sed tar util-linux`;
+	base-files base-passwd bash bsdutils coreutils dash debianutils diffutils dpkg eatmydata findutils grep gzip hostname libc-bin mawk mount
+	perl-base procps sed tar util-linux`;
 
 /** Compiles the patch panel and the probes. */
 const TOOLCHAIN = 'gcc make libc6-dev libcpg-dev';
 
 /** What an image may hold, each besides all that stands before it. */
 const DAEMONS = {
-	tunnels: `
-		corosync openssl openvpn tinc wireguard-tools wireguard-go
-		iproute2 iputils-ping iputils-arping nftables bridge-utils ethtool tcpdump iperf3`,
-	switches: 'openvswitch-switch',
 	network: `
-		corosync-qdevice corosync-qnetd libnss3-tools frr keepalived ucarp`,
+		corosync corosync-qdevice corosync-qnetd libnss3-tools openssl openvpn tinc wireguard-tools wireguard-go
+		openvswitch-switch frr keepalived ucarp iproute2 iputils-ping iputils-arping nftables bridge-utils ethtool tcpdump iperf3`,
 	// Of qemu the lab uses the storage daemon, an iSCSI initiator that needs no kernel module and shows the disk as a file;
 	// nfs-ganesha needs none either. The tests apply exported files with ifupdown2, and install further packages with apt.
 	all: `

@@ -57,8 +57,20 @@ export function hypervisorOf({processes, bridgePorts}) {
 	return bridge === undefined ? undefined : `a host that may have guests on ${bridge}`;
 }
 
+/** What the names of a hypervisor's kernel and system contain. */
+const SYSTEMS = {
+	'-pve': 'a Proxmox VE node',
+	'XCP-ng': 'a XenServer or XCP-ng host',
+	XenServer: 'a XenServer or XCP-ng host',
+	oVirt: 'an oVirt host',
+};
+
+/** @returns {string | undefined} what kind of hypervisor has a kernel or system of this name */
+export const hypervisorNamed = name =>
+	SYSTEMS[Object.keys(SYSTEMS).find(part => name.includes(part))];
+
 /** @returns {string | undefined} what kind of hypervisor this machine is */
-function hypervisorKind(root) {
+export function hypervisorKind(root = '/') {
 	const marker = Object.keys(MARKERS).find(path => existsSync(join(root, path)));
 	if (marker !== undefined) return MARKERS[marker];
 	const list = path => (existsSync(join(root, path)) ? readdirSync(join(root, path)) : []);

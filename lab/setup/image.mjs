@@ -1,20 +1,18 @@
-/** The node image: built when the one of this recipe is not there yet. */
-import {existsSync} from 'node:fs';
-import {mkdtemp, rm} from 'node:fs/promises';
-import {tmpdir} from 'node:os';
-import {join} from 'node:path';
+/** Builds the node image, and removes those of earlier recipes. */
+import {setTimeout} from 'node:timers/promises';
+import {fileURLToPath} from 'node:url';
 import {allContents} from '../image/packages.mjs';
 import {
 	IMAGE_LABEL,
-	imagesWith,
 	nodeImage,
 	recipeFiles,
 	SYSTEM_DOCKERFILE,
 	systemsOf,
 } from '../image/recipe.mjs';
 import {systemUnpacker} from './debian.mjs';
+import {inScratchFolder} from './lifeline.mjs';
 import {follow} from './progress.mjs';
-import {run, say, seconds} from './shell.mjs';
+import {run} from './shell.mjs';
 
 /**
  * Images of earlier recipes that no container uses are removed at this age. Younger ones may belong to another checkout on this
@@ -22,30 +20,53 @@ import {run, say, seconds} from './shell.mjs';
  */
 const KEEP_HOURS = {node: 24, build: 24, system: 30 * 24};
 
-/** Not /tmp, which is often kept in memory. */
-const SPACE = '/var/tmp';
+const LAB = fileURLToPath(new URL('..', import.meta.url));
 
 /**
- * Builds the image of this checkout's recipe unless one is there that holds enough.
+ * @typedef {object} Build
+ * @property {string} lab the folder with the recipe
+ * @property {boolean} install whether root may install Debian's keys on this machine
+ * @property {AbortSignal} signal stops the build. Only its finished steps stay, for the next one.
+ * @property {(text: string) => void} onStep
+ */
+
+/**
+ * Builds an image of this checkout's recipe. It needs neither root nor the `docker` command.
  *
  * @param {import('dockerode')} docker
- * @param {{lab: string, install: boolean, contents: Partial<import('../image/packages.mjs').Contents>}} options
+ * @param {import('../image/packages.mjs').Contents} contents
+ * @param {Omit<Build, 'lab'>} options
+ * @throws {import('./shell.mjs').SetupError} with the step that failed
  */
-export async function provideImage(docker, {lab, install, contents}) {
-	if ((await missing(docker, await imagesWith(contents))).includes(false)) return;
+export async function buildImage(docker, contents, options) {
 	const {tag, labels} = await nodeImage(contents);
 	const {toolchain, daemons} = await systemsOf(contents);
-	const startMs = performance.now();
-	say(`building ${tag} from Debian's packages, once`);
-	await provideSystems(docker, [toolchain, daemons], {lab, install});
-	await build(docker, lab, {
-		t: tag,
+	const image = {
 		dockerfile: 'image/Dockerfile',
 		buildargs: {TOOLCHAIN: toolchain.tag, DAEMONS: daemons.tag},
-		labels,
+	};
+	const failure = new AbortController();
+	const build = {...options, lab: LAB, signal: AbortSignal.any([options.signal, failure.signal])};
+	await inScratchFolder(async folder => {
+		let unpacker;
+		const provide = async (system, onStep) => {
+			if (await isBuilt(docker, system.tag)) return;
+			onStep('downloading and unpacking the packages');
+			const unpack = await (unpacker ??= systemUnpacker(docker, {...build, folder}));
+			const archive = await unpack(system);
+			await completeSystem(docker, {tag: system.tag, archive}, {...build, onStep});
+		};
+		// The tools are compiled meanwhile, and the last step finds them in Docker's cache.
+		const compile = async () => {
+			await provide(toolchain, () => undefined);
+			await runDockerfile(docker, {...image, target: 'tools'}, build);
+		};
+		const parts = [compile(), provide(daemons, build.onStep)];
+		await Promise.all(parts.map(part => part.catch(error => failure.abort(error))));
+		build.signal.throwIfAborted();
+		build.onStep('adding the lab’s own tools');
+		await runDockerfile(docker, {...image, t: tag, labels}, build);
 	});
-	say(`image built in ${seconds(startMs)}`);
-	await removeOldImages(docker);
 }
 
 /** Whether any image of this recipe is built, of whichever release. It asks the `docker` command, and without one says no. */
@@ -55,62 +76,55 @@ export async function hasNodeImage() {
 	return code === 0 && output.includes(tag);
 }
 
-/** For each tag, whether the Docker daemon lacks it. */
-function missing(docker, tags) {
-	const isMissing = error => (error.statusCode === 404 ? true : Promise.reject(error));
-	return Promise.all(
-		tags.map(tag =>
-			docker
-				.getImage(tag)
-				.inspect()
-				.then(() => false, isMissing),
-		),
-	);
-}
-
-async function provideSystems(docker, systems, {lab, install}) {
-	const isMissing = await missing(
-		docker,
-		systems.map(({tag}) => tag),
-	);
-	const wanted = systems.filter((_, index) => isMissing[index]);
-	if (wanted.length === 0) return;
-	const folder = await mkdtemp(join(existsSync(SPACE) ? SPACE : tmpdir(), 'ringproof-image-'));
-	try {
-		const unpack = await systemUnpacker(docker, {lab, install, folder});
-		const made = wanted.map(async system =>
-			completeSystem(docker, {lab, tag: system.tag, archive: await unpack(system)}),
-		);
-		// The folder is in use until both have ended.
-		await Promise.allSettled(made);
-		await Promise.all(made);
-	} finally {
-		await rm(folder, {recursive: true, force: true});
-	}
+function isBuilt(docker, tag) {
+	const unlessMissing = error => (error.statusCode === 404 ? false : Promise.reject(error));
+	return docker
+		.getImage(tag)
+		.inspect()
+		.then(() => true, unlessMissing);
 }
 
 /** A system gets its name only when it is complete. */
-async function completeSystem(docker, {lab, tag, archive}) {
-	const changes = `LABEL ${IMAGE_LABEL}=system`;
-	const said = await follow(docker, 'importing a system', docker.importImage(archive, {changes}));
-	await rm(archive);
+async function completeSystem(docker, {tag, archive}, build) {
+	build.onStep('copying them to Docker');
+	const options = {changes: `LABEL ${IMAGE_LABEL}=system`, abortSignal: build.signal};
+	const said = await follow(docker, 'importing a system', docker.importImage(archive, options));
 	const [unpacked] = /(?:sha256:)?[0-9a-f]{64}/.exec(said) ?? [];
-	await build(docker, lab, {
-		t: tag,
-		dockerfile: SYSTEM_DOCKERFILE,
-		buildargs: {UNPACKED: unpacked},
-	});
+	try {
+		build.onStep('configuring them');
+		const system = {t: tag, dockerfile: SYSTEM_DOCKERFILE, buildargs: {UNPACKED: unpacked}};
+		await runDockerfile(docker, system, build);
+	} catch (error) {
+		await removeUnfinished(docker.getImage(unpacked));
+		throw error;
+	}
 }
 
-async function build(docker, lab, options) {
+/** Docker refuses (409) until it has removed the container of a build that was stopped. */
+async function removeUnfinished(image, triesLeft = 20) {
+	try {
+		await image.remove();
+	} catch (error) {
+		if (error.statusCode !== 409 || triesLeft === 0) return;
+		await setTimeout(250);
+		await removeUnfinished(image, triesLeft - 1);
+	}
+}
+
+async function runDockerfile(docker, options, {lab, signal}) {
 	const context = {context: lab, src: await recipeFiles(lab)};
-	const request = docker.buildImage(context, {...options, networkmode: 'none', forcerm: true});
-	await follow(docker, `building ${options.t}`, request);
+	const settings = {...options, networkmode: 'none', forcerm: true, abortSignal: signal};
+	await follow(
+		docker,
+		`building ${options.t ?? options.target}`,
+		docker.buildImage(context, settings),
+	);
+	signal.throwIfAborted();
 }
 
 /**
  * Removes what earlier recipes left. A user's image that is built on ours inherits its labels, so an image with a name goes only by
- * our name for it. Docker refuses to remove one that a container uses, or to prune twice at once. The next build then tries again.
+ * our name for it. Docker refuses to remove one that a container uses, or to prune twice at once. The next set-up then tries again.
  */
 export async function removeOldImages(docker) {
 	const present = await presentTags();

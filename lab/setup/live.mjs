@@ -1,12 +1,8 @@
 /** What a live lab needs of a machine, each step done only where it is missing. */
-import {fileURLToPath} from 'node:url';
 import {confirmChanges, labChanges} from './announce.mjs';
 import {provideDockerDaemon, provideTap} from './docker-daemon.mjs';
 import {refuseHypervisor} from './hypervisor.mjs';
-import {provideImage} from './image.mjs';
 import {SetupError} from './shell.mjs';
-
-const LAB = fileURLToPath(new URL('..', import.meta.url));
 
 /**
  * Prepares this machine for a Docker daemon of its own.
@@ -24,17 +20,4 @@ export async function provideMachine(options) {
 	}
 	await provideTap(options);
 	if (!options.answers) await provideDockerDaemon(options);
-}
-
-/**
- * Builds the images that the Docker daemon lacks. It needs neither root nor the `docker` command.
- *
- * @param {import('dockerode')} docker
- * @param {{install: boolean, images: Partial<import('../image/packages.mjs').Contents>[]}} options
- * @throws {import('./shell.mjs').SetupError} with the step that failed
- */
-export async function provideImages(docker, {install, images}) {
-	for (const contents of images) {
-		await provideImage(docker, {lab: LAB, install, contents});
-	}
 }

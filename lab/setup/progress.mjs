@@ -1,5 +1,5 @@
 /** Follows the long requests to Docker, which answer with a stream of progress messages. */
-import {lastLines, SetupError, withHeartbeat} from './shell.mjs';
+import {lastLines, SetupError} from './shell.mjs';
 
 /**
  * Waits for the request's end, and gives what it printed.
@@ -9,21 +9,17 @@ import {lastLines, SetupError, withHeartbeat} from './shell.mjs';
  * @param {Promise<NodeJS.ReadableStream>} request
  * @returns {Promise<string>}
  */
-export function follow(docker, what, request) {
-	return withHeartbeat(async onOutput => {
-		const stream = await request;
-		let output = '';
-		let refusal;
-		const onMessage = ({stream: text, status, error}) => {
-			const said = text ?? (status === undefined ? '' : `${status}\n`);
-			output += said;
-			refusal ??= error;
-			onOutput(said);
-		};
-		const broken = await new Promise(done => docker.modem.followProgress(stream, done, onMessage));
-		if (refusal !== undefined || broken) {
-			throw new SetupError(`${what} failed: ${refusal ?? broken}`, {log: lastLines(output, 40)});
-		}
-		return output;
-	});
+export async function follow(docker, what, request) {
+	const stream = await request;
+	let output = '';
+	let refusal;
+	const onMessage = ({stream: text, status, error}) => {
+		output += text ?? (status === undefined ? '' : `${status}\n`);
+		refusal ??= error;
+	};
+	const broken = await new Promise(done => docker.modem.followProgress(stream, done, onMessage));
+	if (refusal !== undefined || broken) {
+		throw new SetupError(`${what} failed: ${refusal ?? broken}`, {log: lastLines(output, 40)});
+	}
+	return output;
 }

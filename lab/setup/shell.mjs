@@ -70,7 +70,7 @@ const HEARTBEAT_MS = 20_000;
  * @param {(onOutput: (text: string) => void) => Promise<Result>} step
  * @returns {Promise<Result>}
  */
-export async function withHeartbeat(step) {
+async function withHeartbeat(step) {
 	const startMs = performance.now();
 	let latest = '';
 	const heartbeat = setInterval(() => {

@@ -5,8 +5,9 @@ import type {MakeEngine, ProveOptions} from '../app/prove/prove.ts';
 import {EXIT, hasProblem, isFailure, RingproofError} from '../core/errors.ts';
 import {storesLeftOut} from '../engines/docker/lab-network.ts';
 import {ENGINES_DISAGREE, LAB_HAS_RUNS, LAB_TOO_LARGE} from '../engines/docker/self-check/codes.ts';
-import type {EngineKind} from '../engines/interface/engine.types.ts';
+import type {EngineKind, ImageBuild} from '../engines/interface/engine.types.ts';
 import type {Network} from '../model/network/network.types.ts';
+import {type BuildScreen, showImageBuild} from './image-build.ts';
 import type {Guard} from './interruption.ts';
 
 /** `auto` chooses the live lab if this machine can run one for the design, and the simulator otherwise. */
@@ -21,10 +22,9 @@ export type ChosenEngines = {
 	readonly notes: readonly string[];
 };
 
-type Demand = {
+type Demand = BuildScreen & {
 	readonly choice: EngineChoice;
 	readonly network: Network;
-	readonly guard: Guard;
 	readonly isDefaultSuite: boolean;
 };
 
@@ -67,13 +67,10 @@ export function leavesItToSimulator(error: RingproofError, isOfFirstStart: boole
 }
 
 /** Chooses the engines without running anything. Throws with all that a requested engine lacks for the network (exit code 69). */
-async function chooseEngines({
-	choice,
-	network,
-	guard,
-	isDefaultSuite,
-}: Demand): Promise<ChosenEngines> {
-	const options = {network, seed: 0, onProgress: () => undefined};
+async function chooseEngines(demand: Demand): Promise<ChosenEngines> {
+	const {choice, network, guard, isDefaultSuite} = demand;
+	const imageBuild = showImageBuild({canSimulate: true, ...demand});
+	const options = {network, seed: 0, onProgress: () => undefined, imageBuild};
 	if (choice === 'auto') {
 		// Only the default suite fills in what a lab leaves out.
 		const [leftOut] = isDefaultSuite ? [] : storesLeftOut(network);
@@ -118,12 +115,15 @@ export async function workersFor({devices}: Network): Promise<Pick<ProveOptions,
 }
 
 /** Returns a factory that imports the engine only when it is used, as each is large. A live lab is removed on an interruption, and notes a failed start. */
-export function engineOf(kind: EngineKind, guard: Guard): MakeEngine {
+export function engineOf(kind: EngineKind, guard: Guard, imageBuild?: ImageBuild): MakeEngine {
 	return async options => {
 		if (kind === 'simulator') {
 			return (await import('../engines/simulator/simulator.ts')).createSimulator(options);
 		}
-		const engine = (await import('../engines/docker/engine.ts')).createDockerEngine(options);
+		const engine = (await import('../engines/docker/engine.ts')).createDockerEngine({
+			...options,
+			...(imageBuild && {imageBuild}),
+		});
 		return {
 			...engine,
 			up: async onWaiting => {

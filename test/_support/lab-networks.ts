@@ -98,3 +98,9 @@ function corosyncStack(
     quorum: {${quorum}}
     links: [{over: ${over}${transport === 'udp' ? ', mcastaddr: 239.192.1.1' : ''}}]`;
 }
+
+/** The same network, for a lab with the daemons of Debian 12. */
+export const onDebian12 = (network: Network): Network => ({
+	...network,
+	cluster: network.cluster && {...network.cluster, debian: 12},
+});

@@ -85,7 +85,8 @@ async function agrees(trial: (typeof trials)[number]): Promise<boolean> {
 	return ran.length === 2 && disagreements.length === 0;
 }
 
-await provideLabs({install: true, images: trials.map(({debian}) => ({debian}))});
+const images = trials.map(({debian}) => ({debian, daemons: 'all'}) as const);
+await provideLabs({install: true, images}, {onStep: say});
 const agreed = await inParallel(trials, LABS_AT_ONCE, async trial =>
 	agrees(trial).catch((error: unknown) => {
 		say(`${trial.title.padEnd(13)} ${String(error)}`);

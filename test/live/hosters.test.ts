@@ -2,7 +2,7 @@
 import test from 'ava';
 import {init} from '../../src/app/init/init.ts';
 import {networkOf} from '../_support/networks.ts';
-import {openLabWithTools} from './_support/lab.ts';
+import {openLab} from './_support/lab.ts';
 import {onDevice} from './_support/on-device.ts';
 
 test.serial('nodes at two hosters form a cluster over their tunnel', async t => {
@@ -12,7 +12,7 @@ test.serial('nodes at two hosters form a cluster over their tunnel', async t => 
 		places: ['fsn1', 'fsn1', 'lim1'],
 		vpn: 'tinc',
 	});
-	await using lab = await openLabWithTools(networkOf(text));
+	await using lab = await openLab(networkOf(text));
 	t.true(await lab.isOneMembership(['node1', 'node2', 'node3'], true));
 	for (const address of ['198.18.13.2', '10.2.0.13']) {
 		const output = await onDevice(lab, 'node1', 'ping', '-c', '1', '-w', '20', address);

@@ -67,27 +67,10 @@ test.serial('another image with the labels of a node image is not taken for one'
 	t.deepEqual(await builtImages(client), before);
 });
 
-test.serial(
-	'a lab takes the image of its design’s release, or says that it has another’s',
-	async t => {
-		const built = await builtImages(connectDocker());
-		for (const [preset, release] of [
-			['proxmox-ve-7', 11],
-			['proxmox-ve-8', 12],
-			['proxmox-ve-9', 13],
-		] as const) {
-			const network = networkOf(lanDesign(2).replace('corosync-3', preset));
-			const isBuilt =
-				release === 12 || built.some(tag => tag.includes(`-debian${String(release)}`));
-			const lacks = await createDockerEngine({
-				network,
-				seed: 1,
-				onProgress: () => undefined,
-			}).lacks();
-			t.deepEqual(
-				lacks.map(({what}) => what),
-				isBuilt ? [] : [`this stack’s daemons from Debian ${String(release)}`],
-			);
-		}
-	},
-);
+test.serial('a lab runs the corosync of its design’s release', async t => {
+	const network = networkOf(lanDesign(2).replace('corosync-3', 'proxmox-ve-9'));
+	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	t.deepEqual(await engine.lacks(), []);
+	await engine.up();
+	t.true((await engine.versions())['corosync']?.startsWith(RELEASE_DAEMONS[13].corosync));
+});

@@ -22,7 +22,7 @@ test('the majority keeps quorum in the README’s example', async t => {
 		if (step.kind === 'save') await writeFile(join(folder, step.file), step.text);
 	}
 
-	const {stdout, stderr} = await promisify(execFile)(process.execPath, [AVA, '--timeout=5m'], {
+	const {stdout, stderr} = await promisify(execFile)(process.execPath, [AVA, '--timeout=10m'], {
 		cwd: folder,
 	});
 	t.regex(stdout, /1 test passed/);

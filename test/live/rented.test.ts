@@ -8,7 +8,7 @@ import {
 } from '../_support/rented-design.ts';
 import {networkOf} from '../_support/networks.ts';
 import {exported} from '../operations/_support/runbook.ts';
-import {openLabWithTools} from './_support/lab.ts';
+import {openLab} from './_support/lab.ts';
 import {onDevice, pings} from './_support/on-device.ts';
 
 /** Takes the lab's own bridge away, and sets the server up from the file in `$1`. */
@@ -22,7 +22,7 @@ for (const [addressing, peer] of [
 		`a cluster forms through the hoster's router, and the export reaches ${peer}`,
 		async t => {
 			const design = rentedDesign(addressing, '{over: vmbr0}');
-			await using lab = await openLabWithTools(networkOf(design));
+			await using lab = await openLab(networkOf(design));
 			t.true(await lab.isOneMembership(['r1', 'r2', 'r3'], true));
 			await onDevice(
 				lab,
@@ -42,7 +42,7 @@ for (const [addressing, peer] of [
 test.serial(
 	'a cluster forms over a routed private network, and the export sets its route',
 	async t => {
-		await using lab = await openLabWithTools(networkOf(CLOUD_DESIGN));
+		await using lab = await openLab(networkOf(CLOUD_DESIGN));
 		t.true(await lab.isOneMembership(['r1', 'r2', 'r3'], true));
 		const file = exported(CLOUD_DESIGN).read('r1/etc/network/interfaces');
 		await onDevice(lab, 'r1', 'ip', 'route', 'delete', '10.0.0.0/16');

@@ -148,14 +148,12 @@ test('a remote Docker daemon with another clock runs a lab, and is itself asked 
 	t.is((await laptop.run('docker ps --all --quiet')).stdout, '');
 });
 
-test('an ordinary user builds the image on rootless Docker, and the lab says that it has no real-time priority', async t => {
+test('a proof of an ordinary user builds its image on rootless Docker, and says that it has no real-time priority', async t => {
 	const user = await withRootlessDocker(t);
 	await writeInputs(user.home);
-	const setup = await user.run('ringproof setup design.yaml');
-	t.is(setup.exitCode, 0, setup.stdout + setup.stderr);
-	t.regex(setup.stdout, /^! real time +refused/m);
 	const {engine} = await assertMeasured(t, await user.run(PROVE), join(user.home, 'runs/latest'));
 	t.regex(engine.notes.join('\n'), /without real-time priority/);
+	t.regex((await user.run('ringproof doctor')).stdout, /^! real time +refused/m);
 });
 
 test('where the Docker daemon refuses a lab’s containers, `doctor` says why and `auto` simulates', async t => {

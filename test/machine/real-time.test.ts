@@ -11,6 +11,7 @@ import {removeLab} from '../../src/engines/docker/cleanup.ts';
 import {connectDocker} from '../../src/engines/docker/client.ts';
 import {containerName} from '../../src/engines/docker/containers.ts';
 import {labNodeOf} from '../../src/engines/docker/lab.ts';
+import {nodeImageTag} from '../../src/engines/docker/image.ts';
 import {newRunId, ownerName} from '../../src/engines/docker/labels.ts';
 import {openLiveJournal} from '../../src/engines/docker/live-journal.ts';
 import {startDaemon} from '../../src/engines/docker/processes/daemons.ts';
@@ -75,6 +76,7 @@ async function bareLab(t: ExecutionContext): Promise<LiveLab> {
 		run: name,
 		owner: ownerName(),
 		captures: [],
+		provideImage: nodeImageTag,
 	});
 	t.teardown(async () => {
 		lab.close();

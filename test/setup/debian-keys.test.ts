@@ -36,7 +36,12 @@ for (const [failure, complaint, pulls] of [
 				throw new Error('no registry');
 			},
 		};
-		const unpack = await systemUnpacker(docker, {lab, install: false, folder: lab});
+		const unpack = await systemUnpacker(docker, {
+			lab,
+			install: false,
+			folder: lab,
+			onStep: () => undefined,
+		});
 		const system = {release: 'bookworm', packages: []};
 		await Promise.all([t.throwsAsync(unpack(system)), t.throwsAsync(unpack(system))]);
 		t.is(pullCount, pulls);

@@ -1,4 +1,4 @@
-/** Which images set-up removes after a build. */
+/** Which images set-up removes. */
 import {resolve} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import test from 'ava';
@@ -24,7 +24,7 @@ test('only old images of other recipes are removed, and only by our own names', 
 		Created: Date.now() / 1000 - days * 86_400,
 	});
 	const images = [
-		image('node', 40, (await nodeImage({debian: 13, daemons: 'tunnels'})).tag),
+		image('node', 40, (await nodeImage({debian: 13, daemons: 'network'})).tag),
 		image('system', 40, (await systemsOf({debian: 11})).daemons.tag),
 		image('node', 2, 'ringproof-node:0123456789ab-debian13', 'mine:kept'),
 		image('node', 0.5, 'ringproof-node:ba9876543210'),

@@ -70,12 +70,9 @@ async function startLabOn(
 		);
 	}
 	const startedAtMs = platformClock();
-	const engine = makeEngine({
-		network,
-		seed,
-		onProgress: text => onProgress?.({kind: 'waiting', text}),
-		resetsNodes,
-	});
+	const onStep = (text: string): void => onProgress?.({kind: 'waiting', text});
+	const imageBuild = {onBegin: warn, onStep};
+	const engine = makeEngine({network, seed, onProgress: onStep, resetsNodes, imageBuild});
 	const {notes, hasGaps} = await announceLeftOut(engine, warn);
 	await engine.up();
 	try {

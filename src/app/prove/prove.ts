@@ -153,8 +153,10 @@ export async function runDesign(
 	const waiting = (text: string): void => onProgress({kind: 'waiting', text});
 	const engineWith = async (chosen: number): Promise<Engine> =>
 		makeEngine({network, seed: chosen, onProgress: waiting, resetsNodes: true});
+	const onBegin = (text: string): void => onProgress({kind: 'note', text});
+	const imageBuild = {signal, onBegin, onStep: waiting};
 	const freshEngine = async (): Promise<Engine> =>
-		makeEngine({network, seed, onProgress: waiting, captures, resetsNodes: true});
+		makeEngine({network, seed, onProgress: waiting, captures, resetsNodes: true, imageBuild});
 	const engine = await freshEngine();
 	const leftOut = await requireAble(engine);
 	const composeFileNotes = await composeNotes(engine, plans);

@@ -14,6 +14,7 @@ import {type Mailbox, openMailbox} from '../../engines/docker/mailbox.ts';
 import type {ScenarioLab} from '../../engines/scenario/lab.ts';
 import {type OpenScenario, openScenario} from '../../engines/scenario/stepwise/open-scenario.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {showImageBuild} from '../image-build.ts';
 import {interruptible} from '../interruption.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {
@@ -43,8 +44,17 @@ export async function keepLab(terminal: Terminal): Promise<number> {
 			const onReset = (node: string): void => {
 				notes.push(`${new Date().toTimeString().slice(0, 8)}: The watchdog has reset ${node}.`);
 			};
-			const engine = createDockerEngine({network, seed, onProgress, resetsNodes, onReset});
-			await announceLeftOut(engine, text => void sendNews({kind: 'note', text}));
+			const note = (text: string): void => void sendNews({kind: 'note', text});
+			const imageBuild = showImageBuild({guard, progress: {isLog: true, note, begin: note}});
+			const engine = createDockerEngine({
+				network,
+				seed,
+				onProgress,
+				resetsNodes,
+				onReset,
+				imageBuild,
+			});
+			await announceLeftOut(engine, note);
 			guard.onInterrupt(engine.down);
 			({closed} = await build(engine, network, {...order, notes}));
 			return engine.run;

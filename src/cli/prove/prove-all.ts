@@ -78,7 +78,7 @@ export async function proveAll(
 				if (!json) {
 					printResult(result, {terminal, quiet, verbose, reportPath: join(folder, 'report.html')});
 				}
-				if (simulated !== undefined && proved.length === 1) {
+				if (simulated !== undefined && proved.length === 1 && result.engine.kind === 'docker') {
 					printConfirmation(simulated, result, terminal);
 				}
 				printDifferences(proved, terminal);

@@ -1,5 +1,6 @@
 /** Proves one design on the requested engines, and saves each proof in its own folder. */
 import {join} from 'node:path';
+import {once} from 'es-toolkit/function';
 import {compareWithBaseline, type BaselineOptions} from '../../app/compare/baseline.ts';
 import {
 	hasTests,
@@ -30,6 +31,7 @@ import {
 } from '../engines.ts';
 import {roomForLabs} from './room-for-labs.ts';
 import {describeSinceBaseline} from './since-baseline.ts';
+import type {BuildScreen} from '../image-build.ts';
 import type {Guard} from '../interruption.ts';
 import {toolVersion} from '../version.ts';
 import {type ReadScenario, readScenarios} from '../runs/read-scenario.ts';
@@ -79,30 +81,38 @@ export async function proveDesign(
 	design: Design,
 	wanted: DesignProof,
 ): Promise<readonly [Proved, ...Proved[]]> {
-	const {engine: choice, guard, scenarios} = wanted;
-	const demand = {choice, network: design.network, guard, isDefaultSuite: scenarios.length === 0};
+	const {engine: choice, guard, progress, scenarios, seed, every} = wanted;
+	const isDefaultSuite = scenarios.length === 0;
 	await checkOutFolder(wanted);
-	if (demand.isDefaultSuite && wanted.onFirstAnswer !== undefined) {
-		wanted.progress.note(forecastText(design));
+	if (isDefaultSuite && wanted.onFirstAnswer !== undefined) {
+		progress.note(forecastText(design));
 	}
-	return onChosenEngines(demand, chosen => proveOn(chosen, design, wanted));
+	const named = await namedTests(wanted);
+	const hasServices = named.scenario?.some(({compose}) => compose !== undefined) === true;
+	const answerFirst =
+		hasServices || wanted.onFirstAnswer === undefined
+			? undefined
+			: once(() => giveFirstAnswer(design, {...named, seed, every}, wanted));
+	const {network} = design;
+	return onChosenEngines(
+		{choice, network, guard, progress, isDefaultSuite, answerFirst, canSimulate: !hasServices},
+		chosen => proveOn(chosen, design, {...wanted, named, answerFirst}),
+	);
 }
 
 async function proveOn(
 	{kinds, notes}: ChosenEngines,
 	design: Design,
-	wanted: DesignProof,
+	wanted: DesignProof &
+		Pick<BuildScreen, 'answerFirst'> & {readonly named: Awaited<ReturnType<typeof namedTests>>},
 ): Promise<readonly [Proved, ...Proved[]]> {
 	const {scenarios: names, progress, guard, pcap, seed, seeds, every, retryBusy} = wanted;
-	const {quick = false} = wanted;
+	const {quick = false, named, answerFirst} = wanted;
 	notes.forEach(note => progress.note(note));
-	const named = await namedTests(wanted);
 	progress.begin('planning the scenarios');
 	const workers = await workersFor(design.network);
 	const listsScenarios = wanted.verbose || names.length > 0;
-	const hasServices = named.scenario?.some(({compose}) => compose !== undefined) === true;
-	const simulatesFirst =
-		kinds.includes('docker') && !hasServices && wanted.onFirstAnswer !== undefined;
+	const simulatesFirst = kinds.includes('docker') && answerFirst !== undefined;
 	const spans = barSpans(kinds, simulatesFirst);
 	const room = kinds.includes('docker') && (await roomForLabs(design.network, wanted.labs));
 	const fillIn = mayFillIn(wanted, named);
@@ -147,11 +157,7 @@ async function proveOn(
 		bug('No engine was chosen');
 	}
 	if (simulatesFirst) {
-		await answerFirst(
-			design,
-			{...workers, ...named, seed, every},
-			{...wanted, span: spans.firstAnswer},
-		);
+		await answerFirst();
 	}
 	const proved: [Proved, ...Proved[]] = [await proveAndKeep(design, first, wanted)];
 	for (const options of others) {
@@ -160,13 +166,16 @@ async function proveOn(
 	return proved;
 }
 
-async function answerFirst(
+async function giveFirstAnswer(
 	design: Design,
 	options: Parameters<typeof simulateFirst>[1],
-	{progress, span, onFirstAnswer}: DesignProof & {readonly span: BarSpan},
+	{progress, onFirstAnswer}: DesignProof,
 ): Promise<void> {
+	const span = {from: 0, to: SIMULATED_SHARE};
 	const onProgress = showProgress(progress, {span, prefix: ENGINE_PREFIXES.simulator});
-	const simulated = await simulateFirst(design, {...options, onProgress});
+	const workers = await workersFor(design.network);
+	const simulated = await simulateFirst(design, {...options, ...workers, onProgress});
+	progress.end({transient: 'everywhere'});
 	if (simulated !== null) {
 		onFirstAnswer?.(simulated);
 	}
@@ -217,11 +226,10 @@ const SIMULATED_SHARE = 0.05;
 function barSpans(
 	kinds: readonly EngineKind[],
 	simulatesFirst: boolean,
-): Readonly<Record<EngineKind | 'firstAnswer', BarSpan>> {
+): Readonly<Record<EngineKind, BarSpan>> {
 	const liveFrom = simulatesFirst ? SIMULATED_SHARE : 0;
 	const liveTo = kinds.includes('simulator') ? 1 - SIMULATED_SHARE : 1;
 	return {
-		firstAnswer: {from: 0, to: liveFrom},
 		docker: {from: liveFrom, to: liveTo},
 		simulator: {from: kinds.includes('docker') ? liveTo : 0, to: 1},
 	};

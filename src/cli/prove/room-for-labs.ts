@@ -6,6 +6,7 @@ import {watchedDockerHost} from '../../engines/docker/docker-host.ts';
 import {usesOpenVswitchInLab} from '../../engines/docker/layer2/server-steps.ts';
 import {labsInNeighbourTable} from '../../engines/docker/neighbour-table-size.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {neededDaemons} from '../../model/network/queries/needed-daemons.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
 
@@ -57,11 +58,11 @@ export async function roomForLabs(
 	labsMax = Infinity,
 ): Promise<{readonly labs: number; readonly hasRoom: HasRoom}> {
 	const {connectDocker, dockerInfo} = await import('../../engines/docker/client.ts');
-	const {imageTagFor} = await import('../../engines/docker/image.ts');
+	const {provideImage} = await import('../../engines/docker/provide-image.ts');
 	const {surveyMachine} = await import('../../engines/docker/survey.ts');
 	const {readHostLimits} = await import('../../engines/docker/host-limits.ts');
 	const client = connectDocker();
-	const image = await imageTagFor(client, network);
+	const image = await provideImage(client, neededDaemons(network));
 	const [survey, limits, {NCPU: cores}] = await Promise.all([
 		surveyMachine(client, image),
 		readHostLimits(client, image),

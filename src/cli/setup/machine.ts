@@ -10,7 +10,7 @@ import {
 } from '../../engines/docker/client.ts';
 import {composeVersion} from '../../engines/docker/compose/program.ts';
 import {FUSE, TUN} from '../../engines/docker/containers.ts';
-import {builtImages, nodeImageTag} from '../../engines/docker/image.ts';
+import {builtImages} from '../../engines/docker/image.ts';
 import {
 	listUnsupportedDriver,
 	listUnsupportedOnHypervisor,
@@ -46,7 +46,7 @@ export async function examine(): Promise<readonly MachineFinding[]> {
 		await requireDocker(client);
 		const info = await dockerInfo(client);
 		const images = await builtImages(client);
-		findings.push(...dockerDaemon(info), await nodeImage(images), await compose());
+		findings.push(...dockerDaemon(info), nodeImage(images), await compose());
 		step = 'containers';
 		if (images[0] !== undefined) {
 			findings.push(...(await machine(client, info, await surveyMachine(client, images[0]))));
@@ -123,10 +123,14 @@ function dockerDaemon(info: DockerInfo): readonly MachineFinding[] {
 	];
 }
 
-const nodeImage = async (images: readonly string[]): Promise<MachineFinding> =>
+const nodeImage = (images: readonly string[]): MachineFinding =>
 	images.length > 0
 		? fine('node image', images.join(', '))
-		: lacking('node image', `${await nodeImageTag()} is not built`, 'Run `ringproof setup`.');
+		: lacking(
+				'node image',
+				'none is built yet, so no lab can be tried',
+				'Run `ringproof setup`, or prove a design. Both build it.',
+			);
 
 async function machine(
 	client: DockerClient,

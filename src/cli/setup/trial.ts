@@ -4,10 +4,11 @@ import {loadNetwork} from '../../app/design/load-network.ts';
 import {unavailable} from '../../core/errors.ts';
 import type {DockerClient} from '../../engines/docker/client.ts';
 import {createDockerEngine} from '../../engines/docker/engine.ts';
-import {imageFor} from '../../engines/docker/image.ts';
+import {imageWith} from '../../engines/docker/image.ts';
 import type {Condition} from '../../engines/interface/engine.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
+import {neededDaemons} from '../../model/network/queries/needed-daemons.ts';
 
 const design = (preset: string): string => `schemaVersion: 2
 name: doctor
@@ -63,7 +64,7 @@ export async function tryLab(client: DockerClient): Promise<Trial> {
 async function trialNetwork(client: DockerClient): Promise<Network> {
 	const networkOf = (preset: string): Network => loadNetwork(design(preset), 'doctor');
 	for (const network of PRESETS.map(networkOf)) {
-		if ((await imageFor(client, network)) !== null) {
+		if ((await imageWith(client, neededDaemons(network))) !== null) {
 			return network;
 		}
 	}

@@ -49,7 +49,12 @@ const startLab: StartLab = async ({design, steps, say, signal}) => {
 	const network = loadNetwork(design, 'design.yaml');
 	// A large part of the program, which most visitors never ask for.
 	const {createDockerEngine} = await import('../../engines/docker/engine.ts');
-	const engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	const engine = createDockerEngine({
+		network,
+		seed: 1,
+		onProgress: () => undefined,
+		imageBuild: {signal},
+	});
 	await requireAble(engine);
 	try {
 		await liveOn({engine, network, steps, say, signal});

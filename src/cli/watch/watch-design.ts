@@ -72,8 +72,9 @@ export async function watchDesign(
 		return EXIT.ready;
 	};
 	return interruptible(terminal, guard =>
-		onChosenEngines({choice: flags.engine, network, guard, isDefaultSuite: false}, chosen =>
-			watchOn(chosen, guard),
+		onChosenEngines(
+			{choice: flags.engine, network, guard, progress, isDefaultSuite: false},
+			chosen => watchOn(chosen, guard),
 		),
 	);
 }

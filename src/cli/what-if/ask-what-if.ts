@@ -1,12 +1,13 @@
 /** Runs `what-if` with the given words and flags. */
 import {runWhatIf} from '../../app/what-if/what-if.ts';
 import {formatCommand} from '../../core/design-commands.ts';
-import {EXIT} from '../../core/errors.ts';
+import {EXIT, ifRefused} from '../../core/errors.ts';
 import {requireWritable} from '../../core/files/write.ts';
 import {shellLine} from '../../core/shell-line.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {visibleLine} from '../../core/visible.ts';
 import {engineOf} from '../engines.ts';
+import {showImageBuild} from '../image-build.ts';
 import {interruptible} from '../interruption.ts';
 import type {WhatIfFlags} from '../options/flags.types.ts';
 import {readDesign, withNotesShown} from '../runs/read-design.ts';
@@ -36,9 +37,17 @@ export async function askWhatIf(
 		const progress = createProgress(terminal, {
 			quiet: engine === 'simulator' && !terminal.interactive,
 		});
+		const answerFirst = async (): Promise<void> => {
+			const simulated = await runWhatIf(design, faults, {seed}).catch(ifRefused(null));
+			if (simulated !== null) {
+				const screen = {width: terminal.columns, colour: false, verbose};
+				terminal.err(whatIfText(simulated.found.design.network, simulated.answer, screen));
+			}
+		};
+		const build = showImageBuild({guard, progress, canSimulate: true, answerFirst});
 		const {answer, found, labFiles} = await runWhatIf(design, faults, {
 			seed,
-			engine: engineOf(engine, guard),
+			engine: engineOf(engine, guard, build),
 			signal: guard.signal,
 			onProgress: showProgress(progress),
 			command: shellLine([

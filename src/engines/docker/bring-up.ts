@@ -14,7 +14,6 @@ import {configureCluster} from './corosync/corosync-process.ts';
 import {issueCertificates} from './corosync/qdevice-tls.ts';
 import {configurePorts, powerOn} from './device-power.ts';
 import {watchDockerHost} from './docker-host.ts';
-import {imageTagFor} from './image.ts';
 import type {Lab, LabNode} from './lab.ts';
 import {mountsVolumes} from './lab-network.ts';
 import {missingFeatures} from './layer2/kernel-features.ts';
@@ -61,6 +60,7 @@ export type BringUpOptions = Pick<
 	readonly owner: string;
 	/** The cables whose packets are captured. */
 	readonly captures: readonly CableId[];
+	readonly provideImage: () => Promise<string>;
 };
 
 export async function bringUpLiveLab(options: BringUpOptions): Promise<LiveLab> {
@@ -73,7 +73,7 @@ export async function bringUpLiveLab(options: BringUpOptions): Promise<LiveLab> 
 	if (removed.length > 0) {
 		onProgress(`removed what ${removed.length} ended runs had left`);
 	}
-	const image = await imageTagFor(client, network);
+	const image = await options.provideImage();
 	const survey = await surveyMachine(client, image);
 	const identity: RunIdentity = {
 		run,

@@ -263,7 +263,7 @@ export async function createContainer(client: DockerClient, spec: Spec): Promise
 	} catch (cause) {
 		if (statusOf(cause) === 404) {
 			throw unavailable('image-missing', `The node image ${spec.Image ?? ''} is not here.`, {
-				remedy: 'Run `ringproof setup` to build it.',
+				remedy: 'Run the command again, which builds it.',
 				cause,
 			});
 		}

@@ -83,7 +83,9 @@ export function limitRequests(docker: Docker, limits: Limits = LIMITS): CutStrea
 			limitMs = waitedMs;
 			abort.abort();
 		});
-		dial({...request, abortSignal: abort.signal}, (error, result) => {
+		const {abortSignal: given} = request;
+		const abortSignal = given ? AbortSignal.any([abort.signal, given]) : abort.signal;
+		dial({...request, abortSignal}, (error, result) => {
 			stopWaiting();
 			if (result instanceof Duplex || result instanceof Readable) {
 				keep(streams, result);

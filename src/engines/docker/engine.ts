@@ -25,6 +25,7 @@ import {labNetwork} from './lab-network.ts';
 import {withPeerings} from './peerings.ts';
 import {findUnsupportedInLab} from './unsupported.ts';
 import {runLabProbe} from './probes/probes.ts';
+import {provideImage} from './provide-image.ts';
 import {startReaper, type Reaper} from './reaper.ts';
 import {recordsOf, restartLogs} from './records.ts';
 import {execute} from './processes/exec.ts';
@@ -32,6 +33,7 @@ import {beginStartUp, endStartUp} from './processes/start-up.ts';
 import {resetDevice} from './reset-device.ts';
 import {labVersions} from './versions.ts';
 import {followWatchdogs, resetsNodes, WATCHDOG_NOTE} from './watchdog.ts';
+import {neededDaemons, type NeededDaemons} from '../../model/network/queries/needed-daemons.ts';
 import {timeMs} from '../../model/network/times.ts';
 
 export type DockerEngine = LabEngine &
@@ -71,7 +73,7 @@ export function createDockerEngine(
 		exec: (device, words) => execute(runningNode(lab(), device, 'command').container, words),
 		capture: cable => lab().captures.startOne(cable),
 		noteHostLoad: () => noteHostLoad(session),
-		lacks: () => findUnsupportedInLab(client, options.network),
+		lacks: () => findUnsupportedInLab(client, options),
 		up: onStep => up(session, onStep),
 		untilPathsWork: () => lab().pathsWork,
 		startCluster: nodes => startLabCluster(lab(), nodes),
@@ -112,6 +114,7 @@ export function createDockerEngine(
 
 type Session = {
 	readonly options: EngineOptions;
+	readonly needed: NeededDaemons;
 	readonly client: DockerClient;
 	readonly run: string;
 	readonly journal: LiveJournal;
@@ -133,6 +136,7 @@ type Session = {
 function openSession(options: EngineOptions, run: string, journal: LiveJournal): Session {
 	return {
 		options: {...options, network: withPeerings(labNetwork(options.network))},
+		needed: neededDaemons(options.network),
 		client: connectDocker(),
 		run,
 		journal,
@@ -175,6 +179,7 @@ async function up(session: Session, onStep?: EngineOptions['onProgress']): Promi
 			run,
 			owner,
 			captures,
+			provideImage: () => provideImage(client, session.needed, options.imageBuild),
 			reset: device => reset(session, device, changeIfUp),
 		});
 		session.realTimeRefusal = session.live.realTime.refusal();

@@ -3,8 +3,7 @@
  * is never used.
  */
 import {ownPlace} from '../../core/files/own.ts';
-import {neededDaemons, type NeededDaemons} from '../../model/network/queries/needed-daemons.ts';
-import type {Network} from '../../model/network/network.types.ts';
+import type {NeededDaemons} from '../../model/network/queries/needed-daemons.ts';
 import {type DockerClient, statusOf} from './client.ts';
 
 type Recipe = {
@@ -23,20 +22,14 @@ export async function nodeImageTag(): Promise<string> {
 	return (await (await recipe()).nodeImage()).tag;
 }
 
-export type BuiltImage = {readonly tag: string; readonly debian: NeededDaemons['debian']};
-
-/**
- * Finds a built image with the daemons that the network needs, from its own Debian release or else from 12. Returns
- * `null` if there is none.
- */
-export async function imageFor(client: DockerClient, network: Network): Promise<BuiltImage | null> {
-	const {debian, daemons} = neededDaemons(network);
-	const {imagesWith} = await recipe();
-	for (const release of new Set([debian, 12] as const)) {
-		for (const tag of await imagesWith({debian: release, daemons})) {
-			if ((await imageDigest(client, tag)) !== null) {
-				return {tag, debian: release};
-			}
+/** Returns the tag of a built image that has these daemons, or `null` if there is none. */
+export async function imageWith(
+	client: DockerClient,
+	needed: NeededDaemons,
+): Promise<string | null> {
+	for (const tag of await (await recipe()).imagesWith(needed)) {
+		if ((await imageDigest(client, tag)) !== null) {
+			return tag;
 		}
 	}
 	return null;
@@ -64,7 +57,3 @@ export async function imageDigest(client: DockerClient, tag: string): Promise<st
 		throw error;
 	}
 }
-
-/** The image that a lab of this design starts from, even if it is not built. */
-export const imageTagFor = async (client: DockerClient, network: Network): Promise<string> =>
-	(await imageFor(client, network))?.tag ?? nodeImageTag();

@@ -10,6 +10,8 @@ import {
 	type DockerClient,
 } from './client.ts';
 import {CPU_LATENCY, deviceRight, FUSE, hostProcesses, TUN} from './containers.ts';
+import {isRemote} from './endpoint.ts';
+import {builtImages} from './image.ts';
 import {oneOffSpec, runOneOff} from './one-off.ts';
 import {PRINT_LABEL} from './refused-signals.ts';
 
@@ -116,7 +118,24 @@ type Hypervisors = {
 		readonly processes: readonly string[];
 		readonly bridgePorts: readonly string[];
 	}) => string | undefined;
+	readonly hypervisorNamed: (name: string) => string | undefined;
+	readonly hypervisorKind: () => string | undefined;
 };
+
+/** Set-up needs the same rules before anything is built, so they are plain JavaScript. */
+const hypervisors = async (): Promise<Hypervisors> =>
+	(await import(ownPlace('lab/setup/hypervisor.mjs').href)) as Hypervisors;
+
+/** Any node image will do for a survey. Without one, a remote host shows only the names of its kernel and system. */
+export async function hypervisorBeforeBuild(client: DockerClient): Promise<Survey['hypervisor']> {
+	const [image] = await builtImages(client);
+	if (image !== undefined) {
+		return (await surveyMachine(client, image)).hypervisor;
+	}
+	const {hypervisorNamed, hypervisorKind} = await hypervisors();
+	const {KernelVersion: kernel, OperatingSystem: system} = await dockerInfo(client);
+	return hypervisorNamed(`${kernel} ${system}`) ?? (isRemote() ? null : (hypervisorKind() ?? null));
+}
 
 async function readSurvey(output: string): Promise<Omit<Survey, 'isRootless' | 'isRemapped'>> {
 	const lines = output.split('\n');
@@ -124,8 +143,7 @@ async function readSurvey(output: string): Promise<Omit<Survey, 'isRootless' | '
 		lines.filter(line => line.startsWith(`${key} `)).map(line => line.slice(key.length + 1));
 	const number = (key: string): number | null => values(key).map(Number)[0] ?? null;
 	const state = (device: DevicePath): DeviceState => (values(device)[0] ?? 'absent') as DeviceState;
-	// Set-up needs the same rules before anything is built, so they are plain JavaScript.
-	const {hypervisorOf} = (await import(ownPlace('lab/setup/hypervisor.mjs').href)) as Hypervisors;
+	const {hypervisorOf} = await hypervisors();
 	return {
 		devices: {[TUN]: state(TUN), [FUSE]: state(FUSE), [CPU_LATENCY]: state(CPU_LATENCY)},
 		allowsSignals: values('signals').length === 0,

@@ -70,7 +70,7 @@ export async function allowOnHypervisor(client: DockerClient): Promise<void> {
 
 export async function listUnsupportedOnHypervisor(
 	client: DockerClient,
-	{hypervisor}: Survey,
+	{hypervisor}: Pick<Survey, 'hypervisor'>,
 ): Promise<readonly Lack[]> {
 	return hypervisor === null || (await isAllowed(client))
 		? []

@@ -1,6 +1,6 @@
 /** Lists the parts of a network that the live lab cannot run on this machine, each with a reason and a remedy. */
 import {RingproofError} from '../../core/errors.ts';
-import type {Lack} from '../interface/engine.types.ts';
+import type {EngineOptions, Lack} from '../interface/engine.types.ts';
 import {listUnsupportedWorkload} from '../interface/unsupported-workload.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import type {SharedDisk} from '../../model/network/workload.types.ts';
@@ -13,7 +13,7 @@ import {type DockerClient, requireDocker} from './client.ts';
 import {FUSE, TUN} from './containers.ts';
 import {listUnsupportedByKernel, missingFeatures} from './layer2/kernel-features.ts';
 import {listMissingFailback, listUnsupportedLayer2, neededFeatures} from './layer2/unsupported.ts';
-import {type BuiltImage, imageFor, nodeImageTag} from './image.ts';
+import {imageWith} from './image.ts';
 import {labNetwork, mountsVolumes, storesLeftOut} from './lab-network.ts';
 import {
 	listUnsupportedDriver,
@@ -22,7 +22,8 @@ import {
 	listUnsupportedInUserNamespace,
 } from './unsupported-by-machine.ts';
 import {listTooSmallNeighbourTables} from './neighbour-table-size.ts';
-import {surveyMachine} from './survey.ts';
+import {provideImage} from './provide-image.ts';
+import {hypervisorBeforeBuild, surveyMachine} from './survey.ts';
 
 const SIMULATED = {
 	remedy: 'What depends on it is simulated and marked so, or has no answer.',
@@ -32,38 +33,43 @@ const SIMULATED = {
 
 export async function findUnsupportedInLab(
 	client: DockerClient,
-	network: Network,
+	options: EngineOptions,
 ): Promise<readonly Lack[]> {
-	const machine = await unsupportedByMachine(client, network).catch(
+	const machine = await unsupportedByMachine(client, options).catch(
 		(error: unknown): readonly Lack[] => {
 			if (!(error instanceof RingproofError)) {
 				throw error;
 			}
-			return error.problems.map(({message, remedy = ''}) => ({
-				what: 'Docker',
+			return error.problems.map(({code, message, remedy = ''}) => ({
+				what: code === 'image-missing' ? 'its image' : 'Docker',
 				why: message,
 				remedy,
 			}));
 		},
 	);
-	return [...machine, ...listUnsupportedInAnyLab(network)];
+	return [...machine, ...listUnsupportedInAnyLab(options.network)];
 }
 
-/** @throws RingproofError where Docker does not answer, or starts no container */
+/** @throws RingproofError where Docker does not answer, builds no image, or starts no container */
 async function unsupportedByMachine(
 	client: DockerClient,
-	network: Network,
+	{network, imageBuild}: EngineOptions,
 ): Promise<readonly Lack[]> {
 	await requireDocker(client);
-	const image = await imageFor(client, network);
-	if (image === null) {
-		const why = `${await nodeImageTag()} is not built.`;
-		return [{what: 'the node image', why, remedy: 'Run `ringproof setup` to build it.'}];
+	const needed = neededDaemons(network);
+	if ((await imageWith(client, needed)) === null) {
+		// Nothing is built for a lab that cannot run.
+		const hypervisor = await hypervisorBeforeBuild(client);
+		const refusals = await listUnsupportedOnHypervisor(client, {hypervisor});
+		if (refusals.length > 0 || listUnsupportedInAnyLab(network).some(lack => !lack.isPartial)) {
+			return refusals;
+		}
 	}
+	const image = await provideImage(client, needed, imageBuild);
 	const needs = neededFeatures(network);
 	const [survey, missing] = await Promise.all([
-		surveyMachine(client, image.tag),
-		missingFeatures(client, image.tag, [...needs.keys()]),
+		surveyMachine(client, image),
+		missingFeatures(client, image, [...needs.keys()]),
 	]);
 	return [
 		...(await listUnsupportedOnHypervisor(client, survey)),
@@ -71,7 +77,7 @@ async function unsupportedByMachine(
 		...listUnsupportedDriver(survey, TUN),
 		...(mountsVolumes(labNetwork(network)) ? listUnsupportedDriver(survey, FUSE) : []),
 		...listUnsupportedInUserNamespace(survey, network),
-		...unsupportedRelease(network, image),
+		...unsupportedRelease(network),
 		...listUnsupportedByKernel(needs, missing),
 		...(missing.has('bonding') ? listMissingFailback(network) : []),
 		...listTooSmallNeighbourTables(labNetwork(network), family => survey.neighboursMax[family]),
@@ -79,24 +85,19 @@ async function unsupportedByMachine(
 }
 
 /** Reports that the image has the daemons of another Debian release than the stack. */
-function unsupportedRelease(network: Network, image: BuiltImage): readonly Lack[] {
-	const debian = network.cluster?.debian ?? image.debian;
-	if (image.debian === debian) {
-		return [];
-	}
-	const isBuildable = neededDaemons(network).debian === debian;
-	return [
-		{
-			what: `this stack’s daemons from Debian ${String(debian)}`,
-			why: isBuildable
-				? `their image is not built, so it runs those of Debian ${String(image.debian)}.`
-				: 'that release lacks packages which this lab needs, so it runs those of Debian 12.',
-			remedy: isBuildable
-				? 'Run `ringproof setup DESIGN` to build it.'
-				: 'The report names the versions that ran.',
-			isPartial: true,
-		},
-	];
+function unsupportedRelease(network: Network): readonly Lack[] {
+	const {debian} = neededDaemons(network);
+	const own = network.cluster?.debian ?? debian;
+	return own === debian
+		? []
+		: [
+				{
+					what: `this stack’s daemons from Debian ${String(own)}`,
+					why: `that release lacks packages which this lab needs, so it runs those of Debian ${String(debian)}.`,
+					remedy: 'The report names the versions that ran.',
+					isPartial: true,
+				},
+			];
 }
 
 /** Lists the features of a design that the live lab does not build on any machine. */

@@ -25,6 +25,15 @@ export type EngineOptions = {
 	readonly resetsNodes?: boolean;
 	/** Called with each node that a live lab's watchdog resets. */
 	readonly onReset?: (node: DeviceId) => void;
+	readonly imageBuild?: ImageBuild;
+};
+
+/** A live lab whose image is missing builds it first. This follows that build, or stops it. */
+export type ImageBuild = {
+	/** Gets a notice for the user. The build waits for it. */
+	readonly onBegin?: (notice: string) => void | Promise<void>;
+	readonly onStep?: (text: string) => void;
+	readonly signal?: AbortSignal | undefined;
 };
 
 /** The packets of a cable as they left it, as a pcap file with nanoseconds. */
@@ -38,7 +47,7 @@ export type Capture = {
 export type Engine = {
 	readonly kind: EngineKind;
 	readonly evidence: Evidence;
-	/** Lists the parts of this network that the engine cannot run. The list is empty if it can run everything. */
+	/** Lists the parts of this network that the engine cannot run. The list is empty if it can run everything. A live lab builds its image for that. */
 	readonly lacks: () => Promise<readonly Lack[]>;
 	/** Creates the devices, cables and overlays, and gives the tunnels time to connect. It starts no cluster daemon. `onStep` hears its progress too. */
 	readonly up: (onStep?: EngineOptions['onProgress']) => Promise<void>;

@@ -7,6 +7,7 @@ import {
 	FURTHER_SCENARIOS,
 	findShippedScenario,
 } from '../../../src/engines/scenario/suite.ts';
+import {onDebian12} from '../../_support/lab-networks.ts';
 import type {Trial} from './both-engines.ts';
 
 /** `build/test/contract/_support` → the package's root. */
@@ -100,7 +101,8 @@ export const TRIALS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function trialOf(file: string): Trial {
-	const designed = loadNetwork(readFileSync(new URL(file, ROOT), 'utf8'), file);
+	// The simulator is written from the daemons of Debian 12. test/fidelity/releases.ts compares it with the others.
+	const designed = onDebian12(loadNetwork(readFileSync(new URL(file, ROOT), 'utf8'), file));
 	// Each scenario would wait minutes for sanlock's timers. test/live/gluster-leases.test.ts compares the engines on shorter ones.
 	const network = {...designed, workload: {...designed.workload, sanlock: null}};
 	const wanted = TRIALS[file] ?? [];

@@ -3,7 +3,6 @@ import {RingproofError} from '../../../src/core/errors.ts';
 import {dockerAnswers, statusOf} from '../../../src/engines/docker/client.ts';
 import {openLiveJournal} from '../../../src/engines/docker/live-journal.ts';
 import {watchContainers} from '../../../src/engines/docker/watch.ts';
-import {ringproof} from '../../_support/cli.ts';
 import {fakeDocker} from './_support/fake-docker.ts';
 
 const UNAVAILABLE = 69;
@@ -85,18 +84,4 @@ test('a lab whose Docker falls silent ends, and whoever waits for its streams go
 	t.is(error.problems[0]?.code, 'docker-gone');
 	await ended;
 	watch.stop();
-});
-
-test('without the node image a live proof says how to build it', async t => {
-	const {host} = await fakeDocker(t, (request, response) => {
-		response.writeHead(request.url?.includes('/images/') === true ? 404 : 200);
-		response.end('{"message":"No such image"}');
-	});
-	const args = ['prove', 'topology/openvpn-two-node.yaml', '--engine', 'docker'];
-	const {exitCode, stderr} = await ringproof(args, {env: {DOCKER_HOST: host}});
-	t.is(exitCode, UNAVAILABLE);
-	t.regex(
-		stderr,
-		/error\[engine-lacks\]: .*node image: ringproof-\S+ is not built\. Run `ringproof setup`/,
-	);
 });

@@ -53,7 +53,8 @@ test('both engines agree on a cluster that never settles, whatever moment each s
 test('named scenarios of a design with DRBD are simulated, unless the lab is asked for', async t => {
 	const guard = {signal: new AbortController().signal, onInterrupt: () => undefined};
 	const network = loadNetwork(drbdDesign(), 'drbd.yaml');
-	const demand = {choice: 'auto', network, guard, isDefaultSuite: false} as const;
+	const progress = {isLog: true, note: t.log, begin: t.log};
+	const demand = {choice: 'auto', network, guard, progress, isDefaultSuite: false} as const;
 	const {kinds} = await onChosenEngines(demand, chosen => Promise.resolve(chosen));
 	t.deepEqual(kinds, ['simulator']);
 });

@@ -4,6 +4,7 @@ import {deviceId} from '../../../src/core/ids.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {ringMtus} from '../../../src/model/network/queries/ring-mtu.ts';
+import {onDebian12} from '../../_support/lab-networks.ts';
 import {whatHappened} from '../../_support/what-happened.ts';
 
 export type Lab = AsyncDisposable & {
@@ -25,12 +26,13 @@ export type Lab = AsyncDisposable & {
  */
 const SETTLE_MS_MAX = 120_000;
 
-/** For tests that run ifupdown2 or other tools of the full image. A newer stack would take the small image that `npm start` builds. */
-export const openLabWithTools = (network: Network): Promise<Lab> =>
-	openLab({...network, cluster: network.cluster && {...network.cluster, debian: 12}});
-
+/** These tests run on Debian 12's full image, whatever their stack. It has tools that some need, such as ifupdown2, and is always built. */
 export async function openLab(network: Network): Promise<Lab> {
-	const engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	const engine = createDockerEngine({
+		network: onDebian12(network),
+		seed: 1,
+		onProgress: () => undefined,
+	});
 	// What the engine leaves out beside the network, such as HA failover, is not what these tests are about.
 	const lacks = (await engine.lacks()).filter(({isPartial}) => isPartial !== true);
 	if (lacks.length > 0) {

@@ -1,27 +1,24 @@
 /** Which daemons a lab of the network runs: the release that they come from, and how many of them. */
 import type {Cluster} from '../cluster.types.ts';
-import {isOpenVswitchPort, overlayKindOf} from '../../overlays/index.ts';
+import {overlayKindOf} from '../../overlays/index.ts';
 import type {Network, Device} from '../network.types.ts';
 import {fenceAgentOf} from './fencing.ts';
 import {haManagerOf, hasActiveManager} from './moved-guests.ts';
 
 export type NeededDaemons = {
 	readonly debian: Cluster['debian'];
-	/**
-	 * `tunnels`: corosync and what makes tunnels. `switches`: also Open vSwitch. `network`: also routing, a QDevice and addresses
-	 * that move. `all`: also storage and Pacemaker.
-	 */
-	readonly daemons: 'tunnels' | 'switches' | 'network' | 'all';
+	/** `network`: corosync, tunnels, switches and routing. `all`: also storage and Pacemaker. */
+	readonly daemons: 'network' | 'all';
 };
 
-type NetworkParts = Pick<Network, 'cluster' | 'devices' | 'overlays' | 'routing' | 'workload'>;
+type NetworkParts = Pick<Network, 'cluster' | 'overlays' | 'workload'>;
 
 /** A design runs with the daemons of its own release, unless that lacks one of them: then with those of Debian 12. */
 export function neededDaemons(network: NetworkParts): NeededDaemons {
 	const debian = network.cluster?.debian ?? 12;
 	return {
 		debian: debian === 11 && isBeyondDebian11(network) ? 12 : debian,
-		daemons: sizeFor(network),
+		daemons: hasStorage(network.workload) || runsPacemaker(network) ? 'all' : 'network',
 	};
 }
 
@@ -41,23 +38,8 @@ function isBeyondDebian11({
 	);
 }
 
-function sizeFor(network: NetworkParts): NeededDaemons['daemons'] {
-	const {cluster, routing, workload} = network;
-	if (hasStorage(workload) || runsPacemaker(network)) {
-		return 'all';
-	}
-	const hasQdevice = (cluster?.qdevice ?? null) !== null;
-	if (hasQdevice || workload.addresses.length > 0 || hasFrr(routing)) {
-		return 'network';
-	}
-	return hasOpenVswitch(network) ? 'switches' : 'tunnels';
-}
-
 const hasStorage = ({ceph, gluster, sharedDisks}: Network['workload']): boolean =>
 	ceph !== null || gluster.length > 0 || sharedDisks.length > 0;
-
-const hasFrr = (routing: Network['routing']): boolean =>
-	(routing?.protocol ?? 'static') !== 'static';
 
 /** Pacemaker counts on sbd only where that has a watchdog device, and containers have none. */
 export function runsPacemaker(network: Pick<Network, 'cluster' | 'workload'>): boolean {
@@ -68,9 +50,6 @@ export function runsPacemaker(network: Pick<Network, 'cluster' | 'workload'>): b
 		(agent === null || agent === 'fence_ipmilan')
 	);
 }
-
-const hasOpenVswitch = ({devices, overlays}: NetworkParts): boolean =>
-	overlays.some(isOpenVswitchPort) || devices.some(isOpenVswitch);
 
 export function isOpenVswitch(device: Device): boolean {
 	return device.kind === 'switch'

@@ -14,12 +14,12 @@ const needed = (preset: string) =>
 	neededDaemons(networkOf(lanDesign(3).replace('corosync-3', preset)));
 
 test('a design needs the daemons of its release, and only those that it has a use for', t => {
-	t.deepEqual(needed('proxmox-ve-6'), {debian: 11, daemons: 'tunnels'});
-	t.deepEqual(needed('corosync-3'), {debian: 12, daemons: 'tunnels'});
-	t.deepEqual(needed('proxmox-ve-9'), {debian: 13, daemons: 'tunnels'});
+	t.deepEqual(needed('proxmox-ve-6'), {debian: 11, daemons: 'network'});
+	t.deepEqual(needed('corosync-3'), {debian: 12, daemons: 'network'});
+	t.deepEqual(needed('proxmox-ve-9'), {debian: 13, daemons: 'network'});
 	const size = (name: string) => neededDaemons(shippedNetwork(name)).daemons;
-	t.is(size('openvpn-two-node'), 'tunnels');
-	t.is(size('tap-overlay'), 'switches');
+	t.is(size('openvpn-two-node'), 'network');
+	t.is(size('tap-overlay'), 'network');
 	t.is(size('reference-two-node-qdevice'), 'network');
 	t.deepEqual(neededDaemons(shippedNetwork('reference-three-node')), {debian: 13, daemons: 'all'});
 });
