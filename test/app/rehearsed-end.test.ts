@@ -2,6 +2,7 @@
 import test from 'ava';
 import {posingAsLab} from '../../src/app/prove/live-estimate.ts';
 import type {Engine, EngineOptions} from '../../src/engines/interface/engine.types.ts';
+import {listResetNodes} from '../../src/engines/interface/resets.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
 import {WAITED} from '../../src/engines/interface/stored-words.ts';
 import {aroundPhase} from '../../src/engines/interface/timeline.ts';
@@ -88,6 +89,19 @@ test('a boot that changes nothing is not waited for', async t => {
 		['pass', 'pass'],
 	);
 });
+
+for (const [reset, status] of [
+	['[n1]', 'pass'],
+	['none', 'fail'],
+] as const) {
+	test(`the lab waits for the watchdog before it answers \`reset: ${reset}\``, async t => {
+		const body = `steps:\n  - {fault: partition, target: 'node:n1'}\nexpect: {reset: ${reset}}`;
+		const {result, live} = await inLab(WITH_HA, body);
+		const resets = live.map(({events}) => listResetNodes(aroundPhase(events, 'faults').during));
+		t.is(resets.join(), 'n1');
+		t.is(result.tests?.[0]?.claims[0]?.status, status);
+	});
+}
 
 for (const [why, body] of [
 	['a user has written the wait', cutOff(`  - wait: settled\n${QUORATE}`)],

@@ -30,18 +30,20 @@ test.serial('a pair with a QDevice passes, also where qnetd has to choose', asyn
 	t.deepEqual(keepsQuorum, [false, true]);
 });
 
-test.serial('a test leaves out the boot that its rehearsal shows to change nothing', async t => {
-	const body = `steps:
+test.serial(
+	'a test waits for the reset that it expects, and not for a boot that changes nothing',
+	async t => {
+		const body = `steps:
   - {fault: partition, target: 'node:n1'}
-  - wait: 80s
   - expect: {quorate: others, reset: [n1], splitBrain: none}`;
-	const design = smallCluster({nodes: 3, rest: haGuest('n2')});
-	const {result, runs} = await chaos(body, {design, engine: liveLab});
-	noteIfInconclusive(t, result);
-	t.like(result.tests, [{claims: [{status: 'pass'}, {status: 'pass'}, {status: 'pass'}]}]);
-	const live = runs.filter(({evidence}) => evidence === 'measured');
-	t.deepEqual([live.map(endsAsRehearsed), live.map(endsBeforeBoot)], [[true], [false]]);
-});
+		const design = smallCluster({nodes: 3, rest: haGuest('n2')});
+		const {result, runs} = await chaos(body, {design, engine: liveLab});
+		noteIfInconclusive(t, result);
+		t.like(result.tests, [{claims: [{status: 'pass'}, {status: 'pass'}, {status: 'pass'}]}]);
+		const live = runs.filter(({evidence}) => evidence === 'measured');
+		t.deepEqual([live.map(endsAsRehearsed), live.map(endsBeforeBoot)], [[true], [false]]);
+	},
+);
 
 test.serial('`last_man_standing` gives two sides quorum, even with `wait_for_all`', async t => {
 	const design = smallCluster({

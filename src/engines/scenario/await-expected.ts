@@ -1,5 +1,6 @@
 /** Gives the cluster the time that an expectation allows, and marks the moment at which it is judged. */
 import type {DeviceId} from '../../core/ids.ts';
+import {hasKind} from '../../core/of-kind.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ProbeResult} from '../interface/probe.types.ts';
@@ -25,6 +26,7 @@ import {measureClaims, measuringMs, wouldMiss} from './measurements.ts';
 import type {Patience} from './patience.ts';
 import {isReset} from '../interface/resets.ts';
 import {hasArrived} from './expected-state.ts';
+import {firstResetMs} from './timers/watchdogs.ts';
 
 type Waiting = {
 	/** When the last step changed something. */
@@ -231,10 +233,23 @@ async function untilQuietUnder({
 	}
 	// Ceph is quiet while it waits for a lost OSD, and that pause would pass for lost storage.
 	const awaitsWrites = claims.some(claim => 'at' in claim);
-	return lab.waitForQuiet(
-		{...patience, awaitsWrites, outlastsRetransmits: true, untilMs},
-		patience.settleLimitMs,
-	);
+	const awaitsWatchdogs = hasKind(claims, 'reset');
+	const wait = {...patience, awaitsWrites, outlastsRetransmits: true, untilMs};
+	const outcome = await lab.waitForQuiet(wait, patience.settleLimitMs);
+	return awaitsWatchdogs && (await awaitEmulatedResets(lab, untilMs))
+		? lab.waitForQuiet(wait, patience.settleLimitMs)
+		: outcome;
+}
+
+/** A live lab counts as quiet while an emulated watchdog runs out, because that takes a real minute. Returns whether one was waited for. */
+async function awaitEmulatedResets(lab: ScenarioLab, untilMs: number): Promise<boolean> {
+	const {isResetComing, nowMs} = lab.engine;
+	const limitMs = Math.min(firstResetMs(lab.network), untilMs - nowMs());
+	if (isResetComing?.() !== true || limitMs <= 0) {
+		return false;
+	}
+	await lab.waitFor({title: 'the watchdog', holds: () => !isResetComing()}, limitMs);
+	return true;
 }
 
 type Holds = (history: readonly HistoryEvent[]) => boolean;

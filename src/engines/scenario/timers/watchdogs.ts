@@ -13,6 +13,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {effectiveDaemon} from '../../interface/effective.ts';
 import {bmcTimes} from '../../interface/fence-device.ts';
+import {reformMsOf} from '../../readings/recovery.ts';
 import {effectsOf, isOff} from './damage.ts';
 import type {Countdown, Timer} from './timer.types.ts';
 import {hasKind} from '../../../core/of-kind.ts';
@@ -39,6 +40,14 @@ export const watchdogTimer: Timer = network => {
 		});
 	};
 };
+
+/** The time from a fault by which a node that it has left without quorum is reset, or would be if it had Proxmox VE's watchdog. */
+export function firstResetMs(network: Network): number {
+	const {cluster} = network;
+	const ownMs = (cluster && resetTimes(network, cluster)?.inquorateMs) ?? 0;
+	const ofProxmoxMs = WATCHDOG_CLIENT_MS + WATCHDOG_POLL_MS + WATCHDOG_DEVICE_MS;
+	return reformMsOf(cluster) + Math.max(ownMs, ofProxmoxMs);
+}
 
 /** The time to the reset of a node whose HA manager stands still, and of one without quorum. It is `null` if nothing resets nodes. */
 function resetTimes(network: Network, {fencing, haFencing}: Cluster) {
