@@ -71,11 +71,11 @@ const logs = z.custom(
 );
 
 const isScenario = (value: unknown): boolean =>
-	typeof value === 'string' || hasKeys(value, ['name', 'steps']);
+	typeof value === 'string' || hasKeys(value, ['steps']);
 
 const scenario = z.custom(
 	value => [value].flat().every(isScenario),
-	'expected a scenario’s text, a shipped name, what `findScenario` or `loadScenario` returns, or a list of them',
+	'expected a scenario’s text, an object with its `steps`, a shipped name, what `findScenario` or `loadScenario` returns, or a list of them',
 );
 
 const engine = z.custom(

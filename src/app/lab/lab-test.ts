@@ -1,7 +1,7 @@
 /** Treats a user's test as a run, so that it is judged and reported by the same code as a scenario. */
 import {difference} from 'es-toolkit/array';
-import {EXIT, type Problem, RingproofError} from '../../core/errors.ts';
-import type {LabEngine} from '../../engines/interface/engine.types.ts';
+import {EXIT, type Problem, RingproofError, usage} from '../../core/errors.ts';
+import type {Engine, LabEngine} from '../../engines/interface/engine.types.ts';
 import type {Expectation} from '../../engines/interface/expectation.types.ts';
 import type {ProbeResult} from '../../engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -15,6 +15,7 @@ import {type ClaimResult, SPLIT_BRAIN_KEY} from '../../judge/scoring/tests/schem
 import type {Network} from '../../model/network/network.types.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {warn} from '../arguments.ts';
+import type {Clock} from '../clock.ts';
 import type {Design} from '../design/design.ts';
 import {checkedByReplay} from '../prove/compare-runs.ts';
 import {conclude} from '../prove/conclude.ts';
@@ -23,7 +24,8 @@ import {shellLine} from '../shell-line.ts';
 import {HARM_KEY, RUN_WIDE_MOMENT} from '../../judge/scoring/tests/run-rows.ts';
 
 export type LabTest = {
-	readonly engine: LabEngine;
+	readonly engine: Engine & Partial<LabEngine>;
+	readonly idleClock: Clock;
 	readonly scenario: OpenScenario;
 	readonly design: Design;
 	readonly seed: number;
@@ -44,7 +46,7 @@ export async function snapshotRun(
 	{engine, scenario, design, hasGaps}: LabTest,
 	options?: {readonly goesOn: boolean},
 ): Promise<ScenarioRun> {
-	engine.noteHostLoad();
+	engine.noteHostLoad?.();
 	const run = await scenario.runSoFar(options);
 	return hasGaps ? checkedByReplay(design.network, run) : run;
 }
@@ -151,6 +153,18 @@ function problemOf({claim, status, found}: ClaimResult, cause: string | null): P
 	return {code: 'expectation-failed', message: `Expected \`${claim}\`, but ${found}.${why}`};
 }
 
+/** @throws RingproofError (64) in the simulator */
+export function liveEngine({engine}: LabTest, call: string): LabEngine {
+	if (engine.kind === 'simulator') {
+		throw usage(
+			'wrong-argument',
+			`\`${call}\` needs containers, and the simulator has none.`,
+			"Start this test’s lab without `engine: 'simulator'`.",
+		);
+	}
+	return engine as LabEngine;
+}
+
 /** @throws RingproofError (2) without corosync, where an empty answer would satisfy any assertion against a split brain */
 export function requireCorosync({cluster}: Network, call: string): void {
 	if (cluster === null) {
@@ -184,6 +198,7 @@ const OWN_ASSERTIONS =
 export function reportInputOf(test: LabTest, run: ScenarioRun): ReportInput {
 	const {engine, design, seed, startedAtMs, versions, notes} = test;
 	const {kind, evidence} = engine;
+	const again = kind === 'docker' ? ['up', design.file] : ['watch', design.file, '--engine', kind];
 	return conclude({
 		design,
 		runs: [run],
@@ -198,6 +213,6 @@ export function reportInputOf(test: LabTest, run: ScenarioRun): ReportInput {
 		seed,
 		startedAtMs,
 		durationMs: run.durationMs,
-		command: shellLine(['ringproof', 'up', design.file, '--seed', String(seed)]),
+		command: shellLine(['ringproof', ...again, '--seed', String(seed)]),
 	});
 }

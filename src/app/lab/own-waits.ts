@@ -18,3 +18,20 @@ export function noticingOwnWaits({engine, scenario}: LabTest): AsStep {
 		}
 	};
 }
+
+/**
+ * Returns the wrapper for every call. Virtual time stands still between calls, so a test that sleeps would find that nothing has
+ * happened. The simulator first catches up on that time. Shorter pauses add up, so that they change no run until they amount to a wait.
+ */
+export function followingIdleTime({engine, scenario, idleClock}: LabTest): AsStep {
+	let followedMs = idleClock();
+	return async call => {
+		const idleMs = idleClock() - followedMs;
+		if (engine.kind === 'simulator' && idleMs >= OWN_WAIT_MS_MIN) {
+			followedMs += idleMs;
+			await scenario.lab.release();
+			await scenario.lab.pass(idleMs);
+		}
+		return call();
+	};
+}

@@ -15,6 +15,7 @@ import {checkedAsync, hasKeys, made, type Signature, warn} from '../arguments.ts
 import {report} from '../report/report.ts';
 import {
 	type LabTest,
+	liveEngine,
 	reportInputOf,
 	requireCorosync,
 	requireKept,
@@ -25,7 +26,7 @@ import {
 } from './lab-test.ts';
 import {readLog} from './logs.ts';
 import {cableNamed, deviceNamed, serverNamed} from './names.ts';
-import {noticingOwnWaits} from './own-waits.ts';
+import {followingIdleTime, noticingOwnWaits} from './own-waits.ts';
 import {measureRoundTrips} from './round-trip.ts';
 import {startServices} from './services.ts';
 import type {AttachOptions, InjectedFault, RunningLab} from './running-lab.types.ts';
@@ -44,8 +45,10 @@ export function runningLab(test: LabTest): RunningLab {
 	let ending: Ending | undefined;
 	let hasStopped = false;
 	const asStep = noticingOwnWaits(test);
+	const inTime = followingIdleTime(test);
 	const stop = async (): Promise<void> => {
-		const ended = await asStep(() => Promise.resolve((ending ??= endingOf(test))));
+		const end = () => asStep(() => Promise.resolve((ending ??= endingOf(test))));
+		const ended = await (ending === undefined ? inTime(end) : end());
 		await ended.removed;
 		// A lab that has broken down has no run, and its calls have said so.
 		const run = await ended.run.catch(() => null);
@@ -70,7 +73,7 @@ export function runningLab(test: LabTest): RunningLab {
 		checkedMember(title, signature, async (...args) => {
 			requireRunning();
 			try {
-				return await call(...args);
+				return await inTime(() => call(...args));
 			} catch (error) {
 				// A call that `stop` has cut off fails for that reason alone.
 				requireRunning();
@@ -80,8 +83,8 @@ export function runningLab(test: LabTest): RunningLab {
 	const step: Member = (title, signature, call) =>
 		member(title, signature, (...args) => asStep(() => call(...args)));
 	return {
-		run: engine.run,
-		image: engine.image(),
+		run: engine.run ?? '',
+		image: engine.image?.() ?? '',
 		...faultMembers(test, step),
 		...stepMembers(test, step),
 		...clusterMembers(test, member),
@@ -252,31 +255,34 @@ function deviceMembers(
 	test: LabTest,
 	member: Member,
 ): Pick<RunningLab, 'attach' | 'compose' | 'ready' | 'exec' | 'logs' | 'capture'> {
-	const {engine} = test;
 	const {network} = test.design;
 	return {
 		compose: member('compose', {file: name, place: placementSchema}, (file, place) =>
 			startServices(test, file, place),
 		),
 		attach: member('attach', ATTACH, async (server, container, options: AttachOptions = {}) => {
+			const engine = liveEngine(test, 'attach');
 			const node = serverNamed(network, server);
 			const clientOn = serverNamed(network, options.clientOn ?? server);
 			const placement = {node, clientOn, name: options.name, warn};
 			return engine.attach(node, place => startOnNode(container, {...place, ...placement}));
 		}),
 		ready: member('ready', {container: ATTACHED}, container =>
-			engine.untilReady(typeof container === 'string' ? container : container.getId()),
+			liveEngine(test, 'ready').untilReady(
+				typeof container === 'string' ? container : container.getId(),
+			),
 		),
 		exec: member('exec', {device: name, command: COMMAND}, async (device, command) => {
+			const engine = liveEngine(test, 'exec');
 			const [program = '', ...rest] = typeof command === 'string' ? ['sh', '-c', command] : command;
 			test.scenario.noteOwnAction();
 			return engine.exec(deviceNamed(network, device), [program, ...rest]);
 		}),
 		logs: member('logs', {device: name, daemon: name.optional()}, (device, daemon) =>
-			Promise.resolve(readLog(engine, network, {device, daemon})),
+			Promise.resolve(readLog(liveEngine(test, 'logs'), network, {device, daemon})),
 		),
 		capture: member('capture', {cable: name}, async cable => {
-			const stop = await engine.capture(cableNamed(network, cable));
+			const stop = await liveEngine(test, 'capture').capture(cableNamed(network, cable));
 			return {stop: member('stop', {}, stop)};
 		}),
 	};

@@ -1,4 +1,4 @@
-/** The interface through which a user's test controls a live lab. */
+/** The interface through which a user's test controls a lab. */
 import type {Attachable, Identified} from '../../engines/interface/attach.types.ts';
 import type {CommandResult} from '../../engines/interface/engine.types.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
@@ -60,7 +60,7 @@ export type ServiceContainer = Identified & {
 };
 
 export type RunningLab = AsyncDisposable & {
-	/** The lab's name for `ringproof exec`. */
+	/** The lab's name for `ringproof exec`. It is empty in the simulator, and so is `image`. */
 	readonly run: string;
 	/** The image that the lab's nodes run. */
 	readonly image: string;

@@ -9,15 +9,16 @@ import type {Placement} from '../../engines/scenario/commands/command.schema.ts'
 import {placedNodes} from '../../engines/scenario/commands/plan-commands.ts';
 import {MAPPED_HOST} from '../../engines/docker/attached/mapped-port.ts';
 import {warn} from '../arguments.ts';
-import type {LabTest} from './lab-test.ts';
+import {type LabTest, liveEngine} from './lab-test.ts';
 import type {ServiceContainer} from './running-lab.types.ts';
 
 export async function startServices(
-	{engine, design}: LabTest,
+	test: LabTest,
 	file: string,
 	placement: Placement,
 ): Promise<readonly ServiceContainer[]> {
-	const nodes = placedNodes(design.network, placement);
+	const engine = liveEngine(test, 'compose');
+	const nodes = placedNodes(test.design.network, placement);
 	const {containers, notes} = await engine.containers.compose({file, nodes});
 	for (const text of notes) {
 		warn(text);

@@ -1,4 +1,5 @@
 /** The scenarios that a caller of the library names, in any of the forms that `--scenario` suggests. */
+import {stringify} from 'yaml';
 import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {withDistinctNames} from '../../engines/scenario/names.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
@@ -7,8 +8,11 @@ import {findShippedScenario} from '../../engines/scenario/suite.ts';
 /** What the library's callers know of a `Scenario`. They pass it on, and do not look into its steps. */
 export type LoadedScenario = Pick<Scenario, 'name' | 'title'> & {readonly steps: unknown};
 
-/** A loaded scenario, the text of its file, or the name of a shipped one. */
-export type ScenarioSource = LoadedScenario | string;
+/** The keys of a scenario's file. */
+type WrittenScenario = {readonly steps: readonly object[]; readonly [key: string]: unknown};
+
+/** A loaded scenario, the text or the keys of its file, or the name of a shipped one. */
+export type ScenarioSource = LoadedScenario | WrittenScenario | string;
 
 type Named = {readonly scenario?: ScenarioSource | readonly ScenarioSource[] | undefined};
 
@@ -32,7 +36,11 @@ function withOwnSources(scenarios: readonly Scenario[]): readonly Scenario[] {
 /** Parses a string with a colon as a scenario's YAML text, and takes any other for the name of a shipped scenario. */
 function loaded(source: ScenarioSource): Scenario {
 	if (typeof source !== 'string') {
-		return source as Scenario;
+		return 'placeOf' in source ? (source as Scenario) : parseScenario(textOf(source));
 	}
 	return source.includes(':') ? parseScenario(source) : findShippedScenario(source);
 }
+
+/** An object has no older version to keep, so it need not name one. */
+const textOf = (written: object): string =>
+	stringify({schemaVersion: 2, ...written}, {aliasDuplicateObjects: false});

@@ -41,7 +41,7 @@ export type MakeEngine = (options: EngineOptions) => Engine | Promise<Engine>;
 
 /** The options that the library offers. */
 export type LibraryProveOptions = WorkOptions & {
-	/** One scenario or several: each loaded, as its file's text, or as a shipped name. The default suite breaks every single part once. */
+	/** One scenario or several: each loaded, as its file's text or keys, or as a shipped name. The default suite breaks every single part once. */
 	readonly scenario?: ScenarioSource | readonly ScenarioSource[];
 	/**
 	 * How many seeds each test runs with, counted up from `seed`. The default is the scenario's own number. Without either
