@@ -204,6 +204,11 @@ static enum answer run_stats(struct panel *panel, struct request *request)
 		counters_write(&way->counters, request->result, "counters");
 		out_unsigned(request->result, "inFlightFrames", way->in_flight_frames);
 		lateness_write(&way->lateness, request->result, "lateness");
+		out_open(request->result, "passed", '{');
+		out_unsigned(request->result, "frames", way->passed.frames);
+		out_unsigned(request->result, "multicastFrames", way->passed.multicast_frames);
+		out_unsigned(request->result, "heldUs", way->passed.held_us);
+		out_close(request->result, '}');
 		out_close(request->result, '}');
 	}
 	return ANSWER_READY;

@@ -248,6 +248,16 @@ static void corrupt(struct direction *direction, const struct arrival *arrival,
 	}
 }
 
+static void count_passed(struct passed *passed, const struct arrival *arrival, nanos release)
+{
+	const struct ethernet *ethernet = &arrival->ethernet;
+	if (ethernet->audience != TO_NEIGHBOUR) {
+		passed->frames++;
+		passed->multicast_frames += ethernet->ip_multicast && !ethernet->neighbour_discovery;
+		passed->held_us += (release - arrival->now) / 1000;
+	}
+}
+
 struct treatment treat(struct direction *direction, const uint8_t *frame, size_t length, nanos now)
 {
 	struct arrival arrival = {
@@ -268,6 +278,7 @@ struct treatment treat(struct direction *direction, const uint8_t *frame, size_t
 	}
 	corrupt(direction, &arrival, &result);
 	result.release = release_time(direction, &arrival, sent);
+	count_passed(&direction->passed, &arrival, result.release);
 	if (draw_happens(direction->stream, arrival.index, DRAW_DUPLICATE,
 			direction->settings.duplicate)) {
 		result.copies = 2;

@@ -19,6 +19,13 @@ struct storm {
 	nanos seen;
 };
 
+/* The frames that a direction has let through, without those among neighbouring switches. Never reset. */
+struct passed {
+	uint64_t frames;
+	uint64_t multicast_frames; /* Those that `blocks_multicast` is about. */
+	uint64_t held_us; /* The sum of their times on the cable. */
+};
+
 struct direction {
 	struct settings settings;
 	uint64_t stream; /* Of chance, see draw.h. */
@@ -35,6 +42,7 @@ struct direction {
 	uint32_t generation; /* Frames in flight of an older generation are gone. */
 	uint64_t in_flight_frames;
 	struct counters counters;
+	struct passed passed;
 	struct lateness lateness;
 };
 

@@ -3,6 +3,7 @@ import {bug, unavailable} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {CorosyncFiles} from '../interface/corosync-files.ts';
 import type {Effect} from '../interface/effect.types.ts';
+import {touchedCables} from '../interface/effective.ts';
 import type {EngineOptions, LabEngine} from '../interface/engine.types.ts';
 import {NO_EFFECTS} from '../interface/guest-servers.ts';
 import type {Happening} from '../interface/history.types.ts';
@@ -22,6 +23,7 @@ import {openLiveJournal, type LiveJournal} from './live-journal.ts';
 import {newRunId, ownerName} from './labels.ts';
 import {runningNode} from './lab.ts';
 import {labNetwork} from './lab-network.ts';
+import {countFaults, type FaultCounts} from './panel/fault-counts.ts';
 import {withPeerings} from './peerings.ts';
 import {findUnsupportedInLab} from './unsupported.ts';
 import {runLabProbe} from './probes/probes.ts';
@@ -54,12 +56,13 @@ export function createDockerEngine(
 	journal = openLiveJournal(options.network.cluster),
 ): DockerEngine {
 	const session = openSession(options, run, journal);
-	const {client, faults} = session;
+	const {client} = session;
 	const lab = (): LiveLab => liveLab(session);
-	/** Awaits the work and then reads the panel's lateness, so that it is up to date when a scenario ends. */
+	/** Awaits the work and then reads the panel's lateness and counts, so that they are up to date when a scenario ends. */
 	const measured = async <Result>(work: Promise<Result>): Promise<Result> => {
 		const result = await work;
-		await session.live?.lateness.refresh();
+		await (session.live &&
+			Promise.all([session.live.lateness.refresh(), session.counts.refresh()]));
 		return result;
 	};
 	return {
@@ -80,13 +83,8 @@ export function createDockerEngine(
 		stopCluster: nodes => stopLabCluster(lab(), nodes),
 		corosyncFiles: liveCorosyncFiles(lab),
 		nowMs: journal.nowMs,
-		apply: (id, effects) => {
-			if (faults.has(id)) {
-				throw new Error(`The fault ${id} is in force already`);
-			}
-			return measured(changeAsAsked(session, () => faults.set(id, effects)));
-		},
-		heal: id => measured(changeAsAsked(session, () => faults.delete(id))),
+		apply: (id, effects) => measured(startFault(session, id, effects)),
+		heal: id => measured(endFault(session, id)),
 		waitFor: (condition, limitMs) => measured(journal.waitFor(condition, limitMs)),
 		pass: durationMs => measured(journal.pass(durationMs)),
 		// A quorum probe reads the lateness first, so that its result is recorded without delay.
@@ -118,6 +116,7 @@ type Session = {
 	readonly client: DockerClient;
 	readonly run: string;
 	readonly journal: LiveJournal;
+	readonly counts: FaultCounts;
 	/** The effects of the active faults, oldest first. */
 	readonly faults: Map<string, readonly Effect[]>;
 	/** The running lab, or `null` before `up` and after `down`. */
@@ -134,12 +133,13 @@ type Session = {
 };
 
 function openSession(options: EngineOptions, run: string, journal: LiveJournal): Session {
-	return {
+	const session: Session = {
 		options: {...options, network: withPeerings(labNetwork(options.network))},
 		needed: neededDaemons(options.network),
 		client: connectDocker(),
 		run,
 		journal,
+		counts: countFaults(() => liveLab(session).panel, journal.record),
 		faults: new Map(),
 		live: null,
 		reaper: null,
@@ -150,6 +150,7 @@ function openSession(options: EngineOptions, run: string, journal: LiveJournal):
 		askedChanges: Promise.resolve(),
 		ownChanges: Promise.resolve(),
 	};
+	return session;
 }
 
 const activeEffects = ({faults}: Session): readonly Effect[] => [...faults.values()].flat();
@@ -252,6 +253,26 @@ async function downAfter(session: Session): Promise<void> {
 	});
 }
 
+async function startFault(session: Session, id: string, effects: readonly Effect[]): Promise<void> {
+	const {faults, counts, options} = session;
+	if (faults.has(id)) {
+		throw new Error(`The fault ${id} is in force already`);
+	}
+	const cables = touchedCables(options.network, effects).map(cable => cable.id);
+	await changeAsAsked(session, () => {
+		counts.endOn(cables);
+		faults.set(id, effects);
+	});
+	await (session.live && faults.has(id) && counts.begin(id, cables));
+}
+
+function endFault(session: Session, id: string): Promise<void> {
+	return changeAsAsked(session, () => {
+		session.counts.end(id);
+		session.faults.delete(id);
+	});
+}
+
 async function changeFaults(session: Session, edit: () => void): Promise<void> {
 	const lab = liveLab(session);
 	const before = activeEffects(session);
@@ -320,8 +341,9 @@ function followBringUp(session: Session, edge: 'begin' | 'end'): void {
 	}
 }
 
-function noteHostLoad({journal, live}: Session): void {
+function noteHostLoad({journal, live, counts}: Session): void {
 	if (live !== null) {
+		counts.noteSoFar();
 		const note = live.lateness.note();
 		for (const happening of [...(note === null ? [] : [note]), live.load.note(journal.nowMs())]) {
 			journal.record(happening);

@@ -37,3 +37,6 @@ export const REHEARSED_END = 'rehearsed-end';
 
 /** The topic of the note with which a lab opens each run in which its watchdog resets nodes. */
 export const EMULATED_WATCHDOG = 'emulated-watchdog';
+
+/** The topic of a live lab's note on the frames that passed one direction of a cable under a fault. */
+export const PASSED_UNDER_FAULT = 'passed-under-fault';

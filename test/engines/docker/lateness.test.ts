@@ -11,7 +11,10 @@ const CABLES = [cableId('a-b')];
 /** A panel whose frames are late as the test says; what it counted is gone with the next reset. */
 function panel() {
 	let late = {p99Us: 0, maxUs: 0};
-	const way = (): PanelDirectionStats => ({lateness: {samples: 100, p50Us: 1, ...late}});
+	const way = (): PanelDirectionStats => ({
+		lateness: {samples: 100, p50Us: 1, ...late},
+		passed: {frames: 0, multicastFrames: 0, heldUs: 0},
+	});
 	return {
 		isLate: (p99Us: number, maxUs: number) => {
 			late = {p99Us: Math.max(late.p99Us, p99Us), maxUs: Math.max(late.maxUs, maxUs)};

@@ -61,7 +61,10 @@ export type PanelLateness = {
 	readonly maxUs: number | null;
 };
 
-export type PanelDirectionStats = {readonly lateness: PanelLateness};
+/** The frames that were let through since the cable was added, and the sum of their times on it. */
+export type PanelPassed = Readonly<Record<'frames' | 'multicastFrames' | 'heldUs', number>>;
+
+export type PanelDirectionStats = {readonly lateness: PanelLateness; readonly passed: PanelPassed};
 
 export type PanelStats = {readonly cable: string} & Readonly<
 	Record<PanelDirection, PanelDirectionStats>

@@ -10,6 +10,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type FaultSpan, runTimeline} from '../../interface/timeline.ts';
 import {findRefusedOrder, isRefusalTested} from './refused-orders.ts';
 import {findUnmetByEffects, pairsAcross} from './unmet-by-effects.ts';
+import {findUnmetOnCable} from './unmet-on-cable.ts';
 
 type Recorded = {readonly network: Network; readonly run: ScenarioRun; readonly start: FaultEvent};
 
@@ -21,6 +22,13 @@ export function findUnmetInHistory(wanted: Postcondition, recorded: Recorded): s
 	}
 	if (wanted.kind === 'device') {
 		return findRunning(wanted, recorded);
+	}
+	if (
+		wanted.kind === 'dead-cable' ||
+		wanted.kind === 'impaired-cable' ||
+		wanted.kind === 'no-multicast-on-cable'
+	) {
+		return findUnmetOnCable(wanted, recorded);
 	}
 	return wanted.kind === 'carried-out' && !isRefusalTested(network, run, start)
 		? (findRefusedOrder(network, run, start)?.reason ?? null)
