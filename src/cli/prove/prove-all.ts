@@ -78,7 +78,7 @@ export async function proveAll(
 				if (!json) {
 					printResult(result, {terminal, quiet, verbose, reportPath: join(folder, 'report.html')});
 				}
-				if (simulated !== undefined && proved.length === 1 && result.engine.kind === 'docker') {
+				if (simulated !== undefined && isOfLabAlone(proved)) {
 					printConfirmation(simulated, result, terminal);
 				}
 				printDifferences(proved, terminal);
@@ -95,6 +95,10 @@ export async function proveAll(
 		return exitCode;
 	});
 }
+
+/** With `auto`, the simulator may have answered for a lab that did not start. */
+const isOfLabAlone = (proved: readonly {readonly result: Result}[]): boolean =>
+	proved.every(({result}) => result.engine.kind === 'docker');
 
 /** @throws RingproofError (64) for too many captures, or for a name that is no cable or uplink of the design */
 function cablesNamed(network: Network, wanted: readonly string[]): readonly CableId[] {

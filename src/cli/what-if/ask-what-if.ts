@@ -37,13 +37,7 @@ export async function askWhatIf(
 		const progress = createProgress(terminal, {
 			quiet: engine === 'simulator' && !terminal.interactive,
 		});
-		const answerFirst = async (): Promise<void> => {
-			const simulated = await runWhatIf(design, faults, {seed}).catch(ifRefused(null));
-			if (simulated !== null) {
-				const screen = {width: terminal.columns, colour: false, verbose};
-				terminal.err(whatIfText(simulated.found.design.network, simulated.answer, screen));
-			}
-		};
+		const answerFirst = () => printSimulated({design, faults, seed, verbose}, terminal);
 		const build = showImageBuild({guard, progress, canSimulate: true, answerFirst});
 		const {answer, found, labFiles} = await runWhatIf(design, faults, {
 			seed,
@@ -61,15 +55,8 @@ export async function askWhatIf(
 				String(seed),
 			]),
 		});
-		terminal.out(
-			json
-				? stableJson(answer, 2)
-				: whatIfText(found.design.network, answer, {
-						width: terminal.columns,
-						colour: terminal.outColour,
-						verbose,
-					}),
-		);
+		const screen = {width: terminal.columns, colour: terminal.outColour, verbose};
+		terminal.out(json ? stableJson(answer, 2) : whatIfText(found.design.network, answer, screen));
 		if (save !== undefined) {
 			const {writeOutput} = await import('../runs/write-output.ts');
 			await writeOutput(save, answer.test, {
@@ -93,4 +80,18 @@ export async function askWhatIf(
 		}
 		return EXIT.ready;
 	});
+}
+
+type Question = {
+	readonly design: Parameters<typeof runWhatIf>[0];
+	readonly faults: Parameters<typeof runWhatIf>[1];
+} & Pick<WhatIfFlags, 'seed'> & {readonly verbose: boolean};
+
+/** Prints the simulator's answer beside the progress, unless only a live lab can run the faults. */
+async function printSimulated({design, faults, seed, verbose}: Question, terminal: Terminal) {
+	const simulated = await runWhatIf(design, faults, {seed}).catch(ifRefused(null));
+	if (simulated !== null) {
+		const screen = {width: terminal.columns, colour: false, verbose};
+		terminal.err(whatIfText(simulated.found.design.network, simulated.answer, screen));
+	}
 }
