@@ -24,6 +24,10 @@ export async function startLab(
 	source: DesignSource,
 	options?: StartLabOptions,
 ): Promise<RunningLab> {
+	if (options?.engine !== 'simulator') {
+		// Testcontainers reads no Docker context, and has to ask the daemon that has the lab's nodes.
+		Object.assign(process.env, contextVariables(process.env));
+	}
 	const {labStarter} = await import('./lab/start-lab.ts');
 	return labStarter(makeEngine, () => performance.eventLoopUtilization().idle)(source, options);
 }
@@ -32,8 +36,6 @@ async function makeEngine(options: EngineOptions, kind: EngineKind): Promise<Eng
 	if (kind === 'simulator') {
 		return (await import('../engines/simulator/simulator.ts')).createSimulator(options);
 	}
-	// Testcontainers reads no Docker context, and has to ask the daemon that has the lab's nodes.
-	Object.assign(process.env, contextVariables(process.env));
 	return (await import('../engines/docker/engine.ts')).createDockerEngine(options);
 }
 
