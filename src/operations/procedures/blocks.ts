@@ -79,18 +79,6 @@ export function formatDesignSize(bytes: number | null): string {
 /** The unit of Proxmox VE's `bwlimit`. */
 export const kibPerSecond = (rateBps: number): number => Math.floor(rateBps / 8192);
 
-/** A calendar event that leaves no longer gap than the design's interval. */
-export function scheduleOf(everyMs: number): string {
-	const minutes = Math.floor(everyMs / 60_000);
-	if (minutes < 60) {
-		return `*/${minutes}`;
-	}
-	if (minutes >= 7 * 24 * 60) {
-		return 'sat 00:00';
-	}
-	return minutes < 24 * 60 ? `*/${Math.floor(minutes / 60)}:00` : '00:00';
-}
-
 type UnitLines = {readonly unit?: readonly string[]; readonly service: readonly string[]};
 
 /** Returns a systemd unit that starts once the network is up, with further lines for `[Unit]` and `[Service]`. */

@@ -230,7 +230,7 @@ test('a replica is never older than the design allows', t => {
 				'pvesr create-local-job',
 			)[0]?.['schedule'],
 	);
-	t.deepEqual(schedules, ['*/1', '*/7', '*/1:00', '00:00']);
+	t.deepEqual(schedules, ['*/1', '*/6', '*/1:00', '00:00']);
 });
 
 const ruled = (s1: string, s2: string, preset = 'proxmox-ve-9'): string =>
@@ -378,14 +378,15 @@ test('an imported address with a gateway outside its subnet is exported as it wa
 	t.true(exported(design).read('node1/etc/network/interfaces').includes(`${text}\n`));
 });
 
-test('a backup runs no more often than it was proven to fit, and old ones are pruned', t => {
+test('a backup is never rarer than designed, and old ones are pruned', t => {
 	const jobOf = (every: string) =>
 		optionsOf(
 			gallery('company').replace('every: 1d', `every: ${every}`),
 			'pvesh create /cluster/backup',
 		)[0];
-	t.like(jobOf('3d'), {schedule: 'wed,sat 00:00'});
-	t.like(jobOf('5h'), {schedule: '*/6:00'});
+	t.like(jobOf('36h'), {schedule: '00:00'});
+	t.like(jobOf('4d'), {schedule: 'wed,sat 00:00'});
+	t.like(jobOf('5h'), {schedule: '*/4:00'});
 	t.regex(jobOf('1d')?.['prune-backups'] ?? '', /^keep-last=/);
 });
 

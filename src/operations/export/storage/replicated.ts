@@ -3,7 +3,8 @@ import {intersection, uniq} from 'es-toolkit/array';
 import {groupBy, groupsOf} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {StorageConfigs} from '../../../model/workload/storage/kind.ts';
-import {forEach, formatNameRanges, when, scheduleOf} from '../../procedures/blocks.ts';
+import {forEach, formatNameRanges, when} from '../../procedures/blocks.ts';
+import {scheduleOf} from '../../procedures/schedule.ts';
 import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import {proxmoxVersion, guestsOf, namesOf, replicaHoldersOf} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
@@ -77,7 +78,7 @@ function jobs(guests: readonly [Guest, ...Guest[]], limitBps: number | null): re
 	return forEach('guest', namesOf(guests), name =>
 		devices.map(
 			(target, index) =>
-				`pvesr create-local-job "$(sh apply.sh vmid ${name})-${index}" ${target} --schedule '${scheduleOf(everyMs)}'${rate}`,
+				`pvesr create-local-job "$(sh apply.sh vmid ${name})-${index}" ${target} --schedule '${scheduleOf(everyMs).event}'${rate}`,
 		),
 	);
 }

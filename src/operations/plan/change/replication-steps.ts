@@ -1,4 +1,5 @@
 /** The replication jobs around a node that is removed (pve-manager, API2/ReplicationConfig.pm). */
+import {bug} from '../../../core/errors.ts';
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -6,7 +7,7 @@ import {shellLine} from '../../../core/shell-line.ts';
 import {guestsText} from '../../../engines/readings/words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {scheduleOf} from '../../procedures/blocks.ts';
+import {scheduleOf} from '../../procedures/schedule.ts';
 import {nameInProxmox, vmidLookup} from '../../procedures/stop-or-migrate-guests.ts';
 import {
 	isProxmoxNode,
@@ -65,7 +66,9 @@ function creationSteps(
 		title: `Replicate ${guestsText(network, uniq(guestNamesIn(jobs)))} ${where}`,
 		text: `${text} That node needs a ZFS pool of the same name, and storage.cfg has to allow it there.`,
 		commands: runForJobs(job => {
-			const schedule = scheduleOf(job.guest.replication?.everyMs ?? 0);
+			const schedule = scheduleOf(
+				job.guest.replication?.everyMs ?? bug('A job has no replication.'),
+			).event;
 			return `pvesr create-local-job ${jobId(job)} ${shellLine([job.target, '--schedule', schedule])}`;
 		}),
 		check: instruction(
