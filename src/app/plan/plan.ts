@@ -21,6 +21,7 @@ import {type PlanStart, startAsRead} from '../../operations/plan/state/start.ts'
 import {planStop} from '../../operations/plan/stop/plan-stop.ts';
 import {type Design, type DesignSource, openDesign} from '../design/design.ts';
 import {isImported} from '../design/is-imported.ts';
+import {withRecordedDamage} from '../../operations/plan/state/recorded-damage.ts';
 import {withAgeOfState} from '../../operations/plan/state/report-age.ts';
 import {
 	withOmissions,
@@ -103,7 +104,8 @@ export async function plan(source: DesignSource, options: PlanOptions = {}): Pro
 		shutdown ? guessed : withWarnings(withOtherCephParts(guessed, start), start, parts),
 		start,
 	);
-	return withoutStaleCondition(withAssumedState(known, {live, isChange: next !== null, now}));
+	const state = {live, isChange: next !== null, now};
+	return withoutStaleCondition(withAssumedState(withRecordedDamage(known, start), state));
 }
 
 function withAssumedState(

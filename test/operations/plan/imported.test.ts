@@ -35,6 +35,16 @@ test('a storage server may be any guest that does not keep its disks there', asy
 	t.false(await isDoubted({stop: 'pve3'}));
 });
 
+test('with the state read, a recorded defect is a condition of the yes', async t => {
+	const design = designOf(ON_NFS).replace(
+		'unconfirmed:\n',
+		'$&  - {kind: conflict, text: bond0 has no LACP partner., confirmed: true}\n',
+	);
+	const planned = await forecast(design, {stop: 'pve1', reports: officeReports(ON_NFS)});
+	t.is(planned.answer, 'yes');
+	t.regex(planned.onlyIf ?? '', /defects/);
+});
+
 test('once a guest is named as the storage server, its node may not stop', async t => {
 	const design = designOf(ON_NFS).replace('vm2: {', 'vm2: {machine: storage, ');
 	t.is((await forecast(design, {stop: 'pve2'})).answer, 'no');

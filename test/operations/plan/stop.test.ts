@@ -123,6 +123,27 @@ test('what an import has not confirmed never gives a yes', async t => {
 	t.like(await plan(cluster({nodes: 3, more}), {stop: 'switch1'}), {answer: 'cannot-tell'});
 });
 
+test('a design that records a defect gives no yes without the state, even if that is confirmed', async t => {
+	const recording = (kind: string) =>
+		cluster({
+			nodes: 3,
+			more: `unconfirmed: [{kind: ${kind}, text: osd.4 is down., confirmed: true}]`,
+		});
+	const answersOf = async (kind: string) => {
+		const design = recording(kind);
+		const questions = [
+			{stop: 'node1'},
+			{rolling: 'nodes'},
+			{shutdown: true},
+			{to: design.replace('corosync: {', '$&totem: {token: 5000}, ')},
+		] as const;
+		const plans = await Promise.all(questions.map(async asked => forecast(design, asked)));
+		return plans.map(({answer}) => answer);
+	};
+	t.deepEqual(new Set(await answersOf('guessed')), new Set(['yes']));
+	t.deepEqual(new Set(await answersOf('conflict')), new Set(['cannot-tell']));
+});
+
 test('without the places of the OSDs, a second server gets no yes', async t => {
 	const design = five.replace(', osds: {node1..5: 1}', '');
 	t.like(await plan(design, {stop: 'node1', down: 'node2'}), {answer: 'cannot-tell'});
