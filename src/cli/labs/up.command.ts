@@ -1,5 +1,4 @@
 /** `ringproof up DESIGN`: a lab to work in by hand, which stays until `down`. */
-import {Option} from 'commander';
 import {EXIT} from '../../core/errors.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
@@ -30,7 +29,6 @@ export const upCommand: CliCommand = (program, terminal) => {
 		.description('start a lab for manual work')
 		.addArgument(designArgument())
 		.option('--no-cluster', 'start only the network and its tunnels, no corosync')
-		.addOption(new Option('--reset-nodes', 'emulate the watchdog, as by default').hideHelp())
 		.option('--no-reset-nodes', 'let no watchdog reset nodes with HA guests that lose quorum')
 		.addOption(seedOption('random seed for the cables'))
 		.option('--quiet', 'print only the lab name')
