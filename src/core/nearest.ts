@@ -21,6 +21,21 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 	return near ? byLowerCase.get(best) : onlyOneWith(wanted, candidates);
 }
 
+/** A shorter word is one letter away from too many others, such as `udp` and `udpu`. */
+const SLIP_LENGTH_MIN = 5;
+
+/** Whether two words differ only by case, separators or one slip of the finger. Others may be spelt alike and mean something else. */
+export function isSameWord(written: string, meant: string): boolean {
+	const [a = '', b = ''] = [written, meant].map(word =>
+		word.toLowerCase().replaceAll(/[-_ ]/g, ''),
+	);
+	const at = [...a].findIndex((letter, index) => letter !== b[index]);
+	const isSwap =
+		at >= 0 && a.slice(0, at) + a.charAt(at + 1) + a.charAt(at) + a.slice(at + 2) === b;
+	const isSlip = distance(a, b) === 1 && Math.max(a.length, b.length) >= SLIP_LENGTH_MIN;
+	return a === b || (digitsOf(a) === digitsOf(b) && (isSwap || isSlip));
+}
+
 const digitsOf = (name: string): string => name.replaceAll(/\D/g, '');
 
 /** Returns the only candidate that contains the word, such as `oneWayDelay` for `delay`. */

@@ -5,7 +5,7 @@
 import type * as z from 'zod';
 import {capital} from './text.ts';
 import {located, type Problem} from './errors.ts';
-import {nearest, suggest} from './nearest.ts';
+import {isSameWord, nearest, suggest} from './nearest.ts';
 import {formatPath, type DocumentPath, type PlaceOf} from './places.ts';
 import {shortened} from './visible.ts';
 import type {YamlDocument} from './yaml.ts';
@@ -175,9 +175,19 @@ function unknownKey(key: string, setting: KeySetting, hints: Hints): Problem {
 		remedy:
 			hints.advice?.(key, path) ?? repeating ?? remedyFor(key, {valid, label: 'Valid keys'}, hints),
 		word: key,
-		...(meant !== undefined && {meant}),
+		...correctionOf(key, meant, hints),
 	};
 }
+
+/** A correction is offered for pasting, so it has to mean the same. A word that is only spelt alike stays a suggestion in the remedy. */
+const correctionOf = (
+	word: string,
+	meant: string | undefined,
+	hints: Hints,
+): Pick<Problem, 'meant'> =>
+	meant !== undefined && (isSameWord(word, meant) || hints.synonym?.(word, [meant]) === meant)
+		? {meant}
+		: {};
 
 /** Returns the remedy for an unknown word. For a known synonym, it does not list the other choices. */
 function remedyFor(
@@ -227,7 +237,7 @@ function wrongValue(
 		const remedy = remedyFor(word, {valid: words, label: 'Valid'}, hints);
 		const meant = meantWord(word, words, hints);
 		return located(
-			{code: 'unknown-value', message, remedy, word, ...(meant !== undefined && {meant})},
+			{code: 'unknown-value', message, remedy, word, ...correctionOf(word, meant, hints)},
 			placeOf(path),
 		);
 	}

@@ -94,6 +94,19 @@ test('`quorum` in a scenario is one mistake, for `quorate`', t => {
 	);
 });
 
+test('only a key or value that means the same gets a line to paste', t => {
+	const lineFor = (from: string, to: string) => {
+		const text = corrected(DRAFT);
+		return corrected(text.replace(from, to)) === text;
+	};
+	for (const slip of ['intrefaces:', 'interface:', 'Interfaces:']) {
+		t.true(lineFor('interfaces:', slip), slip);
+	}
+	for (const other of ['subinterfaces:', 'interspaces:']) {
+		t.false(lineFor('interfaces:', other), other);
+	}
+});
+
 test('a mistake is reported once, with its line and the corrected line', t => {
 	const screen = screenOf(DRAFT);
 	t.is(screen.match(/`speed` is not a key/g)?.length, 1);
