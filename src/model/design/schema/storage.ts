@@ -59,7 +59,7 @@ export const cephSchema = section('Ceph: its monitors, and where its data lies.'
 	tiebreaker_mon: exercised(
 		deviceName.describe(
 			'Stretch mode: two sites with two copies each, and at a third this monitor, ' +
-				'which decides which of them survives (`ceph mon enable_stretch_mode`). `size` is then 4.',
+				'which decides which of them survives (`ceph mon enable_stretch_mode`). `size` is then 4, and `min_size` 2.',
 		),
 	),
 	election_strategy: exercised(

@@ -165,6 +165,8 @@ function tiebreakerOf(
 function checkStretched(compilation: Compilation, spec: CephSpec): void {
 	const wrong = {
 		size: spec.size !== undefined && spec.size !== STRETCH_SIZE,
+		// Ceph itself sets it back to 2 whenever a site has recovered (OSDMonitor::trigger_healthy_stretch_mode).
+		min_size: spec.min_size !== undefined && spec.min_size !== STRETCH_SIZE / 2,
 		failure_domain: spec.failure_domain === 'site',
 		election_strategy: spec.election_strategy === 'classic',
 	};
@@ -172,7 +174,7 @@ function checkStretched(compilation: Compilation, spec: CephSpec): void {
 		reportMistake(compilation, [...PATH, key], {
 			code: 'stretch-settings',
 			message:
-				'Stretch mode keeps four copies, two at each site, and elects monitors by `connectivity`.',
+				'Stretch mode keeps four copies, two at each site, has `min_size` 2, and elects monitors by `connectivity`.',
 			remedy: `Leave \`${key}\` out, or \`tiebreaker_mon\`.`,
 		});
 	}

@@ -109,6 +109,14 @@ const MISTAKES: readonly Mistake[] = [
 		],
 	},
 	{
+		what: 'stretch mode with another min_size than 2',
+		change: [running(`${CEPH}, tiebreaker_mon: b, min_size: 3}`)],
+		expected: [
+			['stretch-sites', 'b, min_size'],
+			['stretch-settings', '3}'],
+		],
+	},
+	{
 		what: 'an arbiter of two bricks',
 		change: [running(`${GLUSTER}, arbiter: true}}}`)],
 		expected: [['arbiter-bricks', '[a, b]']],
