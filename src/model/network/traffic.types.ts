@@ -10,6 +10,8 @@ export type Traffic = {
 	readonly migration: TransferSettings;
 	/** The number of simultaneous migrations on one node. */
 	readonly migrationsAtOnce: number;
+	/** The most HA guests of one node that are kept stopped. It is left out if there are none. */
+	readonly stoppedHaGuests?: number;
 	readonly replication: TransferSettings;
 	readonly backup: Backup | null;
 	/** The rate limit for each guest's NIC, or `null` if there is none. */

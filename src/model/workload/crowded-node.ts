@@ -4,7 +4,7 @@ import {fatesWithout} from './placement.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxBy} from 'es-toolkit/array';
 import {movedGuests} from '../network/queries/moved-guests.ts';
-import {servedGuestsMax} from '../cluster/ha/workers.ts';
+import {servedGuestsMax, workersNeededFor} from '../cluster/ha/workers.ts';
 import {workersOf} from './start-turns.ts';
 import {judgedLosses} from './judged-losses.ts';
 
@@ -23,6 +23,6 @@ export function findCrowdedNode(network: Network) {
 		return null;
 	}
 	const servedMax = servedGuestsMax({...workers, isFair: false});
-	const workersNeeded = Math.ceil((workers.count * fullest.guests) / servedMax);
+	const workersNeeded = workersNeededFor(workers, fullest.guests);
 	return {...fullest, servedMax, workersNeeded, hasFix: workers.isFair};
 }

@@ -16,7 +16,12 @@ export function workersOf(network: Network): Workers | null {
 	const release = hasHaManager(cluster.preset)
 		? Number(cluster.preset.split('-').at(-1))
 		: Infinity;
-	return {count: traffic.migrationsAtOnce, passes: release < 7 ? 5 : 9, isFair: release >= 9};
+	return {
+		count: traffic.migrationsAtOnce,
+		passes: release < 7 ? 5 : 9,
+		isFair: release >= 9,
+		stopped: traffic.stoppedHaGuests,
+	};
 }
 
 /** How long the last of so many guests waits for its start on one node. Any of them may be the last, for all that a design says. */

@@ -375,6 +375,8 @@ export type HaResource = {
 	readonly id: string;
 	readonly group: string | null;
 	readonly isManaged: boolean;
+	/** Whether the HA manager keeps it stopped. */
+	readonly isStopped: boolean;
 	readonly failback: boolean;
 	/** The values of `max_restart` and `max_relocate`, where they are not 1. */
 	readonly maxRestart: number | null;

@@ -21,3 +21,10 @@ test('where guests starve, one finding says so and more workers repair it (long)
 	);
 	t.like(nextSteps[0], {need: 'needed', change: 'more-workers', isFree: true});
 });
+
+test('a stopped HA guest takes the place of two running ones', t => {
+	const withStopped = (count: number): string =>
+		crowdedDesign(8, 12).replace('workers: 4', `$&, stoppedHaGuests: ${count}`);
+	t.like(outcomeOf(withStopped(33)), {status: 'pass', values: {guests: 6}});
+	t.like(outcomeOf(withStopped(34)), {status: 'fail'});
+});

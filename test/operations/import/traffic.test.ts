@@ -47,6 +47,14 @@ test('max_workers is the number of migrations at once', t => {
 	t.is(imported('bwlimit: default', 'max_workers: 8\n$&').traffic.migrationsAtOnce, 8);
 });
 
+test('HA guests that are kept stopped count for the workers', t => {
+	const entries = ['stopped', 'disabled', 'ignored'].map(
+		(state, index) => `vm: 90${index}\n\tstate ${state}\n`,
+	);
+	const files = [...filesIn(FOLDER), {name: 'resources.cfg', text: entries.join('\n')}];
+	t.is(loadNetwork(importFiles(files).text ?? '', 'design.yaml').traffic.stoppedHaGuests, 2);
+});
+
 test('a node’s vzdump.conf holds where the job is silent, and the fastest node counts', t => {
 	const withoutDefaults = (text: string) => text.replace(/# cat \/etc\/vzdump\.conf\n.*\n/, '');
 	const backupWith = (job: string, ...defaults: readonly string[]) => {

@@ -11,6 +11,8 @@ export type Workers = {
 	readonly passes: number;
 	/** Whether the commands that have waited longest come first. */
 	readonly isFair: boolean;
+	/** The node's stopped HA guests. Their command is queued in every round (queue_resource_command), and their ids are taken to come first. */
+	readonly stopped?: number | undefined;
 };
 
 export const WORKER_PASS_MS = 1000;
@@ -25,8 +27,12 @@ const ROUNDS_BETWEEN_CHECKS = 2;
 const SLOWEST_UNFAIR_RATIO = 6 * SLOWEST_TURNS_RATIO;
 
 /** The most HA guests on a node that all get a worker. Those with later ids may never start. */
-export const servedGuestsMax = ({count, passes, isFair}: Workers): number =>
-	isFair ? Infinity : ROUNDS_BETWEEN_CHECKS * passes * count;
+export const servedGuestsMax = ({count, passes, isFair, stopped = 0}: Workers): number =>
+	isFair ? Infinity : ROUNDS_BETWEEN_CHECKS * Math.max(0, passes * count - stopped);
+
+/** The fewest workers with which an unfair queue serves so many running guests. */
+export const workersNeededFor = ({passes, stopped = 0}: Workers, guests: number): number =>
+	Math.ceil((guests / ROUNDS_BETWEEN_CHECKS + stopped) / passes);
 
 export type StartQueue = {
 	/** The node's HA guests that run, and those that have to start. */
@@ -43,8 +49,9 @@ export const turnsMs = (
 
 /** The longest that a guest waits for a worker, if it gets one at all. */
 export function slowestWaitMs(workers: Workers, queue: StartQueue): number {
-	const {count, passes, isFair} = workers;
-	const {running, starting, startMs} = queue;
+	const {count, passes, isFair, stopped = 0} = workers;
+	const {starting, startMs} = queue;
+	const running = queue.running + stopped;
 	const waitMs = turnsMs(workers, queue) + Math.floor(running / count) * WORKER_PASS_MS;
 	if (!isFair && running + starting > passes * count) {
 		return SLOWEST_UNFAIR_RATIO * waitMs;

@@ -20,6 +20,12 @@ const migrationSchema = section('Live migration (datacenter.cfg, `migration` and
 			},
 		),
 	),
+	stoppedHaGuests: exercised(
+		wholeNumber(
+			'The most HA guests in the state `stopped` or `disabled` that a node can have. Each takes a worker twice as often as a running one. Default: 0.',
+			{min: 0, max: 10_000},
+		),
+	),
 });
 
 const replicationSchema = section('ZFS replication of the guests that have `replication`.', {

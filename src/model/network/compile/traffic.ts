@@ -41,9 +41,11 @@ export function compileTraffic(
 			limitBps: limitOf(compilation, limit, path),
 		};
 	};
+	const {stoppedHaGuests = 0} = traffic.migration ?? {};
 	return {
 		migration: settingsOf('migration'),
 		migrationsAtOnce: traffic.migration?.workers ?? MIGRATIONS_AT_ONCE,
+		...(stoppedHaGuests > 0 && {stoppedHaGuests}),
 		replication: settingsOf('replication'),
 		backup: backupOf(compilation, devices),
 		guestLimitBps: limitOf(compilation, traffic.guests?.limit, ['traffic', 'guests']),

@@ -37,6 +37,7 @@ function resourceOf({type, name, options, from}: ConfigEntry): Sourced<HaResourc
 		group: options.get('group') ?? null,
 		// What the manager does not start elsewhere (ha-manager(1), state).
 		isManaged: !/^(ignored|disabled|stopped)$/.test(state),
+		isStopped: /^(disabled|stopped)$/.test(state),
 		failback: options.get('failback') !== '0',
 		maxRestart: changedLimit(options.get('max_restart')),
 		maxRelocate: changedLimit(options.get('max_relocate')),

@@ -1,4 +1,5 @@
 /** Imports the networks and limits of migration, replication and backup. */
+import {countBy} from 'es-toolkit/array';
 import {withoutEmpty} from '../../../core/merge-patch.ts';
 import {listed} from '../../../core/text.ts';
 import {maxOf} from '../../../core/lists.ts';
@@ -21,6 +22,7 @@ export function importTraffic(cluster: ImportedCluster, notes: Notes): TrafficSp
 			over: networkOf(cluster, 'migration', notes),
 			limit: limitOf(1024 * Number(settingOf(facts, 'migration_bwlimit')?.value)),
 			workers: workersOf(facts, notes),
+			stoppedHaGuests: stoppedPerNodeMax(facts) || null,
 		}),
 		replication: stated<NonNullable<TrafficSpec['replication']>>({
 			over: networkOf(cluster, 'replication', notes),
@@ -57,6 +59,24 @@ function workersOf(facts: MachineFacts, notes: Notes): number | null {
 	if (setting === undefined || Number(setting.value) < 1) return null;
 	comment(notes, ['traffic', 'migration', 'workers'], `max_workers, ${formatOrigin(setting.from)}`);
 	return Math.min(Number(setting.value), 1000);
+}
+
+/** After a failure, one node may have the stopped HA guests of two. Those whose node is unknown may all be there. */
+function stoppedPerNodeMax({haResources, haServices, guests}: MachineFacts): number {
+	const states = new Map([
+		...haServices.map(({id, state}) => [id, /^(disabled|stopped)/.test(state)] as const),
+		...haResources.map(({id, isStopped}) => [id, isStopped] as const),
+	]);
+	const nodeOf = (id: string): string =>
+		haServices.find(service => service.id === id)?.node ??
+		guests.find(guest => guest.id === id.slice(3))?.node ??
+		'';
+	const {'': unplaced = 0, ...byNode} = countBy(
+		[...states.keys()].filter(id => states.get(id) === true),
+		nodeOf,
+	);
+	const [most = 0, second = 0] = Object.values(byNode).sort((a, b) => b - a);
+	return unplaced + most + second;
 }
 
 /** Returns a setting from each node's vzdump.conf, with `undefined` for a node that does not set it. */
