@@ -7,6 +7,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {EngineKind} from '../interface/engine.types.ts';
+import {whyRulesAreUnknown} from '../interface/port-rules.ts';
 
 export type BlindSpotId =
 	| 'disk-writes'
@@ -70,13 +71,8 @@ export const BLIND_SPOTS: Readonly<Record<BlindSpotId, BlindSpot>> = {
 	},
 	'other-ports': {
 		engines: ['simulator'],
-		text: 'what uses a port other than corosync’s',
-		applies: ({cluster}, effects) =>
-			effects.some(
-				effect =>
-					effect.kind === 'block-port' &&
-					cluster?.rings.some(({udpPort}) => udpPort === effect.portNumber) !== true,
-			),
+		text: 'what uses a port other than those of corosync, the QDevice, storage and tunnels',
+		applies: (network, effects) => whyRulesAreUnknown(network, effects) !== null,
 	},
 	containers: {engines: ['simulator'], text: 'your containers', applies: () => true},
 	'ha-manager': {

@@ -1,7 +1,8 @@
 import * as z from 'zod';
 
 import {wholeNumber} from '../../core/fields.ts';
-import {defineFault} from './_fault.ts';
+import type {PortRule} from '../interface/port-rules.ts';
+import {defineFault, Mistake} from './_fault.ts';
 import {OF_OUTAGE} from './_unseen.ts';
 import {devicesOfTargets} from './_effects.ts';
 
@@ -12,12 +13,17 @@ export const portBlock = defineFault({
 	kind: 'port-block',
 	title: 'Blocked port at',
 	description:
-		'A firewall rule on a server stops what other machines send to one TCP or UDP port, on open connections too. ' +
-		'The simulator knows only the ports of corosync’s knet links; any other needs the live lab.',
+		'A firewall rule on a server stops what is sent to a TCP or UDP port, on open connections too. ' +
+		'The simulator knows the ports of corosync, the QDevice, storage and tunnels; any other needs the live lab. ' +
+		'Ceph, DRBD and tinc connect from both sides, so they need `direction: both` or a rule on every node.',
 	accepts: ['node', 'group'],
 	unseen: [...OF_OUTAGE, 'other-ports'],
 	params: z.strictObject({
 		port: wholeNumber('The port on which the service listens.', {min: 1, max: 65_535}),
+		lastPort: wholeNumber('The end of a range that begins at `port`.', {
+			min: 1,
+			max: 65_535,
+		}).optional(),
 		protocol: z
 			.enum(['tcp', 'udp', 'both'])
 			.default('both')
@@ -26,20 +32,33 @@ export const portBlock = defineFault({
 			.enum(['drop', 'reject'])
 			.default('drop')
 			.describe('drop: the sender gets no answer. reject: it gets a refusal at once.'),
+		direction: z
+			.enum(['in', 'both'])
+			.default('in')
+			.describe('in: what others send to the server’s port. both: also what it sends to theirs.'),
 	}),
-	details: ({port, protocol}) => [
-		`${protocol === 'both' ? 'port' : `${protocol.toUpperCase()} port`} ${port}`,
+	details: ({port, lastPort = port, protocol, direction}) => [
+		`${protocol === 'both' ? 'port' : `${protocol.toUpperCase()} port`} ${port}${lastPort > port ? ` to ${lastPort}` : ''}`,
+		...(direction === 'both' ? ['in and out'] : []),
 	],
-	start: ({targets, params: {port, protocol, mode}}) =>
-		devicesOfTargets(targets).flatMap(device =>
-			protocolsOf(protocol).map(blocked => ({
+	start({targets, params: {port, lastPort = port, protocol, mode, direction}}) {
+		if (lastPort < port) {
+			throw new Mistake(`\`lastPort\` ${lastPort} is below \`port\` ${port}.`, 'Swap the two.');
+		}
+		const ports = {portNumber: port, ...(lastPort > port && {lastPortNumber: lastPort})};
+		const incoming = devicesOfTargets(targets).flatMap(device =>
+			protocolsOf(protocol).map((blocked): PortRule => ({
 				kind: 'block-port',
 				device,
 				protocol: blocked,
-				portNumber: port,
+				...ports,
 				mode,
 			})),
-		),
+		);
+		return incoming.flatMap((rule): readonly PortRule[] =>
+			direction === 'both' ? [rule, {...rule, isOutgoing: true}] : [rule],
+		);
+	},
 	ensures: ({targets, params: {port: portNumber, protocol: written}}) =>
 		devicesOfTargets(targets).flatMap(device =>
 			protocolsOf(written).map(protocol => ({kind: 'blocked-port', device, protocol, portNumber})),

@@ -156,6 +156,10 @@ export const effectSchema = z.discriminatedUnion('kind', [
 		device: deviceSchema,
 		protocol: z.enum(['tcp', 'udp']),
 		portNumber: countSchema,
+		/** The end of a range of ports. */
+		lastPortNumber: countSchema.optional(),
+		/** The rule stops what the server itself sends to this port of others. */
+		isOutgoing: z.literal(true).optional(),
 		mode: z.enum(['drop', 'reject']),
 	}),
 	/**

@@ -12,6 +12,8 @@ import type {EndPair, StackEnd} from '../../model/network/workload.types.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {cripplingBy, listDeadCables, NEEDED_BYTES} from './crippled.ts';
 import {listUnpluggedCables} from '../interface/effect-lists.ts';
+import {blocksTunnel, type PortRule, portsOfRule, touchesDaemon} from '../interface/port-rules.ts';
+import {ofKind} from '../../core/of-kind.ts';
 import {getOrCreate} from '../../core/get-or-create.ts';
 
 /** The active effects, and the devices that are off or frozen. */
@@ -38,22 +40,31 @@ type PairPaths = {
 	readonly cables: readonly CableId[];
 };
 
-/** Ceph's monitors listen on the first two, and its OSDs in the range (ms_bind_port_min and ms_bind_port_max). */
-const isCephPort = (port: number): boolean =>
-	port === 3300 || port === 6789 || (port >= 6800 && port <= 7568);
+type BlocksPort = (network: Network, rule: PortRule) => boolean;
+
+const pathsToPorts = (blocks: BlocksPort) =>
+	memoizePair((network: Network, broken: BrokenParts) => pathsUnder(network, broken, blocks));
+
+export const cephPaths = pathsToPorts((network, rule) =>
+	touchesDaemon(network, rule, daemon => daemon.startsWith('ceph-')),
+);
 
 /** Migration and replication connect through SSH. */
-const isSshPort = (port: number): boolean => port === 22;
+const SSH_PORT = 22;
 
-type IsPort = (port: number) => boolean;
+export const sshPaths = pathsToPorts((_, rule) => {
+	const {protocol, first, last} = portsOfRule(rule);
+	return protocol === 'tcp' && first <= SSH_PORT && SSH_PORT <= last;
+});
 
-const pathsToPorts = (isPort: IsPort) =>
-	memoizePair((network: Network, broken: BrokenParts) => pathsUnder(network, broken, isPort));
-
-export const cephPaths = pathsToPorts(isCephPort);
-export const sshPaths = pathsToPorts(isSshPort);
-
-function pathsUnder(network: Network, {effects, devices}: BrokenParts, isPort: IsPort): TcpPaths {
+function pathsUnder(
+	network: Network,
+	{effects, devices}: BrokenParts,
+	blocks: BlocksPort,
+): TcpPaths {
+	const ruled = ofKind(effects, 'block-port').flatMap(rule =>
+		blocks(network, rule) ? rule.device : [],
+	);
 	const dead = new Set(listDeadCables(effects));
 	const crippled = new Set(crippledCables(network, effects));
 
@@ -66,7 +77,9 @@ function pathsUnder(network: Network, {effects, devices}: BrokenParts, isPort: I
 	const ownCables = ({device, port}: StackEnd) => cablesBeneath(network, device, port);
 	const isTunnelInDoubt = effects.some(
 		effect =>
-			'servers' in effect || (effect.kind === 'daemon' && effect.daemon.startsWith('overlay:')),
+			'servers' in effect ||
+			blocksTunnel(network, effect) ||
+			(effect.kind === 'daemon' && effect.daemon.startsWith('overlay:')),
 	);
 	const found = new Map<string, PairPaths>();
 	const lookAt = (pair: EndPair): PairPaths => {
@@ -77,8 +90,7 @@ function pathsUnder(network: Network, {effects, devices}: BrokenParts, isPort: I
 		return {
 			isLost: paths.includes(null) || effects.some(effect => separates(effect, pair, isTunnelled)),
 			isInDoubt:
-				(isTunnelled && isTunnelInDoubt) ||
-				effects.some(effect => blocksPort(effect, pair, isPort)),
+				(isTunnelled && isTunnelInDoubt) || pair.some(({device}) => ruled.includes(device)),
 			cables: [
 				...pathsOf(pair, noticed).flatMap(path => (path === null ? [] : cablesOf(path))),
 				...pair.flatMap(ownCables),
@@ -119,9 +131,3 @@ function separates(effect: Effect, pair: EndPair, isTunnelled: boolean): boolean
 		? pair.some(({address}) => effect.addresses.includes(address))
 		: !isTunnelled;
 }
-
-const blocksPort = (effect: Effect, pair: EndPair, isPort: IsPort): boolean =>
-	effect.kind === 'block-port' &&
-	effect.protocol === 'tcp' &&
-	isPort(effect.portNumber) &&
-	pair.some(({device}) => device === effect.device);

@@ -5,7 +5,7 @@ import type {Engine} from '../interface/engine.types.ts';
 import type {ScenarioLab} from './lab.ts';
 import {faultsOfSteps} from './missed-faults.ts';
 import type {PlannedRun} from './plan.types.ts';
-import {ofKind} from '../../core/of-kind.ts';
+import {whyRulesAreUnknown} from '../interface/port-rules.ts';
 import {effectsOfAll} from '../interface/effect-lists.ts';
 
 type Where = Pick<ScenarioLab, 'engine' | 'network'>;
@@ -21,7 +21,7 @@ export function whyEngineCannotRun(
 	const effects = effectsOfAll(faultsOfSteps(steps));
 	return (
 		missingDaemon(effects, engine) ??
-		unknownPort(effects, {engine, network}) ??
+		(engine.kind === 'simulator' ? whyRulesAreUnknown(network, effects) : null) ??
 		(changes === undefined || engine.corosyncFiles !== undefined
 			? null
 			: `The engine \`${engine.kind}\` cannot change corosync.conf.`)
@@ -39,17 +39,4 @@ function missingDaemon(effects: readonly Effect[], engine: Engine): string | nul
 	return missing === undefined
 		? null
 		: `The engine \`${engine.kind}\` runs no ${missing.daemon}, so that none can fail on ${missing.device}.`;
-}
-
-function unknownPort(
-	effects: readonly Effect[],
-	{engine, network: {cluster}}: Where,
-): string | null {
-	const known = cluster?.transport === 'knet' ? cluster.rings.map(({udpPort}) => udpPort) : [];
-	const unknown = ofKind(effects, 'block-port').find(
-		({portNumber}) => engine.kind === 'simulator' && !known.includes(portNumber),
-	);
-	return unknown === undefined
-		? null
-		: `The simulator does not know what uses the port ${unknown.portNumber}. Use \`--engine docker\`.`;
 }

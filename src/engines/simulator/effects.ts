@@ -63,6 +63,10 @@ function change(world: World, edit: () => void): void {
 	if (touched.some(effect => 'servers' in effect)) {
 		setParted(world.fabric, after);
 	}
+	if (hasKind(touched, 'block-port')) {
+		// Whatever has been worked out about a path may rest on an open port.
+		world.fabric.version += 1;
+	}
 	if (mutedTaps(world.network, touched).length > 0) {
 		setMutedTaps(world.fabric, after);
 	}

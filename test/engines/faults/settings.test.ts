@@ -84,7 +84,13 @@ const SETTINGS: Record<string, Record<string, readonly unknown[]>> = {
 	'node-restart': {graceful: [true, false], downFor: TIMES},
 	'non-transitive-partition': {mode: MODES, networks: ['corosync', 'all']},
 	partition: {mode: MODES, networks: ['corosync', 'all'], by: ['cables', 'firewall']},
-	'port-block': {port: [80, 81], protocol: ['both', 'tcp', 'udp'], mode: ['drop', 'reject']},
+	'port-block': {
+		port: [80, 81],
+		lastPort: [90, 91],
+		protocol: ['both', 'tcp', 'udp'],
+		mode: ['drop', 'reject'],
+		direction: ['in', 'both'],
+	},
 	'switch-restart': {downFor: TIMES},
 	'uplink-down': {mode: MODES},
 };

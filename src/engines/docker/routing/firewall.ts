@@ -3,7 +3,7 @@
  *
  *   part         a lost route between two servers: each drops all that comes from the other, also what it would forward (chain `in`)
  *   drop         a firewall rule between two servers: each drops what it receives for itself from the named addresses (chain `ports`)
- *   block-port   drops or rejects what other machines send to one port (chain `ports`)
+ *   block-port   drops or rejects what other machines send to a port (chain `ports`), or what the server sends to theirs (chain `out`)
  */
 import {uniq} from 'es-toolkit/array';
 import {isIpv6} from '../../../core/address-family.ts';
@@ -45,8 +45,8 @@ export async function setFirewall(
 	const dropped = droppedAddresses(lab.network, device, active);
 	const drops = dropped.map(dropRuleIn('ports'));
 	const blocks = blockedPorts(device, active).map(
-		({protocol, portNumber, mode}) =>
-			`add rule inet ${TABLE} ports iif != lo ${protocol} dport ${portNumber} ${mode === 'reject' && protocol === 'tcp' ? 'reject with tcp reset' : mode}`,
+		({protocol, portNumber, lastPortNumber, mode, isOutgoing}) =>
+			`add rule inet ${TABLE} ${isOutgoing ? 'out oif' : 'ports iif'} != lo ${protocol} dport ${portNumber}${lastPortNumber === undefined ? '' : `-${lastPortNumber}`} ${mode === 'reject' && protocol === 'tcp' ? 'reject with tcp reset' : mode}`,
 	);
 	const rules = [...lostRoutes, ...drops, ...blocks];
 	// This removes the old rules. nft refuses to delete a table that does not exist, so the table is added first.
@@ -60,6 +60,7 @@ export async function setFirewall(
 					// Before the kernel's own connection tracking and routing.
 					`add chain inet ${TABLE} in { type filter hook prerouting priority -400; }`,
 					`add chain inet ${TABLE} ports { type filter hook input priority -400; }`,
+					`add chain inet ${TABLE} out { type filter hook output priority -400; }`,
 					...rules,
 				]),
 	];

@@ -39,8 +39,8 @@ const WORDS: Words = {
 	'guests-moved': ({guests, to}) => [`gave ${to} the guests`, ...guests],
 	part: ({servers: [server, other]}) => [`dropped the packets between ${server} and`, other],
 	drop: () => ['dropped the packets between', 'the sides, as a firewall rule would'],
-	'block-port': ({device, portNumber, mode}) => [
-		`${mode === 'drop' ? 'dropped' : 'rejected'} the packets to port ${portNumber} at`,
+	'block-port': ({device, portNumber, lastPortNumber, mode, isOutgoing}) => [
+		`${mode === 'drop' ? 'dropped' : 'rejected'} the packets to port ${portNumber}${lastPortNumber === undefined ? '' : ` to ${lastPortNumber}`} ${isOutgoing ? 'from' : 'at'}`,
 		device,
 	],
 	device: ({device, action}) => [OF_DEVICES[action], device],

@@ -72,6 +72,7 @@ export function unusedByCorosync(network: Network, effects: readonly Effect[]): 
 	}
 	const missesCorosync = (effect: Effect): boolean =>
 		effect.kind === 'block-port' &&
+		effect.lastPortNumber === undefined &&
 		cluster.rings.some(({udpPort}) => udpPort === effect.portNumber) &&
 		(effect.protocol === 'tcp' || !memberIds(network).includes(effect.device));
 	return effects.every(missesCorosync)

@@ -6,6 +6,7 @@
  *
  * Both give the sender its own copy over a local socket.
  */
+import {blockOn} from './firewall.ts';
 import {bug} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {messageBytes, type TotemMessage} from '../../../model/cluster/totem/messages.ts';
@@ -39,13 +40,19 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 	const {world, host, nodeid} = options;
 	const peers = peersOf(cluster, nodeid);
 	const from = ringEnd(cluster, host.device);
-	const routeTo = (address: string): RouteNode | null => world.router.unicast(host.device, address);
+	const isOpen = (sender: DeviceId | null, to: DeviceId | null): boolean =>
+		blockOn(world, {from: sender, to, daemon: 'corosync', protocol: 'udp'}) === undefined;
+	const routeTo = ({device, address}: Peer): RouteNode | null =>
+		isOpen(host.server.id, device) ? world.router.unicast(host.device, address) : null;
 	const arrive = arriveAtCorosync(world);
 	const ringInterface = followRingInterface(options, cluster);
 	const groupWay = (): RouteNode | null =>
-		ringInterface.isBound() ? world.router.multicast(from) : null;
+		ringInterface.isBound() && isOpen(host.server.id, null) ? world.router.multicast(from) : null;
 
-	listen(options, () => cluster.transport !== 'udp' || ringInterface.isBound());
+	listen(
+		options,
+		() => cluster.transport !== 'udp' || (ringInterface.isBound() && isOpen(null, host.server.id)),
+	);
 
 	const send = (route: RouteNode | null, body: Datagram, startMs: number): void => {
 		if (route !== null) {
@@ -54,9 +61,9 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 		}
 	};
 
-	const sendTo = ({device, address}: Peer, body: Datagram, atMs: number): void => {
-		if (ringInterface.sendsTo(device, atMs)) {
-			send(routeTo(address), body, atMs);
+	const sendTo = (peer: Peer, body: Datagram, atMs: number): void => {
+		if (ringInterface.sendsTo(peer.device, atMs)) {
+			send(routeTo(peer), body, atMs);
 		}
 	};
 
@@ -107,8 +114,8 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 		},
 		thaw: () => undefined,
 		reaches: (to, packetBytes) =>
-			peers.some(peer => peer.nodeid === to && isWayOpen(routeTo(peer.address), packetBytes)),
-		loses: to => peers.some(peer => peer.nodeid === to && isWayLossy(routeTo(peer.address))),
+			peers.some(peer => peer.nodeid === to && isWayOpen(routeTo(peer), packetBytes)),
+		loses: to => peers.some(peer => peer.nodeid === to && isWayLossy(routeTo(peer))),
 		groupWay,
 	};
 }

@@ -4,7 +4,7 @@ import type {KnetPacket, KnetDestination} from '../../../model/cluster/knet/stat
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
-import {blockedPorts} from '../../interface/effective.ts';
+import {type Hop, ruleOnPorts} from '../../interface/port-rules.ts';
 import {createExpress, takeEquallyLong, transitOf, type Timing} from '../net/express.ts';
 import {launch, type RouteNode} from '../net/frames.ts';
 import {certainTransitMs, wireChainOf, delayOf, isWayLossy, isWayOpen} from '../net/way.ts';
@@ -122,10 +122,8 @@ function followLinks(
 		}
 		return timing;
 	};
-	const blocks = (receiver: DeviceId, {udpPort}: Link): boolean =>
-		blockedPorts(receiver, world.active).some(
-			({protocol, portNumber}) => protocol === 'udp' && portNumber === udpPort,
-		);
+	const blocks = (hop: Hop, {udpPort}: Link): boolean =>
+		ruleOnPorts(world.active, hop, {protocol: 'udp', first: udpPort, last: udpPort}) !== undefined;
 	const isUnchanged = (link: Link, route: RouteNode | null): boolean =>
 		link.settings === fabric.settings &&
 		link.route === route &&
@@ -135,7 +133,7 @@ function followLinks(
 		const theirs = processes.get(link.peer.server.id)?.cluster ?? cluster;
 		const isAccepted = theirs === cluster || hasLink(theirs, link, server.id);
 		const route =
-			isAccepted && !blocks(link.peer.server.id, link)
+			isAccepted && !blocks({from: server.id, to: link.peer.server.id}, link)
 				? router.unicast(device, link.address)
 				: null;
 		link.version = version;
@@ -145,7 +143,7 @@ function followLinks(
 		}
 		const thereMs = certainTransitMs(route, pingBytes);
 		const back =
-			Number.isNaN(thereMs) || blocks(server.id, link)
+			Number.isNaN(thereMs) || blocks({from: link.peer.server.id, to: server.id}, link)
 				? null
 				: router.unicast(link.peer.device, link.ownAddress);
 		link.settings = fabric.settings;

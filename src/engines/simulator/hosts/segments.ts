@@ -1,4 +1,5 @@
 /** The segments of TCP connections on their way from one machine's kernel to the other's, and what a kernel answers by itself. */
+import {blockOn} from './firewall.ts';
 import {answerQuestion} from '../../../model/network/queries/nat.ts';
 import {launch, type Packet} from '../net/frames.ts';
 import type {World} from '../world.ts';
@@ -65,9 +66,15 @@ export function transmit(world: World, segment: TcpSegment, peer: TcpPeer): void
 		arrive: (_device, body, atMs) => {
 			const {host, service} = peer;
 			const listener = host.listeners.get(service);
-			if (listener !== undefined) {
+			const block = blockOn(world, {
+				from: device.device.id,
+				to: host.server.id,
+				daemon: service,
+				protocol: 'tcp',
+			});
+			if (listener !== undefined && block === undefined) {
 				listener(body, atMs);
-			} else if (host.device.powered) {
+			} else if (host.device.powered && block !== 'drop') {
 				refuseSegment({world, host, service}, body);
 			}
 		},

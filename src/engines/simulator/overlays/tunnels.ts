@@ -1,4 +1,5 @@
 /** Builds the parts of routes that cross a tunnel, where each frame becomes a packet on the underlay. */
+import {blockOn} from '../hosts/firewall.ts';
 import {bug} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
@@ -122,8 +123,18 @@ export function underlayRoute(
 	to: DeviceId,
 ): RouteNode | null {
 	const question = underlayQuestion(world.network, overlay, {from: from.device.id, to});
-	return world.router.throughNat(from, question);
+	return isPortOpen({world, overlay}, from.device.id, to)
+		? world.router.throughNat(from, question)
+		: null;
 }
+
+/** Whether no firewall rule stops the tunnel's UDP packets. */
+export const isPortOpen = (
+	{world, overlay}: Pick<Options, 'world' | 'overlay'>,
+	from: DeviceId,
+	to: DeviceId,
+): boolean =>
+	blockOn(world, {from, to, daemon: daemonName(overlay), protocol: 'udp'}) === undefined;
 
 export function connectTunnels(options: Options): OverlayRouting {
 	const {world, overlay, state, neighbours = otherEnds(overlay)} = options;
@@ -148,7 +159,7 @@ export function connectTunnels(options: Options): OverlayRouting {
 			const [a, b] = [from.device.id, to.device.id];
 			const last: RouteNode = {
 				kind: 'gate',
-				gate: gate(() => state.receives(a, b)),
+				gate: gate(() => state.receives(a, b) && isPortOpen(options, a, b)),
 				next: [throughQueue(world, tunnelChannelsAt(overlay, b).receiving, next)],
 			};
 			const way = underlayRoutes({from, to}, around, last);

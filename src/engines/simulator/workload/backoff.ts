@@ -6,6 +6,7 @@
  * Once ARP fails, the kernel reports each segment as undeliverable. That undoes the last doubling (RFC 6069; net/ipv4/tcp_ipv4.c,
  * tcp_ld_RTO_revert), and ends an attempt to connect. ARP does not fail while one direction of the path works, or behind a router.
  */
+import {blockOn} from '../hosts/firewall.ts';
 import type {Prng} from '../../../core/prng.ts';
 import {backedOffMs, RETRANSMIT_MS, SYN_RETRANSMIT_MS} from '../../../model/cluster/tcp.ts';
 import {overlayOf} from '../../../model/network/queries/lookup.ts';
@@ -100,6 +101,12 @@ export function hasArpFailed({path: {world, from, to}, entry}: Backoff): boolean
 /** Whether a segment gets there, and its acknowledgement back. */
 export const carriesTcp = (world: World, end: TcpEnd, other: TcpEnd): boolean =>
 	reaches(world, end, other) && reaches(world, other, end);
+
+/** Whether a path carries a connection to a daemon. A rule that rejects it answers at once, as a closed port does. */
+export const reachesDaemon = ({world, from, to}: TcpPath, daemon: string): boolean =>
+	carriesTcp(world, from, to) &&
+	blockOn(world, {from: from.host.server.id, to: to.host.server.id, daemon, protocol: 'tcp'}) !==
+		'drop';
 
 export const reaches = (world: World, from: TcpEnd, to: TcpEnd): boolean =>
 	from.host === to.host ||

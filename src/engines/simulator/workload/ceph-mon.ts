@@ -8,7 +8,13 @@ import type {Ceph, StackEnd} from '../../../model/network/workload.types.ts';
 import {rankLeaderImpact} from '../../../model/workload/storage/_ceph-election.ts';
 import type {Host} from '../hosts/host.ts';
 import {simulatedHostOf, type World} from '../world.ts';
-import {type Backoff, carriesTcp, hasRetransmitted, startBackoff, type TcpPath} from './backoff.ts';
+import {
+	type Backoff,
+	reachesDaemon,
+	hasRetransmitted,
+	startBackoff,
+	type TcpPath,
+} from './backoff.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
 
 /** A monitor's TCP connection to another. What it sends while the path is down arrives, in order, with the next retransmission after the repair. */
@@ -41,7 +47,7 @@ function openStream(process: Process, localEnd: StackEnd, peer: StackEnd): Strea
 		timers.arm(timer, Math.ceil(backoff.dueMs - world.nowMs), () => {
 			if (!isConnected()) {
 				unsent.length = 0;
-			} else if (hasRetransmitted(backoff) && carriesTcp(world, path.from, path.to)) {
+			} else if (hasRetransmitted(backoff) && reachesDaemon(path, 'ceph-mon')) {
 				unsent.splice(0).forEach(post);
 			} else {
 				keepTrying(backoff);
@@ -50,7 +56,7 @@ function openStream(process: Process, localEnd: StackEnd, peer: StackEnd): Strea
 	};
 	return {
 		send: message => {
-			if (!isConnected() || (unsent.length === 0 && carriesTcp(world, path.from, path.to))) {
+			if (!isConnected() || (unsent.length === 0 && reachesDaemon(path, 'ceph-mon'))) {
 				post(message);
 			} else if (unsent.push(message) === 1) {
 				keepTrying(startBackoff(path, world.nowMs));

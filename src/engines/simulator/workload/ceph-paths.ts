@@ -1,4 +1,7 @@
 /** Which hosts of one of Ceph's networks cannot talk: those without a path, and those whose TCP has yet to find that it is back. */
+import {unorderedPairs} from '../../../core/lists.ts';
+import {hasKind} from '../../../core/of-kind.ts';
+import {blockOn} from '../hosts/firewall.ts';
 import type {OsdPair} from '../../../model/cluster/ceph-osd/pool.ts';
 import {activeEffects, type World} from '../world.ts';
 import {
@@ -27,7 +30,32 @@ type Silence = {
 	backoffs: readonly Backoff[];
 };
 
-export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: string): CephNetwork {
+export const watchCephNetwork = (
+	world: World,
+	ends: readonly TcpEnd[],
+	name: string,
+): CephNetwork => watchPairs(world, ends, {name, findApart: () => pairsWithoutPath(world, ends)});
+
+/** The same for the hosts that a firewall rule on a daemon's port keeps apart. */
+export function watchCephPort(
+	world: World,
+	ends: readonly TcpEnd[],
+	daemon: 'ceph-mon' | 'ceph-osd',
+): CephNetwork {
+	const isBlocked = (from: TcpEnd, to: TcpEnd): boolean =>
+		blockOn(world, {from: from.host.server.id, to: to.host.server.id, daemon, protocol: 'tcp'}) !==
+		undefined;
+	const findApart = (): readonly OsdPair[] =>
+		unorderedPairs(hasKind(world.active, 'block-port') ? [...ends.entries()] : [])
+			.filter(pair => pair.every(([, {host}]) => host.device.powered))
+			.filter(([[, a], [, b]]) => isBlocked(a, b) || isBlocked(b, a))
+			.map(([[node], [other]]) => [node, other]);
+	return watchPairs(world, ends, {name: `${daemon} port`, findApart});
+}
+
+type Watch = {readonly name: string; readonly findApart: () => readonly OsdPair[]};
+
+function watchPairs(world: World, ends: readonly TcpEnd[], {name, findApart}: Watch): CephNetwork {
 	const prng = world.prng.fork(name);
 	const silences = new Map<number, Silence>();
 	/** Each host's count of power losses at the last look, or `null` if it was off. */
@@ -54,7 +82,7 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 				silence.hasPath = true;
 				silence.backoffs = hasKeptRunning(silence.pair) ? silence.backoffs : [];
 			}
-			for (const pair of pairsWithoutPath(world, ends)) {
+			for (const pair of findApart()) {
 				const key = pair[0] * ends.length + pair[1];
 				const backoffs =
 					silences.get(key)?.backoffs ?? (hasKeptRunning(pair) ? backoffsOf(pair) : []);

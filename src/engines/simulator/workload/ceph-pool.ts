@@ -7,6 +7,7 @@ import {
 	blockedClients,
 	createPool,
 	flappingHosts,
+	type OsdPair,
 	type Pool,
 	type Surroundings,
 } from '../../../model/cluster/ceph-osd/pool.ts';
@@ -20,7 +21,7 @@ import type {Host} from '../hosts/host.ts';
 import {after, type World, simulatedHostOf} from '../world.ts';
 import type {TcpEnd} from './backoff.ts';
 import type {MonitorMap} from './ceph-mon.ts';
-import {watchCephNetwork} from './ceph-paths.ts';
+import {watchCephNetwork, watchCephPort} from './ceph-paths.ts';
 import {createRebuilds} from './ceph-rebuild.ts';
 import {watchSites} from './ceph-stretch.ts';
 import {addProcess} from './process.ts';
@@ -285,12 +286,23 @@ function watchPaths({
 	const publicNetwork = watchCephNetwork(world, all, 'ceph public');
 	const clusterNetwork =
 		config.ceph.clusterNetwork.length === 0 ? null : watchCephNetwork(world, backs, 'ceph cluster');
-	const networks = clusterNetwork === null ? [publicNetwork] : [publicNetwork, clusterNetwork];
+	const osdPort = watchCephPort(world, all, 'ceph-osd');
+	const monitorPort = watchCephPort(world, all, 'ceph-mon');
+	const networks = [
+		publicNetwork,
+		...(clusterNetwork ? [clusterNetwork] : []),
+		osdPort,
+		monitorPort,
+	];
+	const amongOsds = (pairs: readonly OsdPair[]) =>
+		pairs.filter(pair => pair.every(host => host < backs.length));
 	const pathsNow = (): Paths => {
-		const front = publicNetwork.apart();
-		const back =
-			clusterNetwork?.apart() ?? front.filter(pair => pair.every(host => host < backs.length));
-		const keys = new Set(front.map(([from, to]) => from * all.length + to));
+		const [cut, blocked] = [publicNetwork.apart(), osdPort.apart()];
+		const front = [...cut, ...blocked];
+		const back = [...(clusterNetwork?.apart() ?? amongOsds(cut)), ...amongOsds(blocked)];
+		const keys = new Set(
+			[...cut, ...monitorPort.apart()].map(([from, to]) => from * all.length + to),
+		);
 		return {
 			apart: {front, back},
 			reachesMonitor: (host, rank) => !keys.has(host * all.length + (places[rank] ?? 0)),

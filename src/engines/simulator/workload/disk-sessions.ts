@@ -26,9 +26,9 @@ import {simulatedHostOf} from '../world.ts';
 import {type Arrays, hasPowerAndLink} from './array.ts';
 import {
 	type Backoff,
-	carriesTcp,
 	hasArpFailed,
 	hasRetransmitted,
+	reachesDaemon,
 	startBackoff,
 	startOpening,
 } from './backoff.ts';
@@ -54,9 +54,8 @@ function createLibiscsiLogin({world, host, timers}: Process, timer: string): Log
 	let phase: 'closed' | 'opening' | 'connected' = 'closed';
 	let last: Backoff | null = null;
 	const attempt = (backoff: Backoff, post: () => void, retries: number): void => {
-		const {from, to} = backoff.path;
 		post();
-		if (carriesTcp(world, from, to)) {
+		if (reachesDaemon(backoff.path, 'tgtd')) {
 			phase = 'connected';
 		} else if (retries >= SYN_RETRIES || hasArpFailed(backoff)) {
 			phase = 'closed';

@@ -1,4 +1,5 @@
 /** A daemon of the storage or of a moving address: its time to start, its timers, its packets, and what happens while it is frozen. */
+import {blockOn} from '../hosts/firewall.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Port, PortRef} from '../../../model/network/network.types.ts';
 import {sourceAddress} from '../../../model/network/queries/routes.ts';
@@ -154,9 +155,12 @@ function sending(
 			const arrive: Packet['arrive'] = (device, _, atMs) => {
 				const peer = hosts[device];
 				const listener = peer?.listeners.get(daemon);
-				if (listener !== undefined) {
+				const block =
+					peer &&
+					blockOn(world, {from: host.server.id, to: peer.server.id, daemon, protocol: 'tcp'});
+				if (listener !== undefined && block === undefined) {
 					listener(body, atMs);
-				} else if (peer !== undefined) {
+				} else if (peer !== undefined && block !== 'drop') {
 					refuse(peer, sourceOf(to), body);
 				}
 			};

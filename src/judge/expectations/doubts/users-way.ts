@@ -1,4 +1,5 @@
 /** Says when neither the lab's packets nor a way that is left prove that users get through. */
+import {blocksTunnel} from '../../../engines/interface/port-rules.ts';
 import {isSubset} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoizePair} from '../../../core/memoize.ts';
@@ -197,7 +198,7 @@ const withoutTunnels = memoizePair(({overlays}: Network, removal: Removal): Remo
 
 const obstaclesIn = memoizePair((network: Network, {effects}: RunSituation['broken']) => ({
 	...cripplingBy(network, effects, NEEDED_BYTES.user),
-	unnoticed: effects.filter(keepsLinksUp),
+	unnoticed: effects.filter(effect => keepsLinksUp(effect) || blocksTunnel(network, effect)),
 }));
 
 /** Whether an effect drops traffic while links stay up, so that a bond or bridge may not fail over. */

@@ -1,4 +1,5 @@
 /** Exports a DRBD 9 resource with its quorum and timers. */
+import {FIRST_DRBD_PORT} from '../../../model/workload/ports.ts';
 import {bracketed, isIpv6} from '../../../core/address-family.ts';
 import {drbdMeshOf} from '../../../model/network/queries/drbd-connections.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
@@ -9,9 +10,6 @@ import {runOn, instruction, runOnFirst} from '../../procedures/shell.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {clientsOf, storageId, sharedLvmLines} from './_proxmox.ts';
-
-/** The conventional port of the first resource. Further resources count up from it. */
-export const FIRST_PORT = 7788;
 
 /** The scripts of drbd-utils that fence and unfence a peer in Pacemaker. */
 const FENCE_HANDLERS = [
@@ -91,7 +89,7 @@ function resourceText(resource: DrbdResource, minor: number, {spec}: ExportConte
 	const written = quorum === 0 ? 'off' : needed;
 	const mesh = devicesOfEnds(drbdMeshOf(resource));
 	const addressLine = (address: string): string =>
-		`address ${isIpv6(address) ? `ipv6 ${bracketed(address)}` : address}:${FIRST_PORT + minor};`;
+		`address ${isIpv6(address) ? `ipv6 ${bracketed(address)}` : address}:${FIRST_DRBD_PORT + minor};`;
 	return fileText(
 		section(`resource "${name}"`, [
 			`device minor ${minor};`,

@@ -8,7 +8,7 @@
  */
 import {quantised} from '../../clock.ts';
 import {launch, type Packet} from '../../net/frames.ts';
-import {daemonName, daemonPassMs} from '../tunnels.ts';
+import {daemonName, isPortOpen, daemonPassMs} from '../tunnels.ts';
 import {opens} from './seal.ts';
 import {
 	FRAME_BYTES_MAX,
@@ -161,7 +161,7 @@ function send(tinc: Tinc, node: TincNode, {to, kind, bytes}: Message): void {
 		return;
 	}
 	const route = world.router.unicast(node.host.device, target.member.underlayAddress);
-	if (route === null) {
+	if (route === null || !isPortOpen(tinc, node.id, to.id)) {
 		return;
 	}
 	const {key} = to;
