@@ -3,7 +3,7 @@
  * what has to be done, so that overlapping effects heal in any order.
  */
 import type {DeviceId} from '../../core/ids.ts';
-import {daemonTargets, type DaemonTarget} from '../interface/daemon-targets.ts';
+import {daemonTargets, type DaemonTarget, kernelTunnelOf} from '../interface/daemon-targets.ts';
 import type {DaemonName, Effect} from '../interface/effect.types.ts';
 import {
 	devicesWithPowerEffects,
@@ -31,6 +31,7 @@ import {changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
 import {changePlugs, type EffectsChange} from './panel/swapped-plugs.ts';
 import {setCable} from './panel/wiring.ts';
 import {updateTraffic} from './traffic/flows.ts';
+import {setKernelTunnel} from './tunnels/kernel-tunnel.ts';
 import {setLostRoutes} from './tunnels/lost-routes.ts';
 import {filterTaps} from './tunnels/tap-filter.ts';
 import {changeNoout} from './workload/ceph-osds.ts';
@@ -117,11 +118,13 @@ async function enactDaemon(
 	if (effectiveDevice(target.device, after) !== 'running') {
 		return;
 	}
-	await moveDaemon(lab, node, {
-		daemon: target.daemon,
-		from: effectiveDaemon(target, before),
-		to: effectiveDaemon(target, after),
-	});
+	const [from, to] = [effectiveDaemon(target, before), effectiveDaemon(target, after)];
+	const overlay = kernelTunnelOf(lab.network, target.daemon);
+	if (overlay === undefined) {
+		await moveDaemon(lab, node, {daemon: target.daemon, from, to});
+	} else if (isUp(from) !== isUp(to)) {
+		await setKernelTunnel(lab, node, {overlay, to});
+	}
 }
 
 type Move = {readonly daemon: DaemonName; readonly from: RunState; readonly to: RunState};

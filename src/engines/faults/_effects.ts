@@ -2,7 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {clusterDaemons, isHaManaged} from '../interface/cluster-daemons.ts';
-import type {DaemonTarget} from '../interface/daemon-targets.ts';
+import {type DaemonTarget, kernelTunnelOf} from '../interface/daemon-targets.ts';
 import type {DaemonName, Effect} from '../interface/effect.types.ts';
 import {workloadDaemons} from '../interface/workload-daemons.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -100,11 +100,22 @@ export type DaemonTargets = {
 	readonly daemon: (typeof DAEMON_WORDS)[number];
 };
 
-export const onEachDaemon = ({
+export function onEachDaemon({
 	action,
 	...aimed
-}: DaemonTargets & {readonly action: Action}): readonly Effect[] =>
-	listDaemons(aimed).map(daemon => ({kind: 'daemon', ...daemon, action}));
+}: DaemonTargets & {readonly action: Action}): readonly Effect[] {
+	const daemons = listDaemons(aimed);
+	if (
+		action === 'freeze' &&
+		daemons.some(({daemon}) => kernelTunnelOf(aimed.network, daemon) !== undefined)
+	) {
+		throw notRealisable(
+			'The kernel runs this tunnel, so it has no daemon that could hang.',
+			'Take it down with `interface-down`, or drop its packets with `port-block`.',
+		);
+	}
+	return daemons.map(daemon => ({kind: 'daemon', ...daemon, action}));
+}
 
 /** Finds the daemons that a word means at the targets, and throws if a target has none. */
 export function listDaemons({network, targets, daemon}: DaemonTargets): readonly DaemonTarget[] {
@@ -113,7 +124,10 @@ export function listDaemons({network, targets, daemon}: DaemonTargets): readonly
 			daemonsOf(network, {target, device, daemon}).map(name => ({device, daemon: name})),
 		);
 		if (found.length === 0) {
-			throw notRealisable(`No ${daemon} daemon runs at "${target.selector}".`);
+			throw notRealisable(
+				`No ${daemon} daemon runs at "${target.selector}".`,
+				target.kind === 'overlay' ? 'Write `daemon: overlay`.' : undefined,
+			);
 		}
 		return found;
 	});
@@ -135,11 +149,15 @@ function daemonsOf(
 	return isHere ? [daemon === 'pve-ha-manager' ? manager : daemon] : [];
 }
 
-/** Returns the overlay daemons on a device. If the target is an overlay, it returns only that one's daemon. */
+/**
+ * Returns the overlay daemons on a device. If the target is an overlay, it returns only that one's. Where there is none, a tunnel of the kernel
+ * stands in, and loses its interface.
+ */
 function overlayDaemons(network: Network, target: Target, device: DeviceId): readonly DaemonName[] {
-	return network.overlays
-		.filter(hasDaemon)
+	const overlays = network.overlays
 		.filter(({id}) => target.kind !== 'overlay' || id === target.name)
-		.filter(({members}) => members.some(member => member.device === device))
-		.map(({id}) => `overlay:${id}` as const);
+		.filter(({members}) => members.some(member => member.device === device));
+	return (overlays.some(hasDaemon) ? overlays.filter(hasDaemon) : overlays).map(
+		({id}) => `overlay:${id}` as const,
+	);
 }

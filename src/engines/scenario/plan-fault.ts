@@ -8,6 +8,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import {type Fault, Mistake, NotModelled} from '../faults/_fault.ts';
+import {FAULTS} from '../faults/index.ts';
 import {groupTargets} from '../faults/_named-targets.ts';
 import {isNamedSelector, isVaryingSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
@@ -68,7 +69,7 @@ export function planFault(
 		throw atStep(step, aim, {
 			code: 'wrong-target',
 			message: `The fault "${fault.kind}" cannot be aimed at "${wrong.selector}".`,
-			remedy: `It takes: ${fault.accepts.join(', ')}.`,
+			remedy: `It takes: ${fault.accepts.join(', ')}. These work on "${wrong.selector}": ${FAULTS.flatMap(({kind, accepts}) => (accepts.includes(wrong.kind) ? kind : [])).join(', ')}.`,
 		});
 	}
 	const details = words.detail === undefined ? fault.details(words.params) : [words.detail];

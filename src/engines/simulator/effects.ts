@@ -1,6 +1,6 @@
 /** Makes the simulated network be what the active effects say, by the difference between before and after. */
 import type {DeviceId} from '../../core/ids.ts';
-import {daemonTargets, type DaemonTarget} from '../interface/daemon-targets.ts';
+import {daemonTargets, type DaemonTarget, kernelTunnelOf} from '../interface/daemon-targets.ts';
 import {
 	devicesWithPowerEffects,
 	effectiveDaemon,
@@ -134,6 +134,15 @@ function changeDaemonState(
 	const host = world.hosts.get(device);
 	if (host === undefined) {
 		return;
+	}
+	if (kernelTunnelOf(world.network, daemon) !== undefined && from !== to) {
+		world.fabric.version += 1;
+		world.journal.record({
+			kind: 'daemon',
+			node: device,
+			daemon,
+			state: to === 'running' ? 'started' : to,
+		});
 	}
 	if (isUp(from) && !isUp(to)) {
 		if (to === 'killed') {

@@ -5,10 +5,12 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
+import {hasKind} from '../../../core/of-kind.ts';
+import {effectiveDaemon} from '../../interface/effective.ts';
 import {isPowered, type World} from '../world.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
 import {connectTunnels, daemonName} from './tunnels.ts';
-import {recordReady, recordTunnel} from './daemon.ts';
+import {type OverlayInWorld, recordReady, recordTunnel} from './daemon.ts';
 
 /** The hooks of a kind that needs a handshake before frames pass, which is WireGuard. `isOpen` says whether two ends have a session. */
 type Sessions = {
@@ -22,7 +24,8 @@ export function createStateless(
 	overlay: Overlay,
 	{isOpen, booted}: Sessions = {isOpen: () => true, booted: () => undefined},
 ): SimulatedOverlay {
-	const runs = (id: DeviceId): boolean => isPowered(world, id);
+	const runs = (id: DeviceId): boolean =>
+		isPowered(world, id) && !isTakenDown({world, overlay}, id);
 	world.overlays.set(
 		overlay.id,
 		connectTunnels({
@@ -48,6 +51,10 @@ export function createStateless(
 		hearEverybody: () => undefined,
 	};
 }
+
+export const isTakenDown = ({world, overlay}: OverlayInWorld, device: DeviceId): boolean =>
+	hasKind(world.active, 'daemon') &&
+	effectiveDaemon({device, daemon: daemonName(overlay)}, world.active) !== 'running';
 
 function setUp(world: World, overlay: Overlay, node: DeviceId): void {
 	recordReady({world, overlay}, node);

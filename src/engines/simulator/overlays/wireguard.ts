@@ -16,7 +16,7 @@ import {WIREGUARD_TIMES} from '../../../model/overlays/_wireguard.ts';
 import {isWayOpen} from '../net/way.ts';
 import {after, type World} from '../world.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
-import {createStateless} from './stateless.ts';
+import {createStateless, isTakenDown} from './stateless.ts';
 import {daemonName, underlayRoute} from './tunnels.ts';
 
 const {rekeyAfterMs, rejectAfterMs, rekeyTimeoutMs, rekeyJitterMs} = WIREGUARD_TIMES;
@@ -75,9 +75,13 @@ export function createWireguard(world: World, overlay: Overlay): SimulatedOverla
 	});
 }
 
-function isUp({world, upSince}: Tunnels, id: DeviceId): boolean {
+function isUp({world, overlay, upSince}: Tunnels, id: DeviceId): boolean {
 	const host = world.hosts.get(id);
-	return host?.device.powered === true && upSince.get(id) === host.powerCycles;
+	return (
+		host?.device.powered === true &&
+		upSince.get(id) === host.powerCycles &&
+		!isTakenDown({world, overlay}, id)
+	);
 }
 
 /** Begins a handshake, and another one every five seconds until one is answered. */
@@ -145,7 +149,12 @@ function renewSession(tunnels: Tunnels, session: Session, asker: DeviceId): void
 /** Whether its first message gets to the other end, and the answer back. */
 function isAnswered(tunnels: Tunnels, {ends: [a, b]}: Session, id: DeviceId): boolean {
 	const other = id === a ? b : a;
-	return isUp(tunnels, other) && reaches(tunnels, id, other) && reaches(tunnels, other, id);
+	return (
+		isUp(tunnels, id) &&
+		isUp(tunnels, other) &&
+		reaches(tunnels, id, other) &&
+		reaches(tunnels, other, id)
+	);
 }
 
 function reaches({world, overlay}: Tunnels, from: DeviceId, to: DeviceId): boolean {
