@@ -8,6 +8,7 @@ import {memoize} from '../../core/memoize.ts';
 import type {Network, Overlay} from '../network/network.types.ts';
 import {diskServer} from '../network/queries/disk-server.ts';
 import {memberIds} from '../network/queries/lookup.ts';
+import {proxmoxVersion} from '../network/queries/release.ts';
 import type {SharedDisk} from '../network/workload.types.ts';
 import {applyAdapters} from './storage/index.ts';
 import {devicesOfEnds, type StorageAdapters} from './storage/kind.ts';
@@ -45,13 +46,12 @@ const udp = (name: string, port: number): PortUse => ({...tcp(name, port), proto
 
 export const portsOf = memoize((network: Network): readonly PortUse[] => {
 	const {cluster, workload, overlays, traffic} = network;
-	const preset = cluster?.preset ?? '';
 	const corosync = {daemon: 'corosync', hosts: memberIds(network)};
 	const ports = [
 		...(cluster?.rings ?? []).map(({udpPort}) => ({...udp('corosync', udpPort), ...corosync})),
-		...(preset.startsWith('proxmox') ? PROXMOX_PORTS : []),
+		...(proxmoxVersion(network) > 0 ? PROXMOX_PORTS : []),
 		...(cluster?.qdevice ? [{...tcp('QDevice', 5403), daemon: 'corosync-qnetd'}] : []),
-		...(preset.startsWith('rhel') ? [tcp('pcsd', 2224)] : []),
+		...(cluster?.preset === 'rhel-ha' ? [tcp('pcsd', 2224)] : []),
 		...applyAdapters(workload, STORAGE_PORTS, network).flat(),
 		...(traffic.backup ? [tcp('backup server', 8007)] : []),
 		...overlays.flatMap(tunnelPorts),
