@@ -29,7 +29,7 @@ export function isSameWord(written: string, meant: string): boolean {
 	const [a = '', b = ''] = [written, meant].map(word =>
 		word.toLowerCase().replaceAll(/[-_ ]/g, ''),
 	);
-	const at = [...a].findIndex((letter, index) => letter !== b[index]);
+	const at = a.split('').findIndex((letter, index) => letter !== b[index]);
 	const isSwap =
 		at >= 0 && a.slice(0, at) + a.charAt(at + 1) + a.charAt(at) + a.slice(at + 2) === b;
 	const isSlip = distance(a, b) === 1 && Math.max(a.length, b.length) >= SLIP_LENGTH_MIN;

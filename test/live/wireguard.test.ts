@@ -50,7 +50,12 @@ test.serial(
 test.serial('a tunnel that is taken down or blocked cuts its node off, and comes back', async t => {
 	await using lab = await openLab(loadNetwork(await readFile(DESIGN, 'utf8'), DESIGN));
 	const device = deviceId('node3');
-	const outgoing = {protocol: 'udp', portNumber: 51_800, lastPortNumber: 51_899, isOutgoing: true} as const;
+	const outgoing = {
+		protocol: 'udp',
+		portNumber: 51_800,
+		lastPortNumber: 51_899,
+		isOutgoing: true,
+	} as const;
 	const effects = [
 		{kind: 'daemon', device, daemon: 'overlay:vpn', action: 'stop'},
 		{kind: 'block-port', device, mode: 'drop', ...outgoing},

@@ -2,8 +2,9 @@
  * Makes the running lab be what the active effects say. The difference between the states before and after decides
  * what has to be done, so that overlapping effects heal in any order.
  */
+import {kernelTunnelOf} from '../../model/network/queries/kernel-tunnel.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {daemonTargets, type DaemonTarget, kernelTunnelOf} from '../interface/daemon-targets.ts';
+import {daemonTargets, type DaemonTarget} from '../interface/daemon-targets.ts';
 import type {DaemonName, Effect} from '../interface/effect.types.ts';
 import {
 	devicesWithPowerEffects,

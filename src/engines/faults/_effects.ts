@@ -1,8 +1,9 @@
 /** Effects that several faults are made of. */
+import {kernelTunnelOf} from '../../model/network/queries/kernel-tunnel.ts';
 import {uniq} from 'es-toolkit/array';
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {clusterDaemons, isHaManaged} from '../interface/cluster-daemons.ts';
-import {type DaemonTarget, kernelTunnelOf} from '../interface/daemon-targets.ts';
+import type {DaemonTarget} from '../interface/daemon-targets.ts';
 import type {DaemonName, Effect} from '../interface/effect.types.ts';
 import {workloadDaemons} from '../interface/workload-daemons.ts';
 import type {Network} from '../../model/network/network.types.ts';

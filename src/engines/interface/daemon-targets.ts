@@ -1,6 +1,4 @@
 /** Finds the daemons that effects target. */
-import type {Network, Overlay} from '../../model/network/network.types.ts';
-import {hasDaemon} from '../../model/overlays/index.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {DaemonName, Effect} from './effect.types.ts';
 
@@ -18,7 +16,3 @@ export function daemonTargets(effects: readonly Effect[]): readonly DaemonTarget
 	}
 	return [...targets.values()];
 }
-
-/** The tunnel that a daemon's name stands for, if the kernel runs it. Such a tunnel is down while that daemon is. */
-export const kernelTunnelOf = ({overlays}: Network, daemon: DaemonName): Overlay | undefined =>
-	overlays.find(overlay => daemon === `overlay:${overlay.id}` && !hasDaemon(overlay));

@@ -66,10 +66,11 @@ export function planFault(
 	const targets = step.targets.length === 0 ? [] : targetsOf(step, aim);
 	const wrong = targets.find(({kind}) => !fault.accepts.includes(kind));
 	if (wrong !== undefined) {
+		const fitting = FAULTS.flatMap(({kind, accepts}) => (accepts.includes(wrong.kind) ? kind : []));
 		throw atStep(step, aim, {
 			code: 'wrong-target',
 			message: `The fault "${fault.kind}" cannot be aimed at "${wrong.selector}".`,
-			remedy: `It takes: ${fault.accepts.join(', ')}. These work on "${wrong.selector}": ${FAULTS.flatMap(({kind, accepts}) => (accepts.includes(wrong.kind) ? kind : [])).join(', ')}.`,
+			remedy: `It takes: ${fault.accepts.join(', ')}. These work on "${wrong.selector}": ${fitting.join(', ')}.`,
 		});
 	}
 	const details = words.detail === undefined ? fault.details(words.params) : [words.detail];

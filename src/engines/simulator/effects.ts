@@ -1,6 +1,7 @@
 /** Makes the simulated network be what the active effects say, by the difference between before and after. */
+import {kernelTunnelOf} from '../../model/network/queries/kernel-tunnel.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {daemonTargets, type DaemonTarget, kernelTunnelOf} from '../interface/daemon-targets.ts';
+import {daemonTargets, type DaemonTarget} from '../interface/daemon-targets.ts';
 import {
 	devicesWithPowerEffects,
 	effectiveDaemon,
@@ -135,15 +136,7 @@ function changeDaemonState(
 	if (host === undefined) {
 		return;
 	}
-	if (kernelTunnelOf(world.network, daemon) !== undefined && from !== to) {
-		world.fabric.version += 1;
-		world.journal.record({
-			kind: 'daemon',
-			node: device,
-			daemon,
-			state: to === 'running' ? 'started' : to,
-		});
-	}
+	noteKernelTunnel(world, {device, daemon}, {from, to});
 	if (isUp(from) && !isUp(to)) {
 		if (to === 'killed') {
 			killHostDaemon(world, host, daemon);
@@ -159,6 +152,23 @@ function changeDaemonState(
 		freezeHostDaemon(world, host, daemon);
 	} else if (from === 'frozen' && to === 'running') {
 		thawHostDaemon(world, host, daemon);
+	}
+}
+
+/** Such a tunnel has no process that would record its own end. */
+function noteKernelTunnel(
+	world: World,
+	{device, daemon}: DaemonTarget,
+	{from, to}: StateChange,
+): void {
+	if (from !== to && kernelTunnelOf(world.network, daemon) !== undefined) {
+		world.fabric.version += 1;
+		world.journal.record({
+			kind: 'daemon',
+			node: device,
+			daemon,
+			state: to === 'running' ? 'started' : to,
+		});
 	}
 }
 

@@ -310,8 +310,9 @@ test('names that the design does not have are all reported at once, with the ste
 			scenario('two', [fault('node-kill', 'node:c'), fault('node-kill', 'cable:a-p')]),
 		),
 	);
+	t.regex(error.message, /These work on "cable:a-p": cable-cut, /);
 	t.is(
-		error.message,
+		error.message.replace(/ These work on .*/, ''),
 		[
 			'error[unknown-name]: one, steps[0]: The design "drawn" has no cable "a-q". Did you mean `a-p`? Valid: `a-p`, `b-p`.',
 			'error[unknown-name]: two, steps[0]: The design "drawn" has no node "c". Did you mean `a`? Valid: `a`, `b`.',

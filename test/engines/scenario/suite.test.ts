@@ -109,7 +109,7 @@ test('each single thing that can fail has its run in each shipped design that ha
 			).length,
 			members: network.cluster?.members.length ?? 0,
 			switches: devices.filter(({kind}) => kind === 'switch').length,
-			tunnels: overlays.filter(({kind}) => kind !== 'gre').length,
+			tunnels: overlays.length,
 			sites: sites.length,
 		};
 		for (const [scenario, what] of kinds) {

@@ -22,38 +22,76 @@ async function outcomeOf(text: string, ...steps: readonly object[]) {
 	return (await proveWithoutAdvice(text, {scenario, seed: 1})).result.outcome;
 }
 
-const block = (node: string, port: number, more: object = {}) => ({fault: 'port-block', target: `node:${node}`, port, ...more});
+const block = (node: string, port: number, more: object = {}) => ({
+	fault: 'port-block',
+	target: `node:${node}`,
+	port,
+	...more,
+});
 
 const STORES = [
-	['iscsi:a', 'iscsi: {a: {target: box, initiators: [n1..3], over: eth0, protection: cluster-lvm}}', block('box', 3260)],
+	[
+		'iscsi:a',
+		'iscsi: {a: {target: box, initiators: [n1..3], over: eth0, protection: cluster-lvm}}',
+		block('box', 3260),
+	],
 	['nfs:a', 'nfs: {a: {server: box, clients: [n1..3], over: eth0}}', block('box', 2049)],
-	['ceph', 'ceph: {over: eth0, monitors: [n1..3], osds: {n1..3: 1}}', block('n2', 6800, {lastPort: 7300, direction: 'both'})],
-	['gluster:a', 'gluster: {over: eth0, volumes: {a: {bricks: [n1..3]}}}', block('n2', 49_152, {lastPort: 60_999})],
-	['drbd:a', 'drbd: {a: {nodes: [n1..3], over: eth0, quorum: majority}}', block('n1', 7788, {direction: 'both'})],
+	[
+		'ceph',
+		'ceph: {over: eth0, monitors: [n1..3], osds: {n1..3: 1}}',
+		block('n2', 6800, {lastPort: 7300, direction: 'both'}),
+	],
+	[
+		'gluster:a',
+		'gluster: {over: eth0, volumes: {a: {bricks: [n1..3]}}}',
+		block('n2', 49_152, {lastPort: 60_999}),
+	],
+	[
+		'drbd:a',
+		'drbd: {a: {nodes: [n1..3], over: eth0, quorum: majority}}',
+		block('n1', 7788, {direction: 'both'}),
+	],
 ] as const;
 
 for (const [storage, stack, rule] of STORES) {
 	test(`a rule on the TCP port of ${storage} stalls writes, and one on UDP does not (long)`, async t => {
 		const text = design(`${RING}, ${stack}`, `services: {vm: {server: n1, storage: '${storage}'}}`);
-		const outcome = (protocol: string) => outcomeOf(text, {...rule, protocol, for: '15s'}, {wait: '1min'}, {expect: {stallMax: '5s'}});
+		const outcome = (protocol: string) =>
+			outcomeOf(text, {...rule, protocol, for: '15s'}, {wait: '1min'}, {expect: {stallMax: '5s'}});
 		t.deepEqual([await outcome('tcp'), await outcome('udp')], ['failed', 'passed']);
 	});
 }
 
 test('a rule that leaves Ceph a way open has no answer (long)', async t => {
 	const text = design(`${RING}, ${STORES[2][1]}`, 'services: {vm: {server: n1, storage: ceph}}');
-	const outcome = (rule: object) => outcomeOf(text, rule, {wait: '1min'}, {expect: {quorate: 'members'}});
-	for (const rule of [block('n2', 3300), block('n2', 6789, {direction: 'both'}), block('n2', 6800, {direction: 'both'})]) {
+	const outcome = (rule: object) =>
+		outcomeOf(text, rule, {wait: '1min'}, {expect: {quorate: 'members'}});
+	for (const rule of [
+		block('n2', 3300),
+		block('n2', 6789, {direction: 'both'}),
+		block('n2', 6800, {direction: 'both'}),
+	]) {
 		t.is(await outcome(rule), 'could-not-tell');
 	}
 	t.is(await outcome(block('n1..3', 3300)), 'passed');
 });
 
 test('without the QDevice’s port, the last node of a pair loses quorum (long)', async t => {
-	const text = design('corosync: {links: [{over: eth0}], quorum: {device: {net: {host: box}}}}').replaceAll('1..3', '1..2').replace('bystander', 'arbiter');
+	const text = design('corosync: {links: [{over: eth0}], quorum: {device: {net: {host: box}}}}')
+		.replaceAll('1..3', '1..2')
+		.replace('bystander', 'arbiter');
 	const outcome = (...rules: readonly object[]) =>
-		outcomeOf(text, ...rules, {fault: 'node-kill', target: 'node:n2'}, {wait: '1min'}, {expect: {quorate: 'node:n1'}});
-	t.deepEqual([await outcome(), await outcome(block('box', 5403)), await outcome(block('n1', 5403))], ['passed', 'failed', 'passed']);
+		outcomeOf(
+			text,
+			...rules,
+			{fault: 'node-kill', target: 'node:n2'},
+			{wait: '1min'},
+			{expect: {quorate: 'node:n1'}},
+		);
+	t.deepEqual(
+		[await outcome(), await outcome(block('box', 5403)), await outcome(block('n1', 5403))],
+		['passed', 'failed', 'passed'],
+	);
 	t.is(await outcome(block('n1', 5403, {direction: 'both', mode: 'reject'})), 'failed');
 });
 
@@ -75,11 +113,16 @@ for (const transport of ['udpu', 'udp']) {
 	});
 }
 
-for (const [kind, port] of [['wireguard', 51_820], ['vxlan', 4789], ['tinc', 655]] as const) {
+for (const [kind, port] of [
+	['wireguard', 51_820],
+	['vxlan', 4789],
+	['tinc', 655],
+] as const) {
 	test(`a ${kind} tunnel goes down by its port, its interface or its daemon (long)`, async t => {
+		const vni = kind === 'vxlan' ? ', vni: 9' : '';
 		const text = design(
 			'corosync: {links: [{over: vpn}]}',
-			`overlays: {vpn: {kind: ${kind}, members: [n1..3], underlay: eth0, subnet: 10.9.0.0/24, device: vpn0, addresses: {n1..3: 10.9.0.$n}${kind === 'vxlan' ? ', vni: 9' : ''}}}`,
+			`overlays: {vpn: {kind: ${kind}, members: [n1..3], underlay: eth0, subnet: 10.9.0.0/24, device: vpn0, addresses: {n1..3: 10.9.0.$n}${vni}}}`,
 		);
 		for (const fault of [
 			block('n3', port, {direction: 'both'}),

@@ -8,6 +8,7 @@
 import {uniq} from 'es-toolkit/array';
 import {isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import type {PortRule} from '../../interface/port-rules.ts';
 import {blockedPorts, droppedAddresses, mutedTaps, partedPeers} from '../../interface/effective.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -44,10 +45,7 @@ export async function setFirewall(
 	const lostRoutes = unroutedAddresses.map(dropRuleIn('in'));
 	const dropped = droppedAddresses(lab.network, device, active);
 	const drops = dropped.map(dropRuleIn('ports'));
-	const blocks = blockedPorts(device, active).map(
-		({protocol, portNumber, lastPortNumber, mode, isOutgoing}) =>
-			`add rule inet ${TABLE} ${isOutgoing ? 'out oif' : 'ports iif'} != lo ${protocol} dport ${portNumber}${lastPortNumber === undefined ? '' : `-${lastPortNumber}`} ${mode === 'reject' && protocol === 'tcp' ? 'reject with tcp reset' : mode}`,
-	);
+	const blocks = blockedPorts(device, active).map(formatPortRule);
 	const rules = [...lostRoutes, ...drops, ...blocks];
 	// This removes the old rules. nft refuses to delete a table that does not exist, so the table is added first.
 	const script = [
@@ -115,4 +113,16 @@ function cabledAddresses({devices}: Network, id: DeviceId): readonly string[] {
 	return ports
 		.filter(({overlay}) => overlay === null)
 		.flatMap(({addresses}) => addresses.map(({address}) => address));
+}
+
+function formatPortRule({
+	protocol,
+	portNumber,
+	lastPortNumber,
+	mode,
+	isOutgoing,
+}: PortRule): string {
+	const ports = lastPortNumber === undefined ? portNumber : `${portNumber}-${lastPortNumber}`;
+	const verdict = mode === 'reject' && protocol === 'tcp' ? 'reject with tcp reset' : mode;
+	return `add rule inet ${TABLE} ${isOutgoing ? 'out oif' : 'ports iif'} != lo ${protocol} dport ${ports} ${verdict}`;
 }

@@ -39,10 +39,11 @@ const WORDS: Words = {
 	'guests-moved': ({guests, to}) => [`gave ${to} the guests`, ...guests],
 	part: ({servers: [server, other]}) => [`dropped the packets between ${server} and`, other],
 	drop: () => ['dropped the packets between', 'the sides, as a firewall rule would'],
-	'block-port': ({device, portNumber, lastPortNumber, mode, isOutgoing}) => [
-		`${mode === 'drop' ? 'dropped' : 'rejected'} the packets to port ${portNumber}${lastPortNumber === undefined ? '' : ` to ${lastPortNumber}`} ${isOutgoing ? 'from' : 'at'}`,
-		device,
-	],
+	'block-port': ({device, portNumber, lastPortNumber, mode, isOutgoing}) => {
+		const ports = lastPortNumber === undefined ? portNumber : `${portNumber} to ${lastPortNumber}`;
+		const deed = mode === 'drop' ? 'dropped' : 'rejected';
+		return [`${deed} the packets to port ${ports} ${isOutgoing ? 'from' : 'at'}`, device];
+	},
 	device: ({device, action}) => [OF_DEVICES[action], device],
 	container: ({device, name, action}) => [OF_PROCESSES[action], `${name}@${device}`],
 	daemon: ({device, daemon, action}) => [`${OF_PROCESSES[action]} ${daemon} on`, device],

@@ -40,19 +40,15 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 	const {world, host, nodeid} = options;
 	const peers = peersOf(cluster, nodeid);
 	const from = ringEnd(cluster, host.device);
-	const isOpen = (sender: DeviceId | null, to: DeviceId | null): boolean =>
-		blockOn(world, {from: sender, to, daemon: 'corosync', protocol: 'udp'}) === undefined;
-	const routeTo = ({device, address}: Peer): RouteNode | null =>
-		isOpen(host.server.id, device) ? world.router.unicast(host.device, address) : null;
+	const routeTo = (peer: Peer): RouteNode | null => routeToPeer(options, peer);
 	const arrive = arriveAtCorosync(world);
 	const ringInterface = followRingInterface(options, cluster);
 	const groupWay = (): RouteNode | null =>
-		ringInterface.isBound() && isOpen(host.server.id, null) ? world.router.multicast(from) : null;
+		ringInterface.isBound() && isOpen(world, host.server.id, null)
+			? world.router.multicast(from)
+			: null;
 
-	listen(
-		options,
-		() => cluster.transport !== 'udp' || (ringInterface.isBound() && isOpen(null, host.server.id)),
-	);
+	listen(options, () => cluster.transport !== 'udp' || ringInterface.isBound());
 
 	const send = (route: RouteNode | null, body: Datagram, startMs: number): void => {
 		if (route !== null) {
@@ -120,11 +116,17 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 	};
 }
 
+const isOpen = (world: World, from: DeviceId | null, to: DeviceId | null): boolean =>
+	blockOn(world, {from, to, daemon: 'corosync', protocol: 'udp'}) === undefined;
+
+const routeToPeer = ({world, host}: TransportOptions, {device, address}: Peer): RouteNode | null =>
+	isOpen(world, host.server.id, device) ? world.router.unicast(host.device, address) : null;
+
 function listen({world, host, receive}: TransportOptions, hearsGroup: () => boolean): void {
 	host.joinedGroupMs = world.nowMs;
 	host.corosyncListener = (body, atMs) => {
 		const {message, multicast} = body as Datagram;
-		if (!multicast || hearsGroup()) {
+		if (!multicast || (hearsGroup() && isOpen(world, null, host.server.id))) {
 			receive(message, multicast, atMs);
 		}
 	};
