@@ -2,14 +2,17 @@
 import test from 'ava';
 import {posingAsLab} from '../../src/app/prove/live-estimate.ts';
 import type {Engine, EngineOptions} from '../../src/engines/interface/engine.types.ts';
+import {notesOnTopic} from '../../src/engines/interface/events.ts';
 import {listResetNodes} from '../../src/engines/interface/resets.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
-import {WAITED} from '../../src/engines/interface/stored-words.ts';
+import {REHEARSED_END, WAITED} from '../../src/engines/interface/stored-words.ts';
 import {aroundPhase} from '../../src/engines/interface/timeline.ts';
 import {endsAsRehearsed} from '../../src/engines/readings/recovery.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {firstResetMs} from '../../src/engines/scenario/timers/watchdogs.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {hasSettledAfterFaults} from '../../src/outcome/history/cluster.ts';
+import {readSplitBrains} from '../../src/outcome/history/lasting-harm.ts';
 import {describeRunStory} from '../../src/outcome/words/story.ts';
 import {networkOf} from '../_support/networks.ts';
 import {haGuest, smallCluster, TWO_NODE} from '../_support/small-clusters.ts';
@@ -59,7 +62,7 @@ test('`split-brain` repairs after the first resets, sees the nodes rejoin, and d
 	);
 	t.regex(
 		describeRunStory(networkOf(WITH_CEPH), run) ?? '',
-		/all 3 nodes reset.*all joined again.*only the simulator kept the fault longer/,
+		/reset.*all joined again.*only the simulator kept the fault longer/,
 	);
 	t.like(result.tests, [{claims: [{key: 'splitBrain', status: 'pass'}]}]);
 	t.true(run.test?.departures?.some(({text}) => text.includes('watched the last fault')));
@@ -136,9 +139,42 @@ test('a rehearsal that leaves out a part of the design ends nothing', async t =>
 	t.deepEqual([await ends(design), await ends(design + guest)], [true, false]);
 });
 
-test('settings that allow a split brain get the whole time, and fail', async t => {
+test('a loop is watched for a fixed time, also where the lab resets no node', async t => {
+	const {live} = await inLab(
+		WITH_CEPH,
+		'split-brain',
+		WITH_CEPH.replace('highlyAvailable: true', 'highlyAvailable: false'),
+	);
+	const [note] = notesOnTopic(onePairApart(live).events, REHEARSED_END);
+	const watchedMs = Number(note?.values['afterMs']);
+	const resetMs = firstResetMs(networkOf(WITH_CEPH));
+	t.true(watchedMs > resetMs && watchedMs < 1.5 * resetMs);
+});
+
+const TWO_BRICKS = smallCluster({
+	nodes: 3,
+	preset: 'proxmox-ve-8',
+	rest: `  gluster: {over: eth0, volumes: {vmdata: {bricks: [n1, n2], clients: [n1, n2, n3]}}}
+services:
+  vm1..3: {server: n1..3, network: eth0, highlyAvailable: true, storage: 'gluster:vmdata'}`,
+});
+
+test('settings that allow a split brain are watched until one shows, and fail', async t => {
 	const pair = smallCluster({nodes: 2, corosync: TWO_NODE, rest: haGuest('n2')});
-	const {result, live} = await inLab(pair, 'split-brain');
-	t.false(live.some(endsAsRehearsed));
+	t.is((await inLab(pair, 'split-brain')).result.outcome, 'failed');
+	const {result, live} = await inLab(TWO_BRICKS, 'split-brain');
 	t.is(result.outcome, 'failed');
+	const [shown, ...unfinished] = live.toSorted((a, b) => b.events.length - a.events.length);
+	t.true(shown !== undefined && readSplitBrains(networkOf(TWO_BRICKS), shown).length > 0);
+	t.regex(
+		(shown && describeRunStory(networkOf(TWO_BRICKS), shown)) ?? '',
+		/recovery not waited for/,
+	);
+	t.true(unfinished.length > 0);
+	for (const {status, title} of unfinished) {
+		t.is(status, 'not-applicable');
+		t.true(
+			result.engine.notes.some(note => note.includes('did not finish') && note.includes(title)),
+		);
+	}
 });

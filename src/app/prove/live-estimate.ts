@@ -21,7 +21,9 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
+import {readSplitBrains} from '../../outcome/history/lasting-harm.ts';
 import {findRehearsedEnd} from './find-end.ts';
+import {endsAtSplitBrain, showsSplitBrain} from './first-split-brain.ts';
 
 /** The time that a lab needs on two cores besides the timers: to start containers and daemons, and to ask the nodes in each scenario. */
 const START_MS = {lab: 4000, device: 600, store: 15_000};
@@ -83,15 +85,30 @@ export function timeLeftMs(expected: ExpectedTimes, {running, open, labs}: Remai
 async function rehearse({network, plans, seed}: Request): Promise<ExpectedTimes> {
 	const inLab = labNetwork(network);
 	const expected = new Map<string, ExpectedRun>();
+	let firstSplitMs = Infinity;
 	for (const plan of plans.filter(({refusal}) => refusal === null)) {
 		const inFull = await rehearseRun(inLab, plan, seed);
+		const hasSplit =
+			inFull !== undefined &&
+			endsAtSplitBrain(plan) &&
+			readSplitBrains(inLab, inFull.run).length > 0;
+		const hasFailed: PlannedRun['hasFailed'] = engine => showsSplitBrain(inLab, plan, engine);
 		const rehearsedEnd = inFull && findRehearsedEnd(inLab, plan, inFull.run);
-		const rehearsal = rehearsedEnd
-			? await rehearseRun(inLab, {...plan, rehearsedEnd}, seed)
-			: inFull;
+		const rehearsal =
+			rehearsedEnd || hasSplit
+				? await rehearseRun(inLab, {...plan, rehearsedEnd, ...(hasSplit && {hasFailed})}, seed)
+				: inFull;
 		if (rehearsal !== undefined) {
 			const {run, spendsLab} = rehearsal;
-			expected.set(plan.id, {...timesOf(inLab, run), spendsLab, rehearsedEnd});
+			const times = timesOf(inLab, run);
+			expected.set(plan.id, {...times, spendsLab, rehearsedEnd});
+			firstSplitMs = hasSplit ? Math.min(firstSplitMs, times.runMs) : firstSplitMs;
+		}
+	}
+	for (const {id} of plans.filter(endsAtSplitBrain)) {
+		const times = expected.get(id);
+		if (times !== undefined) {
+			expected.set(id, {...times, runMs: Math.min(times.runMs, firstSplitMs)});
 		}
 	}
 	return expected;

@@ -19,6 +19,7 @@ import {composeNotes} from './compose-notes.ts';
 import {conclude, concludeProof, type Found, concludeWithoutAdvice} from './conclude.ts';
 import {withFailedChecks} from './failed-checks.ts';
 import {fillInTests, shareWork} from './fill-in.ts';
+import {endAtFirstSplitBrain} from './first-split-brain.ts';
 import {keepingFinished} from './interrupted.ts';
 import {type LabFile, separateLabFiles} from './lab-files.ts';
 import {labResults, withDisagreements} from './lab-results.ts';
@@ -272,12 +273,21 @@ async function measure(engine: Engine, all: PlannedWork, request: Request): Prom
 		const open = plans.filter(({id}) => expected.has(id));
 		onEstimate?.(timeLeftMs(expected, {running: [], open, labs}));
 	}
-	return keepingFinished({...all, plans}, onInterrupted, async work => {
-		const first = await runInLabs(engine, {work, labs, freshEngine, hasRoom, expected});
+	const {
+		plans: watched,
+		isOver,
+		conclude: withUnfinished,
+	} = endAtFirstSplitBrain(all.network, plans);
+	return keepingFinished({...all, plans: watched}, onInterrupted, async work => {
+		const ran = await runInLabs(engine, {work, labs, freshEngine, hasRoom, expected, isOver});
+		const {runs, notes} = withUnfinished(ran.runs);
+		const first = {...ran, runs};
 		// If the run that had the host to itself was not skewed, only the other labs can have skewed the rest.
 		const steady = first.runs.find(({tags}) => tags.includes('steady'));
 		const wasQuiet = labs > 1 && steady && explainDistrust(work.network, steady) === null;
-		return measureAgain(first, {work, freshEngine, includesTimes: retryBusy || wasQuiet === true});
+		const includesTimes = retryBusy || wasQuiet === true;
+		const again = await measureAgain(first, {work: {...work, plans}, freshEngine, includesTimes});
+		return {...again, notes: [...notes, ...again.notes]};
 	});
 }
 

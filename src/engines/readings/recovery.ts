@@ -20,7 +20,11 @@ export const tunnelRecoveryMs = ({overlays}: Network): number =>
 	maxOf(overlays.map(recoveryMsOf), 0);
 
 export const isRecoveryCutShort = (network: Network, run: ScenarioRun): boolean =>
-	endsBeforeBoot(run) || endsBeforeTunnels(network, run);
+	endsBeforeBoot(run) || endsAtFailure(run) || endsBeforeTunnels(network, run);
+
+/** Whether a live lab has ended the run because its test had failed. It waits for no recovery then. */
+export const endsAtFailure = ({events}: Pick<ScenarioRun, 'events'>): boolean =>
+	notesOnTopic(events, REHEARSED_END).some(({values}) => values['reason'] === 'failed');
 
 /** Whether a live lab has repaired its faults, and not waited for a node that was reset. Nodes that are reset over and over never come to rest. */
 export const endsBeforeBoot = ({evidence, events}: ScenarioRun): boolean =>

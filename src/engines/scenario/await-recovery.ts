@@ -1,6 +1,7 @@
 /** The wait for the cluster after a run's repair. */
 import type {DeviceId} from '../../core/ids.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
+import {endsAtFailure} from '../readings/recovery.ts';
 import type {ScenarioLab} from './lab.ts';
 import {briefRecoveryMs, fullRecoveryMs, type Patience} from './patience.ts';
 import type {PlannedRun} from './plan.types.ts';
@@ -11,6 +12,12 @@ export async function awaitRecovery(
 	lab: ScenarioLab,
 	patience: Patience,
 ): Promise<boolean> {
+	const history = lab.engine.history();
+	if (
+		endsAtFailure({events: history.slice(history.findLastIndex(({kind}) => kind === 'scenario'))})
+	) {
+		return false;
+	}
 	// The simulator always waits for the full recovery, because simulated minutes are cheap.
 	const isFull = plan.recovery === 'full' || lab.engine.kind === 'simulator';
 	const recoveryMs = isFull ? fullRecoveryMs(lab, patience) : briefRecoveryMs(lab, patience);

@@ -49,6 +49,7 @@ export type ScenarioLab = Agenda & {
 	awaitsResetNodes: boolean;
 	/** Lets the waits that follow end as soon as the run has gone as its rehearsal did. */
 	readonly expectEnd: RehearsalWatch['expect'];
+	readonly hasSeenEnough: RehearsalWatch['hasSeenEnough'];
 	/** Whether the cluster has repeatedly failed to form without any fault, so that no tunnel's timer is worth waiting for. */
 	neverForms: boolean;
 	/** When a vote was last seen to be missing, or 0. It is not set unless the run follows the votes for a deadline of `links`. */
@@ -125,6 +126,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		files: null,
 		awaitsResetNodes: true,
 		expectEnd: rehearsal.expect,
+		hasSeenEnough: rehearsal.hasSeenEnough,
 		neverForms: false,
 		jobs: new Map(),
 		reached: new Map(),

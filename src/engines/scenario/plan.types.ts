@@ -3,6 +3,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Rhythm} from '../faults/_fault.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Effect} from '../interface/effect.types.ts';
+import type {Engine} from '../interface/engine.types.ts';
 import type {Expectation, WrittenClaim} from '../interface/expectation.types.ts';
 import type {FaultEvent} from '../interface/history.types.ts';
 import type {Postcondition} from '../interface/postcondition.types.ts';
@@ -37,6 +38,8 @@ export type PlannedRun = {
 	readonly hasOneEngine?: boolean;
 	/** Set if a live lab need not wait until the cluster has settled under the last fault. */
 	readonly rehearsedEnd?: RehearsedEnd | undefined;
+	/** Set if a live run may end, without its recovery, as soon as its test has failed. */
+	readonly hasFailed?: (engine: Pick<Engine, 'history' | 'nowMs' | 'evidence'>) => boolean;
 	/** The reason why the scenario cannot run on this design, or `null` if it can. */
 	readonly refusal: string | null;
 	/** Whether it is refused although it applies to the design. A test is then not skipped, and has no answer. */

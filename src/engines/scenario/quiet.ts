@@ -25,6 +25,8 @@ type Quiet = {
 	readonly isLooping: () => boolean;
 	/** Whether corosync sends its messages by multicast. */
 	readonly usesMulticast: boolean;
+	/** Whether a live test has seen enough, so that the wait ends as at its limit. */
+	readonly hasSeenEnough?: (() => boolean) | undefined;
 	/** Waits for blocked writes, and tells whether any went on. */
 	readonly awaitWrites: (untilMs: number) => Promise<boolean>;
 };
@@ -78,7 +80,8 @@ async function untilUnstuck(
 	const {history, nowMs} = quiet.engine;
 	const outlasts = outlastsTimers(wait) && limitMs > 0;
 	const untilMs = Math.min(nowMs() + STUCK_MS_MAX, wait.untilMs ?? Infinity);
-	const isOver = (): boolean => nowMs() >= untilMs || quiet.isLooping();
+	const isOver = (): boolean =>
+		nowMs() >= untilMs || quiet.isLooping() || quiet.hasSeenEnough?.() === true;
 	for (;;) {
 		const [begin, beginMs] = [history().length, nowMs()];
 		const timersMs = outlasts ? Math.max(0, quiet.timersEndMs() - beginMs) : 0;
@@ -130,11 +133,12 @@ async function untilQuiet(
 		if (guests?.isOver === true) {
 			return 'met';
 		}
-		if (nowMs >= deadlineMs || willNotSettle(quiet, flapsFromMs)) {
+		if (nowMs >= deadlineMs || isPointless(quiet, flapsFromMs)) {
 			return 'limit';
 		}
+		const lookMs = nowMs + longestNapMs(quiet);
 		// The time is rounded up, because a wait below the clock's resolution would never advance it.
-		const untilMs = (ms: number): number => Math.ceil(Math.min(ms, deadlineMs) - nowMs);
+		const untilMs = (ms: number): number => Math.ceil(Math.min(ms, deadlineMs, lookMs) - nowMs);
 		if (timersMs > nowMs) {
 			await agenda.waitFor(timersRest, untilMs(timersMs));
 		} else if (guests !== null) {
@@ -146,6 +150,15 @@ async function untilQuiet(
 		}
 	}
 }
+
+const isPointless = (quiet: Quiet, flapsFromMs: number): boolean =>
+	willNotSettle(quiet, flapsFromMs) || quiet.hasSeenEnough?.() === true;
+
+/** No event says that a test has seen enough, so that is asked this often. */
+const ENOUGH_RECHECK_MS = 2000;
+
+const longestNapMs = ({hasSeenEnough}: Quiet): number =>
+	hasSeenEnough === undefined ? Infinity : ENOUGH_RECHECK_MS;
 
 /** How often an HA manager that is at work is asked again. */
 const HA_RECHECK_MS = 1000;

@@ -202,7 +202,7 @@ async function perform(
 			for (const [index, step] of plan.steps.entries()) {
 				await driver.take(step);
 				if (index === lastWrittenIndex(plan)) {
-					lab.expectEnd(plan.rehearsedEnd);
+					lab.expectEnd(plan);
 				}
 			}
 			const doneAtMs = await driver.finish();

@@ -16,6 +16,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lengthOf} from '../../engines/interface/spans.ts';
 import {
 	endsAsRehearsed,
+	endsAtFailure,
 	endsBeforeBoot,
 	isRecoveryCutShort,
 } from '../../engines/readings/recovery.ts';
@@ -57,7 +58,7 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 		...describeCluster({network, run, steps}),
 		...describeRunOutages(network, run, steps),
 		...(isRecoveryCutShort(network, run)
-			? [`${endsBeforeBoot(run) ? 'the boot' : 'recovery of the tunnels'} not waited for`]
+			? [`${nameUnawaited(run)} not waited for`]
 			: recoveryWords(timeline, steps)),
 		...describeRehearsedEnd(run),
 		...(run.endedEarly === true ? ['the steps ended before the cluster had settled'] : []),
@@ -195,4 +196,11 @@ function describeLastingLoss({network, run, steps}: Steps, {fromMs}: Disruption)
 	return hadQuorum(timeline, run)
 		? 'no quorum until the repair'
 		: 'there was no quorum from the start';
+}
+
+function nameUnawaited(run: ScenarioRun): string {
+	if (endsAtFailure(run)) {
+		return 'the recovery';
+	}
+	return endsBeforeBoot(run) ? 'the boot' : 'recovery of the tunnels';
 }

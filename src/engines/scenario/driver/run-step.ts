@@ -173,7 +173,7 @@ async function runWait(
 	if (until !== 'formed') {
 		await lab.waitForQuiet({...patience, endsIfFlapping: limitMs === null}, allMs - brokenMs);
 		// Guests sit out a short wait for their disks, so lost storage has not shown before those time out.
-		if (until === 'reacted' && hasBlockedStore(lab)) {
+		if (until === 'reacted' && awaitsBlockedStore(lab)) {
 			await lab.pass(HARM_MS.diskTimeout);
 		}
 		return;
@@ -185,6 +185,9 @@ async function runWait(
 	// This gives the recovery an earlier timestamp than the end of the steps.
 	await lab.pass(1);
 }
+
+const awaitsBlockedStore = (lab: ScenarioLab): boolean =>
+	hasBlockedStore(lab) && !lab.hasSeenEnough();
 
 function hasBlockedStore({network, engine}: ScenarioLab): boolean {
 	const {workload, idle} = situationAfter(network, engine.history());
