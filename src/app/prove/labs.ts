@@ -6,6 +6,7 @@
  *   lab 3   next ───── next ───── next ──   lab 5 ·····┴ round trips, alone
  *
  * A lab takes runs until one does not leave it as it was. Round trips are timed last, because their lab can then start while the others finish.
+ * They do not wait for a lab that stays idle meanwhile.
  */
 import {partition, sortBy} from 'es-toolkit/array';
 import {hasProblem, RingproofError} from '../../core/errors.ts';
@@ -18,6 +19,7 @@ import {whyEngineCannotRun} from '../../engines/scenario/beyond-engine.ts';
 import {runsAlone} from '../../engines/scenario/measuring.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {hasCertainFailure} from './certain-failure.ts';
+import {followIdleLab, type IdleLab, untilAllIdle} from './idle-labs.ts';
 import {joinedCaptures} from './joined-captures.ts';
 import {followLabs, type LabBoard} from './lab-progress.ts';
 import {type ExpectedTimes, freshRunMs} from './live-estimate.ts';
@@ -48,18 +50,24 @@ type Schedule = LabsRequest & {
 	readonly runs: ScenarioRun[];
 	/** The end of each lab that is starting, running or being removed. */
 	readonly active: Set<Promise<void>>;
+	/** All labs so far. */
+	readonly started: IdleLab[];
+	/** The ids of the runs that timed round trips beside an idle lab. */
+	readonly timedBeside: string[];
 	/** What the labs that have ended gave. */
 	readonly ended: Ran[];
 	readonly failure: AbortController;
 	readonly board: LabBoard;
 	readonly isAlone: (plan: PlannedRun | undefined) => boolean;
-	startedCount: number;
 	/** The most labs from now on. */
 	limit: number;
 };
 
 /** Returns the runs in the plans' order. A lab that fails ends the others, and all are removed before the error is thrown. */
-export async function runInLabs(first: Engine, request: LabsRequest): Promise<Ran> {
+export async function runInLabs(
+	first: Engine,
+	request: LabsRequest,
+): Promise<Ran & Pick<Schedule, 'timedBeside'>> {
 	const {plans, network} = request.work;
 	const [runnable, refused] = partition(
 		plans,
@@ -81,6 +89,7 @@ export async function runInLabs(first: Engine, request: LabsRequest): Promise<Ra
 	request.work.signal?.throwIfAborted();
 	return {
 		runs: plans.flatMap(({id}) => runs.find(run => run.id === id) ?? []),
+		timedBeside: schedule.timedBeside,
 		versions: ended[0]?.versions ?? {},
 		captures: joinedCaptures(ended.flatMap(({captures}) => captures)),
 	};
@@ -109,11 +118,12 @@ function openSchedule(request: LabsRequest, plans: PlannedRun[]): Schedule {
 		open,
 		runs: [],
 		active: new Set(),
+		started: [],
+		timedBeside: [],
 		ended: [],
 		failure,
 		board: followLabs(request, open),
 		isAlone,
-		startedCount: 0,
 		limit: shared.filter(isHeavy).length > HEAVY_LABS_MAX ? Math.min(labs, HEAVY_LABS_MAX) : labs,
 	};
 }
@@ -134,15 +144,20 @@ function startLab(
 	engine: Promise<Engine>,
 	refused: readonly PlannedRun[] = [],
 ): void {
-	const {open, runs, active, failure} = schedule;
+	const {open, runs, active, started, failure} = schedule;
 	const plans = [...refused, ...open.splice(0, 1)];
-	const others = [...active];
+	const [others, idle] = [[...started], followIdleLab()];
 	const mayBeCrowded = schedule.limit > 1;
 	const isCrowdedOut = (error: unknown): boolean =>
-		hasProblem(error, LAB_TOO_LARGE) && mayBeCrowded && schedule.startedCount > 1;
-	schedule.startedCount += 1;
+		hasProblem(error, LAB_TOO_LARGE) && mayBeCrowded && started.length > 1;
+	started.push(idle);
 	schedule.limit = schedule.isAlone(plans.at(-1)) ? 1 : schedule.limit;
-	const end = runLab(schedule, engine, {plans, others, isCrowdedOut})
+	const isWatched = open.some(schedule.isAlone) && !schedule.work.plans.some(isHeavy);
+	const end = runLab(schedule, isWatched ? engine.then(idle.watch) : engine, {
+		plans,
+		others,
+		isCrowdedOut,
+	})
 		.catch((error: unknown) => {
 			if (isCrowdedOut(error)) {
 				schedule.limit = 1;
@@ -153,15 +168,21 @@ function startLab(
 				failure.abort(error);
 			}
 		})
-		.finally(() => active.delete(end));
+		.finally(() => {
+			active.delete(end);
+			idle.end();
+		});
 	active.add(end);
 }
+
+/** The timing of round trips may take longer than its estimate. */
+const TIMING_MARGIN_FACTOR = 2;
 
 type LabStart = {
 	/** The plans that the lab was started for. */
 	readonly plans: readonly PlannedRun[];
-	/** The ends of the labs that were there before it. */
-	readonly others: readonly Promise<void>[];
+	/** The labs that were started before it. */
+	readonly others: readonly IdleLab[];
 	/** Whether an error only says that the lab did not fit beside others. */
 	readonly isCrowdedOut: (error: unknown) => boolean;
 };
@@ -177,14 +198,21 @@ async function runLab(
 	const mayShare = (): boolean => !isAlone(open[0]) && active.size <= schedule.limit;
 	const limitAtStart = schedule.limit;
 	let isSpent = false;
-	async function* queue(): AsyncGenerator<PlannedRun> {
-		if (isTiming) {
-			row.onProgress({kind: 'waiting', text: 'waiting for the other labs to end'});
-			await Promise.all(others);
+	const awaitOthers = async (plan: PlannedRun | undefined): Promise<void> => {
+		if (isTiming && plan !== undefined) {
+			row.onProgress({kind: 'waiting', text: 'waiting for the other labs'});
+			const {runMs = Infinity} = schedule.expected?.get(plan.id) ?? {};
+			const isShared = await untilAllIdle(others, TIMING_MARGIN_FACTOR * runMs);
+			schedule.timedBeside.push(...(isShared ? [plan.id] : []));
 		}
+	};
+	async function* queue(): AsyncGenerator<PlannedRun> {
+		await awaitOthers(plans.at(-1));
 		yield* plans;
 		while (!isSpent && hasOpen(schedule) && (isTiming || mayShare())) {
-			yield* open.splice(0, 1).map(row.take);
+			const next = open.splice(0, 1).map(row.take);
+			await awaitOthers(next[0]);
+			yield* next;
 		}
 	}
 	try {

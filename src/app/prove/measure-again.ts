@@ -24,6 +24,8 @@ type Request = {
 	readonly freshEngine: () => Promise<Engine>;
 	/** Whether runs with only skewed round trips are measured again. Runs in which the cluster stalled always are. */
 	readonly includesTimes: boolean;
+	/** The runs that were timed beside an idle lab. If they are skewed, that lab may be the cause. */
+	readonly timedBeside?: readonly string[];
 };
 
 /** After so many second runs that stalled as well, the host is taken to stay overloaded. */
@@ -35,12 +37,14 @@ const STALLED_AGAIN_MAX = 2;
  */
 export async function measureAgain(
 	first: Ran,
-	{work, freshEngine, includesTimes}: Request,
+	{work, freshEngine, includesTimes, timedBeside = []}: Request,
 ): Promise<MeasuredAgain> {
 	const {network, plans, onProgress} = work;
 	const hasStalled = (run: ScenarioRun): boolean => stallOf(network, run) !== null;
 	const isSkewed = (run: ScenarioRun): boolean =>
-		includesTimes ? explainDistrust(network, run) !== null : hasStalled(run);
+		includesTimes || timedBeside.includes(run.id)
+			? explainDistrust(network, run) !== null
+			: hasStalled(run);
 	const stalled = first.runs.filter(run => isSkewed(run) && !hasCertainFailure(network, run));
 	// A large lab can stall its own host, and would do so again.
 	if (stalled.length === 0 || !(includesTimes || leavesDoubt(network, {...first, stalled}))) {

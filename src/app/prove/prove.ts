@@ -279,14 +279,26 @@ async function measure(engine: Engine, all: PlannedWork, request: Request): Prom
 		conclude: withUnfinished,
 	} = endAtFirstSplitBrain(all.network, plans);
 	return keepingFinished({...all, plans: watched}, onInterrupted, async work => {
-		const ran = await runInLabs(engine, {work, labs, freshEngine, hasRoom, expected, isOver});
+		const {timedBeside, ...ran} = await runInLabs(engine, {
+			work,
+			labs,
+			freshEngine,
+			hasRoom,
+			expected,
+			isOver,
+		});
 		const {runs, notes} = withUnfinished(ran.runs);
 		const first = {...ran, runs};
 		// If the run that had the host to itself was not skewed, only the other labs can have skewed the rest.
 		const steady = first.runs.find(({tags}) => tags.includes('steady'));
 		const wasQuiet = labs > 1 && steady && explainDistrust(work.network, steady) === null;
 		const includesTimes = retryBusy || wasQuiet === true;
-		const again = await measureAgain(first, {work: {...work, plans}, freshEngine, includesTimes});
+		const again = await measureAgain(first, {
+			work: {...work, plans},
+			freshEngine,
+			includesTimes,
+			timedBeside,
+		});
 		return {...again, notes: [...notes, ...again.notes]};
 	});
 }
