@@ -28,7 +28,7 @@ import {
 	stopLabDaemon,
 	thawLabDaemon,
 } from './processes/node-daemons.ts';
-import {changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
+import {changeMoves, changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
 import {changePlugs, type EffectsChange} from './panel/swapped-plugs.ts';
 import {setCable} from './panel/wiring.ts';
 import {updateTraffic} from './traffic/flows.ts';
@@ -82,6 +82,8 @@ async function enactRequest(lab: Lab, effect: Effect, active: readonly Effect[])
 		await changeStandby(lab, effect.device, active);
 	} else if (effect.kind === 'guests-off') {
 		await changeTargetRoles(lab, effect.guests, active);
+	} else if (effect.kind === 'guests-moved') {
+		await changeMoves(lab, effect.guests, active);
 	} else if (effect.kind === 'noout') {
 		await changeNoout(lab, effect.device, active);
 	}

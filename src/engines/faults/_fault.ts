@@ -18,6 +18,8 @@ export type Fault = {
 	readonly titleOfSides?: string;
 	/** Set if a step may leave the target out. It is the whole title then. */
 	readonly titleWithoutTarget?: string;
+	/** It replaces `title` where Pacemaker has another word. */
+	readonly titleWithPacemaker?: string;
 	readonly description: string;
 	/** The kinds of target that the fault accepts. Any other is an error in the scenario. */
 	readonly accepts: readonly TargetKind[];

@@ -2,6 +2,7 @@
  * What an engine cannot see of a fault. Every fault lists its blind spots under `unseen`. The rules in `outcome/doubts` and
  * `outcome/left-out` take the answer from a claim that rests on one, and a test holds an example of that for each.
  */
+import {askedMoves} from '../interface/guests-by-hand.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
@@ -78,7 +79,11 @@ export const BLIND_SPOTS: Readonly<Record<BlindSpotId, BlindSpot>> = {
 	'ha-manager': {
 		engines: ['docker'],
 		text: 'what Proxmox VE’s HA manager does with guests',
-		applies: network => movedGuests(network).length > 0 && network.cluster?.fencing === null,
+		applies: (network, effects) =>
+			network.cluster?.fencing === null &&
+			movedGuests(network).some(
+				({name}) => effects[0]?.kind !== 'guests-moved' || askedMoves(effects).has(name),
+			),
 	},
 	'kernel-clients': {
 		engines: ['docker'],

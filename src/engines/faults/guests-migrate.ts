@@ -2,7 +2,7 @@ import * as z from 'zod';
 
 import {suggest} from '../../core/nearest.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
-import {startObstacle} from '../../model/workload/ha-rules.ts';
+import {migrationObstacle} from '../../model/workload/ha-rules.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {guestNames, guestsNamed} from './_named-guests.ts';
@@ -12,10 +12,12 @@ export const guestsMigrate = defineFault({
 	kind: 'guests-migrate',
 	title: 'Migration of guests away from',
 	description:
-		'Guests outside HA are migrated by hand, and back when the fault ends. ' +
-		'A guest stays where it is without a path. The next step follows their arrival, whose time `within` counts. A container restarts, which counts as 10 s.',
+		'Guests are migrated, and back when the fault ends. A guest stays where it is without a path. ' +
+		'Outside HA, the next step follows their arrival, whose time `within` counts, and a container restarts, which counts as 10 s. ' +
+		'An HA guest moves in the manager’s time, so expect its arrival before the next fault. ' +
+		'Pacemaker stops and starts it (`pcs resource move`), and afterwards leaves it there unless it prefers another node.',
 	accepts: ['node'],
-	unseen: ['migration-data'],
+	unseen: ['migration-data', 'ha-manager'],
 	params: z.strictObject({
 		to: z
 			.record(z.string(), guestNames, {error: 'servers with their guests, such as `{pve2: [web]}`'})
@@ -30,13 +32,14 @@ export const guestsMigrate = defineFault({
 			}
 			const guests = guestsNamed(network, names);
 			for (const guest of guests) {
-				if (movedGuests(network).includes(guest)) {
+				const isManaged = movedGuests(network).includes(guest);
+				if (isManaged && !guest.group.includes(to)) {
 					throw notRealisable(
-						`The HA manager places "${guest.name}".`,
-						'Evacuate its server with `node-maintenance`.',
+						`The \`group\` of "${guest.name}" does not allow "${to}".`,
+						`Choose one of ${guest.group.join(', ')}.`,
 					);
 				}
-				const obstacle = startObstacle(network, guest, to);
+				const obstacle = migrationObstacle(network, guest, to);
 				if (obstacle !== null) {
 					throw notRealisable(`"${to}" lacks the ${obstacle} for "${guest.name}".`);
 				}

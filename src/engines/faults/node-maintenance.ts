@@ -6,9 +6,10 @@ import {orderIsCarriedOut} from './_postconditions.ts';
 export const nodeMaintenance = defineFault({
 	kind: 'node-maintenance',
 	title: 'Maintenance mode of',
+	titleWithPacemaker: 'Standby of',
 	description:
 		'`ha-manager crm-command node-maintenance enable`: highly available guests move to other servers while they run, ' +
-		'and return when the fault ends. What the HA manager does not run stays.',
+		'and return when the fault ends. What the HA manager does not run stays. With Pacemaker it is `pcs node standby`.',
 	accepts: ['node'],
 	unseen: ['ha-manager', 'migration-data'],
 	start({network, targets}) {

@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {guestNamed} from '../../model/network/queries/moved-guests.ts';
+import {guestNamed, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {migrationPairs, type GuestMove} from '../../model/workload/traffic/networks.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {stoppedGuests} from '../interface/guests-by-hand.ts';
@@ -33,6 +33,7 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 			.flatMap(({guests, to}) =>
 				guests
 					.flatMap(name => guestNamed(network, name) ?? [])
+					.filter(guest => !movedGuests(network).includes(guest))
 					.map(guest => ({
 						guest,
 						from: state.hosts.get(guest.name) ?? guest.server,

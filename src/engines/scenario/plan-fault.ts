@@ -1,4 +1,5 @@
 /** Turns a step's fault into its effects, its postconditions and its title. */
+import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {isSubset, uniq} from 'es-toolkit/array';
 import {RingproofError} from '../../core/errors.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
@@ -76,7 +77,8 @@ export function planFault(
 	const details = words.detail === undefined ? fault.details(words.params) : [words.detail];
 	const {network, isOwnTest, isNamed} = aim;
 	const hit = fault.titleOfSides === undefined ? targets : sidesOf(step, aim);
-	const title = [subjectOf(fault, hit), ...details].join(', ');
+	const ownTitle = haManagerOf(network) === 'pacemaker' ? fault.titleWithPacemaker : undefined;
+	const title = [subjectOf({...fault, title: ownTitle ?? fault.title}, hit), ...details].join(', ');
 	const request = {
 		network,
 		targets: hit,

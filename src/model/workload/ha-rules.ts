@@ -155,6 +155,20 @@ export function startObstacle(
 	return guest.kind === 'vm' && guest.memoryBytes > totalBytes ? 'memory' : null;
 }
 
+/** Whether a migration copies the guest's disk (pve-ha-manager, Resources/PVEVM.pm, `with-local-disks`). A failover cannot. */
+export const takesDiskAlong = ({storage, replication}: Guest): boolean =>
+	storage === 'local' && replication === null;
+
+/** What a node lacks to take a guest that migrates to it. Pacemaker copies no disk. */
+export const migrationObstacle = (network: Network, guest: Guest, node: DeviceId) =>
+	startObstacle(
+		network,
+		takesDiskAlong(guest) && haManagerOf(network) !== 'pacemaker'
+			? {...guest, storage: 'none'}
+			: guest,
+		node,
+	);
+
 function lacksDisk(network: Network, guest: Guest, node: DeviceId): boolean {
 	if (guest.storage === 'ceph') {
 		return withoutWayToCeph(network).has(node);

@@ -1,7 +1,7 @@
-/** What people ask of Pacemaker: a node in maintenance, which it calls standby, and guests that are to stay stopped. */
+/** What people ask of Pacemaker: a node in maintenance, which it calls standby, and guests that are to move or stay stopped. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Effect} from '../../interface/effect.types.ts';
-import {stoppedGuests} from '../../interface/guests-by-hand.ts';
+import {askedMoves, stoppedGuests} from '../../interface/guests-by-hand.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 import {canRun, type Lab} from '../lab.ts';
@@ -46,6 +46,34 @@ export async function changeTargetRoles(
 			role,
 		] as const;
 		await executeOrThrow(adminNode.container, words);
+	}
+}
+
+/** Moves guests with a constraint that prefers the node, or clears that. */
+export async function changeMoves(
+	{nodes, network}: Lab,
+	guests: readonly string[],
+	active: readonly Effect[],
+): Promise<void> {
+	const adminNode = anyPacemakerNode(nodes);
+	if (adminNode === undefined) {
+		return;
+	}
+	for (const {name} of movedGuests(network).filter(guest => guests.includes(guest.name))) {
+		const to = askedMoves(active).get(name)?.to;
+		await executeOrThrow(adminNode.container, ['crm_resource', '-r', idOf(name), '--clear']);
+		if (to !== undefined) {
+			// This is the constraint of `--move`, which would refuse a guest that is there already.
+			const constraint = `<rsc_location id="cli-prefer-${idOf(name)}" rsc="${idOf(name)}" node="${to}" score="INFINITY"/>`;
+			await executeOrThrow(adminNode.container, [
+				'cibadmin',
+				'--create',
+				'--scope',
+				'constraints',
+				'--xml-text',
+				constraint,
+			]);
+		}
 	}
 }
 

@@ -1,4 +1,5 @@
 /** Says what a fault's effects hit. */
+import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
@@ -53,7 +54,12 @@ const WORDS: Words = {
 export function effectClauses(network: Network, effects: readonly Effect[]): readonly string[] {
 	const all = effects.flatMap(effect => {
 		const [usual, ...subjects] = WORDS[effect.kind](effect as never);
-		const deed = spedUp(network, [effect]) === null ? usual : 'changed';
+		const isStandby = effect.kind === 'maintenance' && haManagerOf(network) === 'pacemaker';
+		const deed = isStandby
+			? 'set standby for'
+			: spedUp(network, [effect]) === null
+				? usual
+				: 'changed';
 		return subjects.map(subject => ({deed, subject, effect}));
 	});
 	return [...groupBy(all, ({deed}) => deed)].map(([deed, group]) => {

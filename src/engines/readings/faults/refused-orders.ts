@@ -1,6 +1,9 @@
 /** Finds the steps that give the cluster an order, such as a migration, which it did not carry out. */
+import {ofKind} from '../../../core/of-kind.ts';
+import {askedMoves} from '../../interface/guests-by-hand.ts';
+import {holderKey} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import {haManagerOf, movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {FaultEvent} from '../../interface/history.types.ts';
 import {quorateSpans} from '../../interface/quorum-time.ts';
@@ -77,8 +80,20 @@ function findRefusedMoves(
 ): RefusedOrder | null {
 	const moves =
 		listChangesByHand(network, run).find(({event}) => event === start)?.state.moves ?? [];
-	if (moves.length === 0) {
+	const managed = [...askedMoves(start.effects)].filter(([name]) =>
+		movedGuests(network).some(guest => guest.name === name),
+	);
+	if (moves.length + managed.length === 0) {
 		return {reason: 'the guests were there already'};
+	}
+	const left = managed.flatMap(([name, {to}]) =>
+		hasArrived(network, run, {start, name, to}) ? [] : name,
+	);
+	if (left.length > 0) {
+		return {
+			reason: `the cluster did not move ${formatNameList(left)}`,
+			isPartlyDone: left.length < moves.length + managed.length,
+		};
 	}
 	const stuck = moves.filter(({reach}) => reach === 'no').map(({guest}) => guest.name);
 	return stuck.length === 0
@@ -87,4 +102,22 @@ function findRefusedMoves(
 				reason: `there was no path to migrate ${formatNameList(stuck)}`,
 				isPartlyDone: stuck.length < moves.length,
 			};
+}
+
+type Order = {readonly start: FaultEvent; readonly name: string; readonly to: string};
+
+/** Whether an HA guest started on the node while the order stood. A run that shows no such guest leaves that to the other engine. */
+function hasArrived(network: Network, run: ScenarioRun, {start, name, to}: Order): boolean {
+	const {toMs = Infinity} = runTimeline(network, run).faults.find(({id}) => id === start.id) ?? {};
+	return (
+		(run.evidence === 'measured' && haManagerOf(network) !== 'pacemaker') ||
+		ofKind(run.events, 'holder').some(
+			({of, held, node, atMs}) =>
+				of === holderKey('service', name) &&
+				held &&
+				node === to &&
+				start.atMs <= atMs &&
+				atMs <= toMs,
+		)
+	);
 }

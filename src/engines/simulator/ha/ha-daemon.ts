@@ -38,7 +38,14 @@ import {migrateService} from './migrations.ts';
 import {createPmxcfs, type Pmxcfs} from './pmxcfs.ts';
 import {runRounds} from './rounds.ts';
 import {resetHost} from '../hosts/reset.ts';
-import {isRunning, losePowerOf, startService, stoppedServices, stopService} from './services.ts';
+import {
+	listMoveOrders,
+	isRunning,
+	losePowerOf,
+	startService,
+	stoppedServices,
+	stopService,
+} from './services.ts';
 
 export type HaContext = {
 	readonly cluster: Cluster;
@@ -261,6 +268,7 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 		isMaintained: () => isMaintained(world, ha, on),
 		isDisarmAsked: () => activeEffects(world).some(({kind}) => kind === 'ha-disarmed'),
 		stoppedServices: () => stoppedServices(world),
+		moveOrders: () => listMoveOrders(world, ha),
 		files: () => viewFiles(ha.replicas, on, quorate() ? online() : null),
 		locksWatchedSinceMs: () => {
 			const lowest = lowestOf(corosync()?.quorum.members ?? []);

@@ -23,6 +23,10 @@ export type Ha = {
 	readonly dismissed: Set<DeviceId>;
 	/** Requests for maintenance that came while HA was disarmed. */
 	readonly dropped: WeakSet<Effect>;
+	/** The order to migrate that the manager has last taken for a guest. It is forgotten with the order to come back. */
+	readonly takenMoves: Map<string, Effect>;
+	/** Where the local disks are that have migrated with their guests. */
+	readonly diskHosts: Map<string, DeviceId>;
 	/** The nodes whose Pacemaker controller has joined the cluster, in the order of joining. */
 	readonly joined: Set<string>;
 	/** The guests that run on each node. They keep running when their manager dies. */

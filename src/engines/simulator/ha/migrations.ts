@@ -2,9 +2,10 @@
  * The migrations of HA guests. An LRM hands each to one of its workers, and goes on with its rounds (LRM.pm, run_workers). A
  * worker that cannot connect fails at once (QemuMigrate.pm, prepare), and the manager then orders the migration again.
  */
+import {takesDiskAlong} from '../../../model/workload/ha-rules.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import type {StackEnd} from '../../../model/network/workload.types.ts';
+import type {Guest, StackEnd} from '../../../model/network/workload.types.ts';
 import {migratedBytes} from '../../../model/workload/traffic/jobs.ts';
 import {migrationRatesBps} from '../../../model/workload/traffic/migration-rates.ts';
 import {
@@ -61,7 +62,7 @@ function start(world: World, place: HaGuestOnNode, to: DeviceId): boolean | null
 	const migration: RunningMigration = {
 		...move,
 		powerCycles: powerCyclesOf(world, move),
-		leftBytes: movesLive(place) ? migratedBytes(move.guest) : 0,
+		leftBytes: movesLive(place) ? migratedBytes(move.guest) : offlineBytes(move.guest),
 		stalledMs: 0,
 		hasSucceeded: null,
 	};
@@ -69,11 +70,17 @@ function start(world: World, place: HaGuestOnNode, to: DeviceId): boolean | null
 	if (migration.leftBytes === 0) {
 		end(world, ha, migration);
 	} else {
+		if (!movesLive(place)) {
+			stopService(world, {...place, movesTo: to});
+		}
 		ha.migrations.byGuest.set(name, migration);
 		keepTicking(world, ha);
 	}
 	return migration.hasSucceeded;
 }
+
+/** A container or a stopped VM sends only its local disk, and is down meanwhile. */
+const offlineBytes = (guest: Guest): number => (takesDiskAlong(guest) ? guest.diskBytes : 0);
 
 function connects(world: World, {migrations: {withoutPath}}: Ha, move: GuestMove): boolean {
 	const {from, to} = move;

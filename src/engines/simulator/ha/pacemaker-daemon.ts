@@ -1,4 +1,5 @@
 /** Pacemaker of one host, with sbd where the cluster has it. */
+import {askedMoves} from '../../interface/guests-by-hand.ts';
 import {uniq} from 'es-toolkit/array';
 import {
 	controllerRound,
@@ -182,6 +183,7 @@ function nodeOf(
 		joined: ha.joined,
 		isMaintained: name =>
 			activeEffects(world).some(effect => effect.kind === 'maintenance' && effect.device === name),
+		movedTo: guest => askedMoves(activeEffects(world)).get(guest)?.to,
 		files,
 		stoppedServices: () => stoppedServices(world),
 		otherGuests: name => ha.otherGuests.get(name) ?? 0,

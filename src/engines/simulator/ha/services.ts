@@ -1,7 +1,10 @@
 /** Tracks which guests run on which host, and records each change. */
+import {uniq} from 'es-toolkit/array';
+import type {MoveOrder} from '../../../model/cluster/ha/ha.types.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
 import type {Replicas} from '../../../model/cluster/ha/replicas.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {stoppedGuests} from '../../interface/guests-by-hand.ts';
+import {askedMoves, stoppedGuests} from '../../interface/guests-by-hand.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {
 	hasActiveManager,
@@ -9,7 +12,13 @@ import {
 	reachableHosts,
 } from '../../../model/network/queries/moved-guests.ts';
 import {activeEffects, isPowered, type World} from '../world.ts';
-import {haGuests, startObstacle, unmanagedLoad} from '../../../model/workload/ha-rules.ts';
+import {
+	haGuests,
+	migrationObstacle,
+	startObstacle,
+	takesDiskAlong,
+	unmanagedLoad,
+} from '../../../model/workload/ha-rules.ts';
 import type {Ha} from './ha.types.ts';
 
 /** Creates the HA state, or returns `null` if no manager has anything to do. */
@@ -27,6 +36,8 @@ export function createHa(network: Network, beforePowerChanges: () => void): Ha |
 				otherGuests: unmanagedLoad(network),
 				dismissed: new Set(),
 				dropped: new WeakSet(),
+				takenMoves: new Map(),
+				diskHosts: new Map(),
 				joined: new Set(),
 				running: new Map(),
 				isQuorate: new Map(),
@@ -48,11 +59,32 @@ export const stoppedServices = (world: World): ReadonlySet<string> =>
 
 function canStart({network}: World, {ha, guest, on}: HaGuestOnNode): boolean {
 	const designed = ha.designed.get(guest);
+	if (designed !== undefined && takesDiskAlong(designed)) {
+		return diskHostOf(ha, designed) === on;
+	}
 	return (
 		designed !== undefined &&
 		startObstacle(network, designed, on) === null &&
 		!ha.refusesDisk.some(refuses => refuses(guest, on))
 	);
+}
+
+const diskHostOf = ({diskHosts}: Ha, {name, server}: Guest): DeviceId =>
+	diskHosts.get(name) ?? server;
+
+/** The moves that an admin has asked for and the manager has not taken yet, also those back at the end of a fault. */
+export function listMoveOrders(world: World, {takenMoves, designed}: Ha): readonly MoveOrder[] {
+	const asked = askedMoves(activeEffects(world));
+	return uniq([...asked.keys(), ...takenMoves.keys()]).flatMap(name => {
+		const [guest, effect] = [designed.get(name), asked.get(name)];
+		const take = (): void => {
+			if (effect === undefined) takenMoves.delete(name);
+			else takenMoves.set(name, effect);
+		};
+		return guest === undefined || effect === takenMoves.get(name)
+			? []
+			: {name, to: effect?.to ?? guest.server, take};
+	});
 }
 
 export function startService(world: World, place: HaGuestOnNode): boolean {
@@ -63,7 +95,10 @@ export function startService(world: World, place: HaGuestOnNode): boolean {
 	return true;
 }
 
-export function stopService(world: World, place: HaGuestOnNode): void {
+export function stopService(
+	world: World,
+	place: HaGuestOnNode & {readonly movesTo?: DeviceId},
+): void {
 	setRunning(world, place, false);
 }
 
@@ -73,6 +108,12 @@ export function canMigrate(world: World, place: HaGuestOnNode, to: DeviceId): bo
 	const designed = place.ha.designed.get(place.guest);
 	if (designed === undefined || !isPowered(world, to) || isRunning(there)) {
 		return false;
+	}
+	if (takesDiskAlong(designed)) {
+		return (
+			diskHostOf(place.ha, designed) === place.on &&
+			migrationObstacle(world.network, designed, to) === null
+		);
 	}
 	const hosts = reachableHosts(designed);
 	const isDiskLeftBehind = designed.storage === 'local' && !hosts.includes(place.on);
@@ -86,6 +127,7 @@ export const movesLive = (place: HaGuestOnNode): boolean =>
 /** Ends a migration. A VM goes on at its target, and a container stops until the manager starts it there. */
 export function handOver(world: World, place: HaGuestOnNode, to: DeviceId): void {
 	const isLive = movesLive(place);
+	place.ha.diskHosts.set(place.guest, to);
 	setRunning(world, {...place, ...(!isLive && {movesTo: to})}, false);
 	if (isLive) {
 		setRunning(world, {...place, on: to}, true);

@@ -34,6 +34,7 @@ export function direct(master: HaMasterState): void {
 			return;
 		}
 		files.armedState = 'armed';
+		takeMoveOrders(node, files);
 		// If none of these has changed since the last round, only the services that wait for time to pass are looked at.
 		const inputs = [
 			files,
@@ -56,6 +57,19 @@ export function direct(master: HaMasterState): void {
 		});
 		master.settled = {inputs, waiting};
 	});
+}
+
+/** Manager.pm, handle_resource_motion_command: a service keeps an order until it is at rest, and drops one to a node that is not online. */
+function takeMoveOrders(node: HaNode, files: HaFiles): void {
+	for (const {name, to, take} of node.moveOrders?.() ?? []) {
+		const entry = files.services.get(name);
+		if (entry?.state === 'started') {
+			take();
+			if (to !== entry.node && files.nodes.get(to) === 'online') {
+				change(files, name, {...entry, state: 'migrate', target: to, leftNode: null});
+			}
+		}
+	}
 }
 
 /** Manager.pm, handle_disarm: what is under way is finished first, and nodes that are offline do not count. */

@@ -77,6 +77,9 @@ export type HaFiles = {
 /** The daemons that feed the watchdog. It fires if one of them dies without closing it, or stops feeding it. */
 export type WatchdogClient = 'agent' | 'manager';
 
+/** `ha-manager migrate`. It stays among the orders until the manager calls `take`. */
+export type MoveOrder = {readonly name: string; readonly to: string; readonly take: () => void};
+
 /** What a node's daemons find around them. */
 export type HaNode = {
 	readonly name: string;
@@ -92,6 +95,7 @@ export type HaNode = {
 	readonly isDisarmAsked: () => boolean;
 	/** Services whose requested state is `stopped`. */
 	readonly stoppedServices: () => ReadonlySet<string>;
+	readonly moveOrders?: () => readonly MoveOrder[];
 	/** The files as this node sees them; without quorum, as it saw them last. */
 	readonly files: () => HaFiles;
 	/**

@@ -24,6 +24,8 @@ export type PacemakerNode = Pick<
 	/** The nodes in the order in which their controllers started. The first of a partition leads it (election.c: the longest uptime). */
 	readonly joined: Set<string>;
 	readonly isMaintained: (node: string) => boolean;
+	/** The node that `crm_resource --move` has made the guest prefer to all others, until `--clear`. */
+	readonly movedTo: (guest: string) => string | undefined;
 	readonly isRunning: (guest: string, on: string) => boolean;
 	/** `false`: it cannot be started there. */
 	readonly start: (guest: string, on: string) => boolean;
@@ -152,9 +154,11 @@ function placeGuest(node: PacemakerNode, files: HaFiles, {guest, online}: Order)
 	}
 	const entry = recordPlacement(files, name, {node: on});
 	const isInStandby = files.nodes.get(on) === 'maintenance';
-	const target = isInStandby
-		? bestNode(node, files, {service: guest, without: [on]})
-		: betterNode(node, files, {service: guest, entry});
+	const target =
+		askedNode(node, files, name) ??
+		(isInStandby
+			? bestNode(node, files, {service: guest, without: [on]})
+			: betterNode(node, files, {service: guest, entry}));
 	// What runs twice is stopped everywhere and started once (`multiple-active=stop_start`).
 	if (places.length > 1 || (target !== null && target !== on)) {
 		for (const place of places) {
@@ -169,7 +173,9 @@ function start(node: PacemakerNode, files: HaFiles, guest: HaService): void {
 	const known = files.services.get(name);
 	const without = known?.failedNodes ?? [];
 	const isNew = known === undefined && files.nodes.get(home) === 'online';
-	const target = isNew ? home : bestNode(node, files, {service: guest, without});
+	const target =
+		askedNode(node, files, name) ??
+		(isNew ? home : bestNode(node, files, {service: guest, without}));
 	if (target !== null) {
 		const isStarted = node.start(name, target);
 		recordPlacement(files, name, {
@@ -177,6 +183,17 @@ function start(node: PacemakerNode, files: HaFiles, guest: HaService): void {
 			failedNodes: isStarted ? without : [...without, target],
 		});
 	}
+}
+
+function askedNode(
+	node: PacemakerNode,
+	{nodes, services}: HaFiles,
+	guest: string,
+): string | undefined {
+	const to = node.movedTo(guest) ?? '';
+	return nodes.get(to) === 'online' && services.get(guest)?.failedNodes.includes(to) !== true
+		? to
+		: undefined;
 }
 
 function recordPlacement(
