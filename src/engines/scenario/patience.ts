@@ -8,7 +8,12 @@ import {knetTimers} from '../../model/cluster/knet/timers.ts';
 import {carrierDelayMs, slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {isNeverConfirmed, longestFenceMs} from '../../model/network/queries/fencing.ts';
+import {
+	isNeverConfirmed,
+	longestFenceMs,
+	pendingFenceMs,
+} from '../../model/network/queries/fencing.ts';
+import {timeMs} from '../../model/network/times.ts';
 import {leasedDisk, type LeasedDisk} from '../../model/network/queries/leases.ts';
 import {cableOf, deviceOf, lookupOf, portKey} from '../../model/network/queries/lookup.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
@@ -105,7 +110,7 @@ export function patienceFor(
 			Math.max(cluster?.totem.effectiveTokenMs ?? 0, pathsBackMs(network), electionMs) + MARGIN_MS,
 		settleLimitMs: 3 * (quietMs + guestsMs) + START_MS,
 		formLimitMs: formMs + keyMs,
-		recoveryLimitMs: formMs + Math.max(tunnelsMs, keyMs, mountsMs),
+		recoveryLimitMs: formMs + Math.max(tunnelsMs, keyMs, mountsMs, lateFenceMs(network)),
 		everyVoteLimitMs: quietMs,
 	};
 }
@@ -117,6 +122,10 @@ function fencesMs(network: Network): number {
 		? 0
 		: 2 * longestFenceMs(network, fencing);
 }
+
+/** A delayed fence may hit a node that is back, which then has to boot. */
+const lateFenceMs = (network: Network): number =>
+	pendingFenceMs(network) === 0 ? 0 : pendingFenceMs(network) + timeMs(network, 'reset-time');
 
 type Repaired = {readonly network: Network; readonly timersLeftMs: () => number};
 

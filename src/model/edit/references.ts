@@ -35,7 +35,7 @@ const OVER = [
 const DEVICE_KEYS = pathPattern(
 	`${STORE}\\.zoning\\.${ANY}`,
 	`(?:servers|switches|providers|hosts|hosts\\.${ANY}\\.except|${OVER})\\.${ANY}`,
-	`stack\\.(?:ceph\\.osds|sanlock\\.hosts|routing\\.addresses|fencing\\.(?:at|pcmk_delay_base))\\.${ANY}`,
+	`stack\\.(?:ceph\\.osds|sanlock\\.hosts|routing\\.addresses|fencing\\.(?:at|pcmk_delay_(?:base|max)))\\.${ANY}`,
 	`(?:addresses\\.${ANY}\\.holders|services\\.${ANY}\\.group|overlays\\.${ANY}\\.(?:addresses|connectTo|pingRestart))\\.${ANY}`,
 );
 

@@ -46,6 +46,8 @@ export type Fencing = {
 	readonly watchdogMs: number;
 	/** When the others take a node for reset by its watchdog. */
 	readonly assumedAfterMs: number;
+	/** `priority-fencing-delay`, if it is set. */
+	readonly priorityDelayMs?: number;
 	/** An attempt that takes longer has failed. */
 	readonly timeoutMs: number;
 	readonly withoutQuorum: 'stop' | 'freeze' | 'demote' | 'suicide' | 'ignore';
@@ -60,6 +62,8 @@ export type FenceDevice = {
 	readonly sharesPower: boolean;
 	/** How long the others wait before they fence this member (`pcmk_delay_base`). */
 	readonly delayMs: number;
+	/** The end of the range from which that wait is drawn (`pcmk_delay_max`). It is left out if the wait is fixed. */
+	readonly delayMsMax?: number;
 };
 
 export type ClusterMember = {

@@ -44,7 +44,14 @@ export function addFencing({cluster}: Network, add: Add): void {
 	add('no-quorum-policy', withoutQuorum);
 	if (agent === 'fence_watchdog')
 		add('watchdog and stonith-watchdog timeout', `${watchdogMs} ms, ${assumedAfterMs} ms`);
-	for (const {member, delayMs} of devices) add(`fencing delay of ${member}`, `${delayMs} ms`);
+	for (const {member, delayMs, delayMsMax} of devices) {
+		add(
+			`fencing delay of ${member}`,
+			`${delayMs}${delayMsMax === undefined ? '' : ` to ${delayMsMax}`} ms`,
+		);
+	}
+	if (fencing.priorityDelayMs !== undefined)
+		add('priority-fencing-delay', `${fencing.priorityDelayMs} ms`);
 }
 
 function addQuorumOptions({quorum, qdevice}: Cluster, add: Add): void {

@@ -94,7 +94,7 @@ const CIB_ATTRIBUTES = [
 
 const CIB_OPTIONS = [
 	'(stonith|fencing)-(enabled|timeout|watchdog-timeout|action|max-attempts)|no-quorum-policy|symmetric-cluster|maintenance(-mode)?|stop-all-resources|standby',
-	'priority-fencing-delay|(default-)?resource-stickiness|target-role|is-managed|promotable|requires|(master|promoted)-max|fail-count-[^"]+',
+	'priority(-fencing-delay)?|(default-)?resource-stickiness|target-role|is-managed|promotable|requires|(master|promoted)-max|fail-count-[^"]+',
 	'pcmk_(reboot_action|host_(list|map)|delay_(base|max))|host(list|name)|delay|power_wait|ip(addr)?|drbd_resource',
 ].join('|');
 

@@ -8,6 +8,10 @@ export type Cib = {
 	readonly nodeNames: ReadonlyMap<string, string>;
 	readonly standbyNodes: readonly string[];
 	readonly fenceDevices: readonly CibFenceDevice[];
+	/** The fencing levels in the order in which they are tried. All devices of a level have to succeed. `node` is empty for a pattern. */
+	readonly fenceLevels: readonly {readonly node: string; readonly devices: readonly string[]}[];
+	/** The `priority` of each resource that is no fence device. */
+	readonly priorities: readonly number[];
 	readonly resources: readonly CibResource[];
 	readonly locations: readonly {
 		readonly resource: string;
@@ -32,6 +36,8 @@ export type CibFenceDevice = {
 	readonly address: string | null;
 	/** The fencing delay for each node. The key `*` stands for all nodes. */
 	readonly delaysMs: ReadonlyMap<string, number>;
+	/** The longest random delay, or 0 without one. */
+	readonly delayMsMax: number;
 };
 
 /** What moves as a whole: a primitive, a group or a clone. */

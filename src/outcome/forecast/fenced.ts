@@ -1,4 +1,6 @@
 /** Forecasts which nodes Pacemaker fences after a failure, and which it cannot fence, so that their guests stay down. */
+import {maxBy} from 'es-toolkit/array';
+import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {SurvivingState} from './surviving-state.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -6,6 +8,7 @@ import {
 	awaitsFence,
 	confirmationMs,
 	fenceAgentOf,
+	fenceDelayOf,
 	fenceDeviceOf,
 	fencersOf,
 	ignoresQuorum,
@@ -80,16 +83,29 @@ function isResetBySbd(
  */
 function losesFencingRace(network: Network, id: DeviceId, {removal}: FailureAftermath): boolean {
 	const {cluster} = network;
-	const delayOf = (member: DeviceId): number => fenceDeviceOf(cluster, member)?.delayMs ?? 0;
 	return (
 		cluster?.members.length === 2 &&
 		cluster.fencing?.agent !== 'fence_watchdog' &&
 		fencersOf(network, id, removal).some(
 			other =>
 				!fencersOf(network, other, removal).includes(id) ||
-				delayOf(other) >= delayOf(id) ||
+				isFencedNoLater(network, id, other) ||
 				mayFenceInLoop(cluster),
 		)
+	);
+}
+
+/** Where chance decides, one node loses: the one with more guests, or else the first. The check `fencing-race` has the risk of a tie. */
+function isFencedNoLater(network: Network, id: DeviceId, other: DeviceId): boolean {
+	const [own, others] = [fenceDelayOf(network, id), fenceDelayOf(network, other)];
+	if (own.maxMs <= others.minMs || others.maxMs <= own.minMs) {
+		return own.maxMs <= others.minMs;
+	}
+	return (
+		maxBy(
+			memberIds(network),
+			node => movedGuests(network).filter(({server}) => server === node).length,
+		) === id
 	);
 }
 
@@ -139,6 +155,5 @@ export function fencedRecoveryMs(network: Network, id: DeviceId): number | null 
 	if (fencing === null) {
 		return null;
 	}
-	const {delayMs = 0} = fenceDeviceOf(cluster, id) ?? {};
-	return reformMsOf(cluster) + delayMs + confirmationMs(network, fencing);
+	return reformMsOf(cluster) + fenceDelayOf(network, id).maxMs + confirmationMs(network, fencing);
 }

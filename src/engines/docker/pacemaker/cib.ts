@@ -48,7 +48,10 @@ export function clusterConfiguration(network: Network, {members}: Cluster, fenci
 					{name: 'crm_config', children: [properties(fencing)]},
 					{name: 'nodes'},
 					// What comes first is placed first: so fence devices make way for guests.
-					{name: 'resources', children: [...guests.map(resource), ...fenceDevices(fencing)]},
+					{
+						name: 'resources',
+						children: [...guests.map(guest => resource(guest, fencing)), ...fenceDevices(fencing)],
+					},
 					{
 						name: 'constraints',
 						children: guests.flatMap(guest => [
@@ -67,23 +70,25 @@ export function clusterConfiguration(network: Network, {members}: Cluster, fenci
 	})}\n`;
 }
 
-const properties = ({agent, timeoutMs, withoutQuorum}: Fencing): Element =>
+const properties = ({agent, timeoutMs, withoutQuorum, priorityDelayMs}: Fencing): Element =>
 	options('cluster_property_set', 'properties', {
 		'stonith-enabled': agent !== null,
 		'stonith-timeout': `${timeoutMs}ms`,
 		'no-quorum-policy': withoutQuorum,
+		...(priorityDelayMs !== undefined && {'priority-fencing-delay': `${priorityDelayMs}ms`}),
 	});
 
 function fenceDevices({agent, devices}: Fencing): readonly Element[] {
 	return agent === null
 		? []
-		: devices.map(({member, delayMs}) => ({
+		: devices.map(({member, delayMs, delayMsMax}) => ({
 				name: 'primitive',
 				attributes: {id: `fence-${member}`, class: 'stonith', type: 'fence_lab'},
 				children: [
 					options('instance_attributes', `fence-${member}-options`, {
 						pcmk_host_list: member,
 						...(delayMs > 0 && {pcmk_delay_base: `${delayMs}ms`}),
+						...(delayMsMax !== undefined && {pcmk_delay_max: `${delayMsMax}ms`}),
 					}),
 				],
 			}));
@@ -91,13 +96,16 @@ function fenceDevices({agent, devices}: Fencing): readonly Element[] {
 
 export const idOf = (guest: string): string => `service-${guest}`;
 
-function resource({name}: Guest): Element {
+function resource({name}: Guest, {priorityDelayMs}: Fencing): Element {
 	const id = idOf(name);
 	return {
 		name: 'primitive',
 		attributes: {id, class: 'ocf', provider: 'ringproof', type: 'service'},
 		children: [
 			options('instance_attributes', `${id}-options`, {name}),
+			...(priorityDelayMs === undefined
+				? []
+				: [options('meta_attributes', `${id}-meta`, {priority: 1})]),
 			{
 				name: 'operations',
 				children: [

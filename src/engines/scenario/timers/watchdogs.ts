@@ -2,6 +2,7 @@
  * A node that the HA manager no longer trusts is reset, even if it runs no guest: any node may be the master, whose
  * watchdog is armed too.
  */
+import {longestDelayMs, pendingFenceMs} from '../../../model/network/queries/fencing.ts';
 import {
 	WATCHDOG_CLIENT_MS,
 	WATCHDOG_DEVICE_MS,
@@ -25,12 +26,17 @@ export const watchdogTimer: Timer = network => {
 		return null;
 	}
 	const daemon = haManagerOf(network);
+	// A node that is off is fenced too, and that would hit it after a repair that comes too soon.
+	const delayedFenceMs = pendingFenceMs(network);
 	return ({damage, withoutQuorum}) => {
 		const effects = effectsOf(damage);
 		const armed = hasKind(effects, 'ha-disarmed') ? [] : cluster.members;
 		return armed.flatMap(({device}): readonly Countdown[] => {
 			const state = damage.idle.get(device) ?? effectiveDaemon({device, daemon}, effects);
-			if (isOff(damage, device) || state === 'stopped') {
+			if (isOff(damage, device)) {
+				return delayedFenceMs === 0 ? [] : [[`the fence of ${device} is delayed`, delayedFenceMs]];
+			}
+			if (state === 'stopped') {
 				return [];
 			}
 			if (state !== 'running') {
@@ -55,9 +61,9 @@ function resetTimes(network: Network, {fencing, haFencing}: Cluster) {
 		const stillMs = WATCHDOG_POLL_MS + WATCHDOG_DEVICE_MS;
 		return haFencing ? {stillMs, inquorateMs: WATCHDOG_CLIENT_MS + stillMs} : null;
 	}
-	const {agent, devices, watchdogMs} = fencing;
+	const {agent, watchdogMs} = fencing;
 	const {loginMs, powerOffMs} = bmcTimes(network);
 	const actsMs = agent === 'fence_ipmilan' ? loginMs + powerOffMs : SBD_SILENCE_MS + watchdogMs;
-	const resetMs = REACTION_MS + Math.max(0, ...devices.map(({delayMs}) => delayMs)) + actsMs;
+	const resetMs = REACTION_MS + longestDelayMs(fencing) + actsMs;
 	return agent === null ? null : {stillMs: resetMs, inquorateMs: resetMs};
 }

@@ -15,6 +15,8 @@ import {activeEffects, after, type World} from '../world.ts';
 type Order = {
 	readonly fencing: Fencing;
 	readonly target: DeviceId;
+	/** Whether `priority-fencing-delay` protects the target. */
+	readonly hasPriority: boolean;
 	/** Returns the nodes of the partition that requests the fencing. Any of them that reaches the device can send the request. */
 	readonly by: () => readonly DeviceId[];
 	readonly beforePowerChanges: () => void;
@@ -23,7 +25,7 @@ type Order = {
 
 export function orderFencing(world: World, order: Order): void {
 	const {fencing, target, by, done} = order;
-	const {delayMs = 0} = fenceDeviceOf(world.network.cluster, target) ?? {};
+	const delayMs = drawDelayMs(world, order);
 	const {leavesMs, actsMs, confirmsMs} = timesOf(world, fencing);
 	if (leavesMs >= attemptMsMax(fencing)) {
 		// The agent is ended before it has logged in.
@@ -64,6 +66,21 @@ export function orderFencing(world: World, order: Order): void {
 			}
 		});
 	});
+}
+
+/**
+ * Draws whole seconds, as the fencer does (fenced_commands.c, schedule_stonith_command). A few seeds would usually miss the worst draw, in which both
+ * nodes wait the longest and tie. So every fourth seed has it, beginning with the second.
+ */
+function drawDelayMs(
+	{network, seed, prng, nowMs}: World,
+	{fencing, target, hasPriority}: Order,
+): number {
+	const {delayMs = 0, delayMsMax = delayMs} = fenceDeviceOf(network.cluster, target) ?? {};
+	const spreadS = Math.floor((delayMsMax - delayMs) / 1000);
+	const drawnS =
+		seed % 4 === 2 ? spreadS : prng.fork(`fence ${target} ${nowMs}`).below(spreadS + 1);
+	return (hasPriority ? (fencing.priorityDelayMs ?? 0) : 0) + delayMs + 1000 * drawnS;
 }
 
 /** The times until a fence order has left its sender, until it takes effect, and until it is confirmed. */

@@ -1,4 +1,5 @@
 /** Pacemaker of one host, with sbd where the cluster has it. */
+import type {HaFiles} from '../../../model/cluster/ha/ha.types.ts';
 import {askedMoves} from '../../interface/guests-by-hand.ts';
 import {uniq} from 'es-toolkit/array';
 import {
@@ -11,7 +12,7 @@ import {viewFiles} from '../../../model/cluster/ha/replicas.ts';
 import {deviceId, type DeviceId} from '../../../core/ids.ts';
 import type {Fencing} from '../../../model/network/cluster.types.ts';
 import type {Watcher} from '../hosts/corosync.types.ts';
-import {hasSbd} from '../../../model/network/queries/fencing.ts';
+import {hasSbd, hasTopPriority} from '../../../model/network/queries/fencing.ts';
 import {daemonStarted} from '../hosts/daemons.ts';
 import type {Daemon, Host} from '../hosts/host.ts';
 import {resetHost} from '../hosts/reset.ts';
@@ -197,6 +198,7 @@ function nodeOf(
 			orderFencing(world, {
 				fencing,
 				target: deviceId(target),
+				hasPriority: isProtected(target, {listed: [...listed], online: online(), files: files()}),
 				done,
 				by: () => (host.powerCycles === cycle && host.device.powered ? online() : []),
 				beforePowerChanges: ha.beforePowerChanges,
@@ -204,3 +206,14 @@ function nodeOf(
 		},
 	};
 }
+
+type Sides = {
+	readonly listed: readonly string[];
+	readonly online: readonly string[];
+	readonly files: HaFiles;
+};
+
+/** A side with more than half of the nodes does not wait. A lost node counts with the guests that it had. */
+const isProtected = (target: string, {listed, online, files}: Sides): boolean =>
+	online.length <= listed.length / 2 &&
+	hasTopPriority(target, listed, node => files.guestCounts.get(node) ?? 0);

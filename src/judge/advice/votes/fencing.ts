@@ -120,7 +120,11 @@ function proposePolicies(
 					setting(
 						'delay',
 						`Delay the fencing of ${first} by 10 s, so that it wins when both nodes fence each other.`,
-						{pcmk_delay_base: {[first]: '10s'}},
+						{
+							pcmk_delay_base: {[first]: '10s'},
+							pcmk_delay_max: undefined,
+							'priority-fencing-delay': undefined,
+						},
 					),
 				]
 			: []),
@@ -175,6 +179,7 @@ function disklessSbd(network: Network, present: Fencing): Repair {
 		independentPower: undefined,
 		disk: undefined,
 		pcmk_delay_base: undefined,
+		pcmk_delay_max: undefined,
 	});
 }
 

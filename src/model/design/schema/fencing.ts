@@ -43,6 +43,19 @@ export const fencingSchema = section(
 			),
 			{weakerIf: 'lower'},
 		),
+		pcmk_delay_max: exercised(
+			atEach(duration('How long.'), 'a duration').describe(
+				'The others wait a random number of seconds between `pcmk_delay_base` and this. ' +
+					'Two nodes can draw the same, and then both go down. Default: no random delay.',
+			),
+		),
+		'priority-fencing-delay': exercised(
+			duration(
+				'How much longer a side with at most half of the nodes waits before it fences the node with the most guests. ' +
+					'It needs a `priority` on the resources, and all count alike here. Default: 0s.',
+			),
+			{weakerIf: 'lower'},
+		),
 		SBD_WATCHDOG_TIMEOUT: exercised(
 			duration(
 				'How long the watchdog waits before it resets a hung node. sbd’s `msgwait` is twice that. Default: 5s.',

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import {servingMachines} from '../../design/arrays.ts';
 import {writtenDisks} from '../../design/storage.ts';
-import type {ClusterMember, Fencing} from '../cluster.types.ts';
+import type {ClusterMember, FenceDevice, Fencing} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-guests.ts';
 import {
 	type Compilation,
@@ -47,16 +47,10 @@ export function compileFencing(
 		});
 	}
 	const agent = isEnabled ? (spec.agent ?? null) : null;
-	const ms = (text: string | undefined): number => parseDurationMs(text ?? '0s') ?? 0;
 	const watchdogMs = ms(spec.SBD_WATCHDOG_TIMEOUT ?? WATCHDOG);
 	const assumed = spec['stonith-watchdog-timeout'];
-	const delay = spec.pcmk_delay_base;
-	for (const node of listedNames({
-		names: isMapping(delay) ? delay : [],
-		path: [...PATH, 'pcmk_delay_base'],
-	})) {
-		isKnown(compilation, {...node, what: 'a node', candidates: members.map(({device}) => device)});
-	}
+	const priorityDelayMs = ms(spec['priority-fencing-delay']);
+	checkDelayedNodes(compilation, spec, members);
 	return {
 		agent,
 		devices: members.map(({device: member}) => {
@@ -66,15 +60,45 @@ export function compileFencing(
 				member,
 				at,
 				sharesPower: agent === 'fence_ipmilan' && !(spec.independentPower ?? isAtProvider),
-				delayMs: ms(typeof delay === 'string' ? delay : entryAt(delay, member)),
+				...delaysOf(spec, member),
 			};
 		}),
 		disk: diskOf(compilation, spec),
 		watchdogMs,
 		assumedAfterMs: assumed === undefined ? 2 * watchdogMs : ms(assumed),
+		...(priorityDelayMs > 0 && {priorityDelayMs}),
 		timeoutMs: ms(spec['stonith-timeout'] ?? STONITH_TIMEOUT),
 		withoutQuorum: spec['no-quorum-policy'] ?? 'stop',
 	};
+}
+
+const ms = (text: string | undefined): number => parseDurationMs(text ?? '0s') ?? 0;
+
+const DELAY_KEYS = ['pcmk_delay_base', 'pcmk_delay_max'] as const;
+
+function checkDelayedNodes(
+	compilation: Compilation,
+	spec: Spec,
+	members: readonly ClusterMember[],
+): void {
+	for (const key of DELAY_KEYS) {
+		const delay = spec[key];
+		for (const node of listedNames({names: isMapping(delay) ? delay : [], path: [...PATH, key]})) {
+			isKnown(compilation, {
+				...node,
+				what: 'a node',
+				candidates: members.map(({device}) => device),
+			});
+		}
+	}
+}
+
+/** The maximum includes the base, and cuts a longer one short (daemons/fenced/fenced_commands.c, schedule_stonith_command). */
+function delaysOf(spec: Spec, member: DeviceId): Pick<FenceDevice, 'delayMs' | 'delayMsMax'> {
+	const [baseMs = 0, maxMs = 0] = DELAY_KEYS.map(key => spec[key]).map(delay =>
+		ms(typeof delay === 'string' ? delay : entryAt(delay, member)),
+	);
+	return maxMs > baseMs ? {delayMs: baseMs, delayMsMax: maxMs} : {delayMs: maxMs || baseMs};
 }
 
 function diskOf(compilation: Compilation, {agent, disk}: Spec): Fencing['disk'] {

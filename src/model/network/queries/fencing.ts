@@ -3,7 +3,8 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster, FenceDevice, Fencing} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
 import {timeMs} from '../times.ts';
-import {portKey, portRefsOf} from './lookup.ts';
+import {memberIds, portKey, portRefsOf} from './lookup.ts';
+import {movedGuests} from './moved-guests.ts';
 import {hearersOf} from './path.ts';
 import type {Removal} from './removal.ts';
 
@@ -55,12 +56,48 @@ export function confirmationMs(network: Network, fencing: Fencing): number {
 	return fencing.agent === null ? 0 : times[fencing.agent];
 }
 
-const longestDelayMs = ({devices}: Fencing): number =>
-	Math.max(0, ...devices.map(({delayMs}) => delayMs));
+export const longestDelayMs = ({devices, priorityDelayMs = 0}: Fencing): number =>
+	priorityDelayMs + Math.max(0, ...devices.map(({delayMs, delayMsMax = delayMs}) => delayMsMax));
+
+/** Whether a node has the most guests, and not all have as many (lib/pengine/pe_actions.c, node_priority_fencing_delay). */
+export function hasTopPriority(
+	node: string,
+	members: readonly string[],
+	guestsOn: (node: string) => number,
+): boolean {
+	const counts = members.map(guestsOn);
+	return guestsOn(node) === Math.max(...counts) && guestsOn(node) > Math.min(...counts);
+}
+
+/** The shortest and the longest wait before a single node is fenced, with the guests where the design has them. */
+export function fenceDelayOf(
+	network: Network,
+	target: DeviceId,
+): {readonly minMs: number; readonly maxMs: number} {
+	const {delayMs = 0, delayMsMax = delayMs} = fenceDeviceOf(network.cluster, target) ?? {};
+	const {priorityDelayMs = 0} = network.cluster?.fencing ?? {};
+	const members = memberIds(network);
+	const guestsOn = (node: string): number =>
+		movedGuests(network).filter(({server}) => server === node).length;
+	// In a larger cluster the others are more than half, and do not wait.
+	const leadMs =
+		priorityDelayMs > 0 && members.length === 2 && hasTopPriority(target, members, guestsOn)
+			? priorityDelayMs
+			: 0;
+	return {minMs: leadMs + delayMs, maxMs: leadMs + delayMsMax};
+}
 
 /** The longest time from the decision to fence a node until it is known to be off. */
 export const longestFenceMs = (network: Network, fencing: Fencing): number =>
 	longestDelayMs(fencing) + confirmationMs(network, fencing);
+
+/** The same for a fence that a delay holds back, and 0 without one. It still comes if its target has returned meanwhile. */
+export function pendingFenceMs(network: Network): number {
+	const fencing = network.cluster?.fencing ?? null;
+	return fencing === null || fencing.agent === null || longestDelayMs(fencing) === 0
+		? 0
+		: longestFenceMs(network, fencing);
+}
 
 /** The factor on `stonith-timeout` after which Pacemaker gives a whole attempt up (fenced_remote.c, TIMEOUT_MULTIPLY_FACTOR). */
 const TIMEOUT_MARGIN = 1.2;

@@ -20,13 +20,17 @@ export function fencingStep(network: Network): SetupStep | null {
 		return null;
 	}
 	const {fencing} = cluster;
-	const {agent, withoutQuorum, timeoutMs} = fencing;
+	const {agent, withoutQuorum, timeoutMs, priorityDelayMs = 0} = fencing;
 	const members = memberIds(network);
 	return {
 		title: 'Fencing',
 		left: [
 			...when(agent === 'fence_ipmilan', bmcNote(fencing)),
 			...when(hasSbd(fencing), 'Every member needs a hardware watchdog at /dev/watchdog.'),
+			...when(
+				priorityDelayMs > 0,
+				'Give each guest’s resource `meta priority=1`, without which the priority delay does nothing.',
+			),
 			...when(agent === 'fence_sbd', 'Set a small LUN aside for SBD.'),
 		],
 		packages: [{on: members, names: pacemakerPackages(cluster)}],
@@ -37,6 +41,10 @@ export function fencingStep(network: Network): SetupStep | null {
 			...runOnFirst(members, [
 				...deviceCommands(fencing),
 				`pcs property set no-quorum-policy=${withoutQuorum} stonith-timeout=${seconds(timeoutMs)}s`,
+				...when(
+					priorityDelayMs > 0,
+					`pcs property set priority-fencing-delay=${seconds(priorityDelayMs)}s`,
+				),
 			]),
 		],
 		...(agent !== null && {

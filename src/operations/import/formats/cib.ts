@@ -1,4 +1,5 @@
 /** Reads Pacemaker's configuration as `cibadmin --query` and `pcs cluster cib` print it (Pacemaker Explained). */
+import {sum} from 'es-toolkit/math';
 import {clamp, sum} from 'es-toolkit/math';
 import {ANY_FAILURE, type Scope} from '../../../model/draft/import-notes.ts';
 import type {Excerpt, Format, Option, Sourced, SourcedText} from '../facts.types.ts';
@@ -17,12 +18,12 @@ export const cib: Format = {
 	keys: {
 		of: optionsIn,
 		used: `(stonith|fencing)-(enabled|timeout|watchdog-timeout|action) no-quorum-policy=(stop|freeze|demote|suicide|fence|ignore) symmetric-cluster
-			maintenance(-mode)? stop-all-resources have-watchdog priority-fencing-delay (default-)?resource-stickiness target-role is-managed promotable
+			maintenance(-mode)? stop-all-resources have-watchdog priority priority-fencing-delay (default-)?resource-stickiness target-role is-managed promotable
 			remote-* pcmk_(host_(list|map)|delay_(base|max)) crm_config nodes resources constraints (rsc|op)_defaults fencing-topology
 			primitive group clone master template bundle rsc_(location|colocation|order|ticket)`,
 		irrelevant: `stonith-max-attempts dc-version cluster-(infrastructure|name|recheck-interval|delay|ipc-limit) last-lrm-refresh expected-quorum-votes pe-*
 			batch-limit migration-(limit|threshold) concurrent-fencing start-failure-is-fatal enable-acl default-action-timeout hana_* *_repl_info
-			failure-timeout priority description allow-migrate interleave notify ordered globally-unique clone-(node-)?max (master|promoted)-(node-max|max=1)
+			failure-timeout description allow-migrate interleave notify ordered globally-unique clone-(node-)?max (master|promoted)-(node-max|max=1)
 			requires=(un)?fencing provides timeout record-pending pcmk_(host_(check|argument)|*_(timeout|retries)|action_limit|reboot_action=reboot) alerts acls tags`,
 	},
 	read: excerpt => {
@@ -70,6 +71,12 @@ export const cib: Format = {
 					)
 					.map(resource => fenceDeviceOf(resource, agentOf(resource), outer)),
 			),
+			fenceLevels: fenceLevelsIn(configuration),
+			priorities: running
+				.filter(outer =>
+					primitivesOf(outer).every(one => attributeOf(agentOf(one), 'class') !== 'stonith'),
+				)
+				.map(outer => priorityOf(outer, defaults)),
 			resources: running.flatMap(element => resourceOf(element, known) ?? []),
 			locations: childrenOf(constraints, 'rsc_location').flatMap(
 				location => locationsOf(location) ?? [],
@@ -189,6 +196,22 @@ const isStopped = (element: Element): boolean =>
 const primitivesOf = (element: Element): readonly Element[] =>
 	element.name === 'primitive' ? [element] : allBelow(element, 'primitive');
 
+const fenceLevelsIn = (configuration: Element): Cib['fenceLevels'] =>
+	allBelow(configuration, 'fencing-level')
+		.toSorted((a, b) => Number(attributeOf(a, 'index')) - Number(attributeOf(b, 'index')))
+		.map(level => ({
+			node: attributeOf(level, 'target'),
+			devices: attributeOf(level, 'devices').split(/[,\s]+/),
+		}));
+
+/** A node's priority is the sum of its primitives' (lib/pengine/native.c, native_priority_to_node). */
+function priorityOf(outer: Element, defaults: ReadonlyMap<string, string>): number {
+	const inherited = metaOptionsOf(outer).get('priority') ?? defaults.get('priority') ?? '0';
+	return sum(
+		primitivesOf(outer).map(one => parseScore(metaOptionsOf(one).get('priority') ?? inherited)),
+	);
+}
+
 function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibFenceDevice {
 	const options = new Map([agent, primitive].flatMap(resource => [...parametersOf(resource)]));
 	const first = (...keys: string[]) => keys.map(key => options.get(key)).find(Boolean);
@@ -200,6 +223,7 @@ function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibF
 		...(first('pcmk_host_list', 'hostlist', 'hostname') ?? '').split(/[;,\s]+/),
 	].filter(Boolean);
 	const agentDelayMs = parsePacemakerDurationMs(first('delay')) ?? 0;
+	const maxMs = parsePacemakerDurationMs(first('pcmk_delay_max')) ?? 0;
 	const delays = (first('pcmk_delay_base') ?? '0').split(/[;\s]+/).map(entry => {
 		const [time, node = '*'] = entry.split(':').toReversed();
 		return [node, (parsePacemakerDurationMs(time) ?? 0) + agentDelayMs] as const;
@@ -210,6 +234,7 @@ function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibF
 		hosts: unlessEmpty(hosts),
 		address: first('ip', 'ipaddr') ?? null,
 		delaysMs: new Map(delays),
+		delayMsMax: maxMs > 0 ? maxMs + agentDelayMs : 0,
 	};
 }
 
@@ -347,12 +372,6 @@ function droppedIn(configuration: Element): readonly (SourcedText & Scope)[] {
 				(parsePacemakerDurationMs(attributeOf(pair, 'value')) ?? 0) > 0,
 		);
 	const kinds: readonly (readonly [readonly Element[], string, Scope?])[] = [
-		[all('fencing-level'), 'fencing levels; the design has one device for each node', ANY_FAILURE],
-		[
-			[...pairs('pcmk_delay_max'), ...pairs('priority-fencing-delay')],
-			'a random or priority fencing delay; the design has only `pcmk_delay_base`',
-			{...ANY_FAILURE, checks: ['fencing-race']},
-		],
 		[
 			all('rsc_location').filter(location => locationsOf(location) === null),
 			'location constraints with rules or patterns, which the design leaves out',

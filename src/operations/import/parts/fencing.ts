@@ -1,4 +1,11 @@
 /** Imports Pacemaker's fencing into the design's `stack.fencing`. */
+import {
+	type Levels,
+	levelsFor,
+	priorityDelayMs,
+	reportLevels,
+	switchesOutlets,
+} from './fence-levels.ts';
 import {difference, uniq} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {listed} from '../../../core/text.ts';
@@ -44,6 +51,7 @@ export function importFencing(context: FencingContext, notes: Notes): Fencing | 
 			'stonith-enabled': false,
 		}),
 		'stonith-timeout': timeText(parsePacemakerDurationMs(properties.get('stonith-timeout'))),
+		'priority-fencing-delay': timeText(priorityDelayMs(cib, notes)),
 		'no-quorum-policy': oneOf(POLICIES, written),
 	});
 }
@@ -60,10 +68,11 @@ function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fenc
 	);
 	const helpersOf = (device: CibFenceDevice, victim: ImportedNode): readonly ImportedNode[] =>
 		members.filter(node => node !== victim && mayUse(node, device, cib));
-	const deviceFor = (victim: ImportedNode) =>
-		devicesFor(victim, devices).find(
-			device => members.length === 1 || helpersOf(device, victim).length > 0,
+	const levelsOf = (victim: ImportedNode): Levels =>
+		levelsFor(victim, devicesFor(victim, devices), cib).filter(level =>
+			level.every(device => members.length === 1 || helpersOf(device, victim).length > 0),
 		);
+	const deviceFor = (victim: ImportedNode) => levelsOf(victim).flat()[0];
 	const watchdogWaitMs = parsePacemakerDurationMs(
 		cib.properties.get('stonith-watchdog-timeout') ?? '0',
 	);
@@ -86,15 +95,40 @@ function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fenc
 	}
 	if (unfenced.length === members.length) return null;
 	const agents = uniq(devices.map(({agent}) => agent));
-	const delays = recordOf(members, member => [
-		member.name,
-		timeText(delayOf(deviceFor(member), member.name) || null),
-	]);
+	const timesOf = (read: (device: CibFenceDevice | undefined, node: string) => number) =>
+		unlessEmpty(
+			recordOf(members, member => [
+				member.name,
+				timeText(read(deviceFor(member), member.name) || null),
+			]),
+		);
+	reportLevels(cib, notes);
+	const hasOwnPower = members.every(member => levelsOf(member).some(switchesOutlets));
 	const at = recordOf(members, member => [
 		member.name,
 		placeOf(deviceFor(member), member, context),
 	]);
-	const places = uniq(Object.values(at));
+	askAboutDevices({agents, places: uniq(Object.values(at)), hasOwnPower}, cib, notes);
+	return stated<Fencing>({
+		agent: 'fence_ipmilan',
+		at: formatOverKey(at),
+		independentPower: hasOwnPower || null,
+		pcmk_delay_base: timesOf(delayOf),
+		pcmk_delay_max: timesOf(device => device?.delayMsMax ?? 0),
+	});
+}
+
+type Found = {
+	readonly agents: readonly string[];
+	readonly places: readonly string[];
+	readonly hasOwnPower: boolean;
+};
+
+function askAboutDevices(
+	{agents, places, hasOwnPower}: Found,
+	cib: Sourced<Cib>,
+	notes: Notes,
+): void {
 	const failures = places.flatMap(name => [`switch:${name}`, `provider:${name}`]);
 	if (agents.some(agent => /sbd|scsi|mpath/.test(agent))) {
 		noteDropped(
@@ -106,16 +140,12 @@ function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fenc
 	} else {
 		ask(
 			notes,
-			`Are the fence devices (${listed(agents)}) reached through ${listed(places)}? ` +
+			`Are the fence devices (${listed(agents)}) reached through ${listed(places)}` +
+				`${hasOwnPower ? ', and do the PDUs keep their power when a node loses its own' : ''}? ` +
 				`That is assumed. If they have a switch of their own, add it and name it in \`at\`.`,
 			{weight: 88, path: ['stack', 'fencing'], failures},
 		);
 	}
-	return stated<Fencing>({
-		agent: 'fence_ipmilan',
-		at: formatOverKey(at),
-		pcmk_delay_base: unlessEmpty(delays),
-	});
 }
 
 /** Returns the devices that can fence a node. Those that name it come before those without a host list. */
