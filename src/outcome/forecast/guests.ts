@@ -51,10 +51,20 @@ export function forecastGuests(network: Network, after: AftermathWithDead): read
 		kind === 'failover' && target.kind === 'node' ? target.node : '',
 	);
 	const passedOver = findGuestsWithoutWorker(network, fates);
+	const twice = findGuestsRunningTwice(network, after);
 	const nodes = nodeIds(network);
 	const isNoneLeft = nodes.length > 1 && nodes.every(node => after.dead.has(node));
 	return network.workload.services.flatMap((guest): Disruption | readonly Disruption[] => {
 		const fate = fates.get(guest);
+		if (twice.has(guest)) {
+			return {
+				subject: 'guest',
+				ids: [guest.name],
+				state: 'runs-twice',
+				...UNTIL_REPAIR,
+				cause: {kind: 'runs-twice'},
+			};
+		}
 		if (fate === undefined) {
 			return [];
 		}
@@ -72,6 +82,22 @@ export function forecastGuests(network: Network, after: AftermathWithDead): read
 		}
 		return {...down, ...forecastRestart(network, guest, {after, fate, reset, arrivals})};
 	});
+}
+
+/** Pacemaker ends with its corosync, and stops no guest. Without fencing, the others take the node for off and start its guests too. */
+function findGuestsRunningTwice(network: Network, after: FailureAftermath): ReadonlySet<Guest> {
+	const {withoutCorosync = [], surviving} = after;
+	const unstopped = withoutCorosync.filter(node => surviving.powered.has(node));
+	if (unstopped.length === 0 || network.cluster?.fencing?.agent !== null) {
+		return new Set();
+	}
+	return new Set(
+		[...fatesAfter(network, after, new Set(unstopped))].flatMap(([guest, {kind, target}]) =>
+			unstopped.includes(guest.server) && kind === 'failover' && target.kind === 'node'
+				? guest
+				: [],
+		),
+	);
 }
 
 function findGuestsWithoutWorker(
