@@ -31,6 +31,7 @@ export const HARMLESS_PMXCFS = anyOfPatterns(
 export const HARMLESS_HA_MANAGER = anyOfPatterns(
 	/^(?:starting server|server (?:stopped|received shutdown request)|received signal TERM|watchdog active$|successfully acquired lock)/,
 	/^status change (?:startup => wait_for_(?:quorum|agent_lock)|wait_for_\w+ => (?:slave|master|active)|slave => master)/,
+	/^node '\S+': state changed from 'fence' => 'unknown'/,
 	/^(?:starting|stopping|adding new) service |^service status \S+ (?:started|stopped)/,
 	/^service '\S+': state changed from '(?:started|stopped|request_st\w+|migrate|relocate)' to '(?:started|stopped|request_st\w+|migrate|relocate)'/,
 	/^(?:migrate|relocate) service '\S+' to node|^got crm command: (?:migrate|relocate|stop) /,

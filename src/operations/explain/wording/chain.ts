@@ -1,4 +1,5 @@
 /** Describes the chain of events from the first fault to the damage. Each of its few sentences sums up several log lines. */
+import {groupBy} from '../../../core/group-by.ts';
 import {uniq} from 'es-toolkit/array';
 import {formatDurationMs} from '../../../core/units.ts';
 import {formatNameList} from '../../../engines/readings/words.ts';
@@ -165,6 +166,9 @@ function endSteps({ends}: OutageFacts): readonly ChainStep[] {
 
 function recoveredStep({during}: OutageFacts): readonly ChainStep[] {
 	const moved = onlyKind(during, 'recovered');
-	const text = `The HA manager started ${formatNameList(uniq(moved.map(({what = 'a guest'}) => what)))} on other nodes.`;
+	const places = [...groupBy(moved, ({names = []}) => names[1] ?? 'another node')].map(
+		([node, same]) => `${formatNameList(uniq(same.map(({what = 'a guest'}) => what)))} on ${node}`,
+	);
+	const text = `The HA manager started ${places.join('; ')}.`;
 	return atFirstOf(moved, text);
 }
