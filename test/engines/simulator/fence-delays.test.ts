@@ -67,3 +67,17 @@ test('a proof waits for a delayed fence before it repairs a crash (long)', async
 	});
 	t.like(findById(result.checks, 'comes-together-again'), {status: 'pass'});
 });
+
+test('without fencing, the forecast and a run agree that a crash of corosync runs a guest twice (long)', async t => {
+	const design = pair('').replace(/fencing: .*/, 'fencing: {stonith-enabled: false}');
+	const row = findById(withoutAdvice(design).consequences, 'daemon:n1/corosync');
+	t.like(
+		row?.outcome.disruptions.find(({subject}) => subject === 'guest'),
+		{ids: ['db'], state: 'runs-twice'},
+	);
+	const scenario = RACE.replace(
+		/\{fault: [^}]*\}/,
+		"{fault: daemon-kill, target: 'node:n1', daemon: corosync}",
+	);
+	t.is((await proveWithoutAdvice(design, {scenario, seed: 1})).result.outcome, 'failed');
+});

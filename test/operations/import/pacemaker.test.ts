@@ -217,3 +217,45 @@ test('no check of storage traffic rests on the disk that stands for an unknown o
 	const question = unconfirmed.find(({text}) => text.startsWith('Where is the data'));
 	t.true(question?.checks?.includes('ring-and-storage'));
 });
+
+test('a PDU has its own power, also as a later level, unless a BMC has to succeed with it', t => {
+	const pdu = `<primitive id="pdu" class="stonith" type="fence_apc_snmp"/>`;
+	const hasOwnPower = (...levels: readonly string[]) => {
+		const lines = ['ash', 'birch'].flatMap(node =>
+			levels.map(
+				(devices, index) =>
+					`<fencing-level id="${node}${index}" target="${node}" index="${index + 1}" devices="${devices.replace('bmc', `fence-${node}`)}"/>`,
+			),
+		);
+		const files = changed(
+			FILES,
+			['<resources>', `<fencing-topology>${lines.join('')}</fencing-topology>$&${pdu}`],
+			/cib/,
+		);
+		return judged(files).stack.fencing?.independentPower;
+	};
+	t.true(withCib(/fence_lab/g, 'fence_apc_snmp').stack.fencing?.independentPower);
+	t.deepEqual(
+		[hasOwnPower('bmc', 'pdu'), hasOwnPower('bmc'), hasOwnPower('bmc,pdu')],
+		[true, undefined, undefined],
+	);
+});
+
+test('a random delay is kept, and a priority delay only where resources have a priority', t => {
+	t.like(withCib('name="pcmk_delay_base"', 'name="pcmk_delay_max"').stack.fencing, {
+		pcmk_delay_max: {ash: '10s'},
+	});
+	const delay = '<nvpair id="x" name="priority-fencing-delay" value="15"/>';
+	const files = changed(FILES, [/<cluster_property_set [^>]*>/g, `$&${delay}`], /cib/);
+	const priority =
+		'<meta_attributes id="m"><nvpair id="p" name="priority" value="1"/></meta_attributes>';
+	const ranked = changed(
+		files,
+		[/(<primitive id="(?:address|cache|batch|probe)"[^>]*)\/>/g, `$1>${priority}</primitive>`],
+		/cib/,
+	);
+	t.deepEqual(
+		[files, ranked].map(one => judged(one).stack.fencing?.['priority-fencing-delay']),
+		[undefined, '15s'],
+	);
+});

@@ -1,5 +1,4 @@
 /** Reads Pacemaker's configuration as `cibadmin --query` and `pcs cluster cib` print it (Pacemaker Explained). */
-import {sum} from 'es-toolkit/math';
 import {clamp, sum} from 'es-toolkit/math';
 import {ANY_FAILURE, type Scope} from '../../../model/draft/import-notes.ts';
 import type {Excerpt, Format, Option, Sourced, SourcedText} from '../facts.types.ts';

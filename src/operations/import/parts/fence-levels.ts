@@ -1,6 +1,11 @@
 /** Reads in which order Pacemaker tries its fence devices, and which node it spares first. */
 import {uniq} from 'es-toolkit/array';
-import {noteDropped, noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import {
+	ANY_FAILURE,
+	noteDropped,
+	noteMinor,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {serverNameOfHost} from '../cluster/names.ts';
 import type {Sourced} from '../facts.types.ts';
@@ -28,8 +33,6 @@ export function levelsFor(
 		.filter(level => level.length > 0);
 	return own.length > 0 ? own : devices.map(device => [device]);
 }
-
-const ANY_FAILURE = {failures: ['*']};
 
 /** A design has one device for each node. That can stand for a BMC with a PDU behind it, except for the time. */
 export function reportLevels({fenceLevels, fenceDevices, from}: Sourced<Cib>, notes: Notes): void {
