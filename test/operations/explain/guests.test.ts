@@ -1,5 +1,6 @@
 /** A guest that dies is lost, and the lines of a healthy night are routine. */
 import test from 'ava';
+import {isHarmlessLine} from '../../../src/engines/logs/words/index.ts';
 import {
 	boots,
 	corosync,
@@ -132,4 +133,20 @@ test('an unfiltered journal is not asked for again', async t => {
 	t.like((await explainLines(outage, ['alpha', 'beta'].flatMap(rest))).fetch, {on: 'gamma'});
 	const short = await explainFiles(filesOf(boots(0, 'beta')));
 	t.like(short.fetch, {isUnfiltered: true});
+});
+
+test('a failover names the node on which the guest restarted, and all its lines are understood', async t => {
+	const master = (second: number, text: string): Line => [
+		second,
+		'alpha',
+		`pve-ha-crm[7]: ${text}`,
+	];
+	const explanation = await explainLines(cutOff(0, 'gamma'), [
+		master(70, "node 'gamma': state changed from 'unknown' => 'fence'"),
+		master(130, "fencing: acknowledged - got agent lock for node 'gamma'"),
+		master(130, "node 'gamma': state changed from 'fence' => 'unknown'"),
+		master(130, "recover service 'vm:102' from fenced node 'gamma' to node 'beta'"),
+	]);
+	t.regex(JSON.stringify(explanation), /started vm:102 on beta/);
+	t.true(isHarmlessLine('pve-ha-crm', "node 'gamma': state changed from 'fence' => 'unknown'"));
 });

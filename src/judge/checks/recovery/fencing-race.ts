@@ -27,15 +27,10 @@ export const fencingRace: Check = {
 		const [ofA, ofB] = [fenceDelayOf(network, a.member), fenceDelayOf(network, b.member)];
 		const gapMs = Math.max(0, ofA.minMs - ofB.maxMs, ofB.minMs - ofA.maxMs);
 		const values = {delayMs: gapMs};
-		const races = Math.round(1 / tieRatio(ofA, ofB));
-		const when =
-			races > 1
-				? `. In about one of ${races} cases their random delays are too close, and`
-				: ' at once:';
+		const when = describeTies(Math.round(1 / tieRatio(ofA, ofB)));
 		const reason = `When ${a.member} and ${b.member} lose contact, both have quorum and fence the other${when} both go down.`;
 		const survivor = ofA.minMs > ofB.minMs ? a.member : b.member;
-		const inPlace =
-			(a.delayMsMax ?? b.delayMsMax) === undefined ? '' : ' in place of `pcmk_delay_max`';
+		const inPlace = [a, b].some(one => 'delayMsMax' in one) ? ' in place of `pcmk_delay_max`' : '';
 		return gapMs < LEAD_MS_MIN
 			? failed(
 					{
@@ -56,6 +51,11 @@ const isFencedByPeer = (agent: string | null): boolean =>
 
 /** A BMC takes a second or two from the order to the loss of power; until then the other order may still leave. */
 const LEAD_MS_MIN = 2000;
+
+const describeTies = (races: number): string =>
+	races > 1
+		? `. In about one of ${races} cases their random delays are too close, and`
+		: ' at once:';
 
 type Delay = ReturnType<typeof fenceDelayOf>;
 

@@ -94,9 +94,7 @@ export const longestFenceMs = (network: Network, fencing: Fencing): number =>
 /** The same for a fence that a delay holds back, and 0 without one. It still comes if its target has returned meanwhile. */
 export function pendingFenceMs(network: Network): number {
 	const fencing = network.cluster?.fencing ?? null;
-	return fencing === null || fencing.agent === null || longestDelayMs(fencing) === 0
-		? 0
-		: longestFenceMs(network, fencing);
+	return fencing?.agent && longestDelayMs(fencing) > 0 ? longestFenceMs(network, fencing) : 0;
 }
 
 /** The factor on `stonith-timeout` after which Pacemaker gives a whole attempt up (fenced_remote.c, TIMEOUT_MULTIPLY_FACTOR). */
