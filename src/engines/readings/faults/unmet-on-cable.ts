@@ -4,6 +4,7 @@ import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
+import {listCutCables} from '../../interface/effect-lists.ts';
 import {effectiveCable} from '../../interface/effective.ts';
 import {isFaultStart, notesOnTopic} from '../../interface/events.ts';
 import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
@@ -24,6 +25,10 @@ export function findUnmetOnCable(
 		start,
 	}: {readonly network: Network; readonly run: ScenarioRun; readonly start: FaultEvent},
 ): string | null {
+	// A cable also counts as dead if a device at its end is off. The panel then takes frames that it cannot deliver.
+	if (wanted.kind === 'dead-cable' && !listCutCables(start.effects).includes(wanted.cable)) {
+		return null;
+	}
 	const directions =
 		'direction' in wanted && wanted.direction !== 'both' ? [wanted.direction] : ['aToB', 'bToA'];
 	const [unmet = null] = notesOnTopic(events, PASSED_UNDER_FAULT).flatMap(({values}) => {
