@@ -97,6 +97,11 @@ const SAME_GUESTS = {
 		'Name,ProcessorCount,MemoryAssigned (MB),MemoryStartup (MB),Disk GB\ndb,4,16384,4096,100\nweb,2,700,1536,2048',
 	'a sheet that also names the hosts':
 		'Server,Hostname,# CPUs,RAM GB,Disk GB\nesx1,db,4,16,100\nesx1,web,2,1.5,2048',
+	'a cloud’s inventory':
+		'VM Instance Name,Machine Status,vCPU,RAM (GB),Hostname,Disk GB\n' +
+		'db,✅ Running,4,16,None,100\nold,■ Stopped,2,1,None,10\nweb,✅ Running,2,1.5,None,2048',
+	'a list for Hyper-V':
+		'Name,DiskCapacityInGB,CPUNb,StartupRAMinMB,MinimumRAMinMB\ndb,100,4,16384,512\nweb,2048,2,1536,512',
 	'a workbook': fixture('rvtools.xlsx'),
 };
 

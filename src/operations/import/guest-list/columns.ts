@@ -9,20 +9,21 @@ import {UNIT} from './sizes.ts';
  */
 const HEADINGS = {
 	name:
-		'(?:vm|guest|virtualmachine)name vms? name virtualmachine guest displayname servername server ' +
+		'(?:vm|guest|(?:virtual)?machine|(?:vm)?instance)name vms? name virtualmachine guest displayname servername server ' +
 		'hostname machine maschine rechner bezeichnung nom nombre',
 	memory:
 		'maxmem #?(?:configured|allocated|assigned|provisioned|total)?(?:memory|v?ram)(?:size)? mem ' +
-		'memoryassigned memorystartup (?:arbeits|haupt)speicher memoire memoria speicher',
+		'memoryassigned memorystartup startup(?:ram|memory) (?:arbeits|haupt)speicher memoire memoria speicher',
 	cores:
-		'maxcpu cpus (?:#|#of|num|numberof|anzahl)?v?cpus?(?:count|#)? (?:#|#of)?(?:v?cpu)?(?:cores|kerne) ' +
+		'maxcpu cpus (?:#|#of|num|numberof|anzahl)?v?cpus?(?:count|nb|#)? (?:#|#of)?(?:v?cpu)?(?:cores|kerne) ' +
 		'processor(?:s|count) prozessoren',
 	disk:
 		'total(?:disk|storage)(?:size|space|capacity)? maxdisk provisioned(?:space|storage)? (?:disk|storage)(?:size|space|capacity)? ' +
 		'hdd (?:fest)?platten? speicher(?:platz)? disque disco (?:boot|root|os|system)disk(?:size)?',
 	/** Hyper-V's guests with dynamic memory may hold less now than they need to start. */
 	startupMemory: 'memorystartup',
-	state: 'power(?:state|status|edon)? state (?:betriebs)?zustand status running',
+	state:
+		'power(?:state|status|edon)? state (?:betriebs)?zustand (?:vm|guest|machine|instance)(?:state|status) status running',
 	template: '(?:is)?template vorlage',
 	placeholder: 'srmplaceholder',
 	/** How many guests or hosts a row stands for. */

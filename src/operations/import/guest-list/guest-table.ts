@@ -44,9 +44,13 @@ export async function findGuestTable(tables: readonly Table[], file: string): Pr
 /** Markdown's marks for bold text and for code. */
 const MARKED = /(\*\*|`)([^*`]+)\1/g;
 
+/** A symbol before a word, as in `✅ Running`. */
+const ICON = /^\s*\p{So}\uFE0F?\s*(?=\p{L})/u;
+
 const tidied = (cell: string): string =>
 	plainLine(cell)
 		.replaceAll(MARKED, '$2')
+		.replace(ICON, '')
 		.replaceAll(/[\s\p{Cc}]+/gu, ' ')
 		.trim();
 
@@ -67,7 +71,7 @@ async function belowHeadings(table: Table, file: string): Promise<GuestTable | n
 }
 
 /** The ways to leave a cell empty. */
-const NOTHING = /^(?:[-–—:?]*|n\/a|null)$/i;
+const NOTHING = /^(?:[-–—:?]*|n\/a|null|none)$/i;
 
 export const cellAt = ({cells}: Row, column: Column | undefined): string =>
 	(cells[column?.index ?? -1] ?? '').replace(NOTHING, '');

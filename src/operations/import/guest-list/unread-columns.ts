@@ -32,13 +32,15 @@ export function listUnreadColumns({head, rows, columns}: GuestTable): readonly s
 	return uniq([...shown.flat(), ...hidden]);
 }
 
+/** Small numbers under `Disks` count them. */
 function looksLikeSize(heading: string, cells: readonly string[]): boolean {
+	if (/^disks$/i.test(heading) && cells.every(cell => /^\d?\d?$/.test(cell))) return false;
 	// `MemoryGB` has two words.
 	const isNamed = SIZE_HEADING.test(deburr(heading).replaceAll(/(?<=[a-z]{2})(?=[A-Z])/g, ' '));
 	return cells.some(cell => FIGURE_WITH_UNIT.test(cell) || (isNamed && FIGURE.test(cell)));
 }
 
-const DISK_HEADING = /dis[ck](?!s`)|disque|drive|storage|volume|platte|hdd|ssd|nvme|dat(?:a|en)\b/i;
+const DISK_HEADING = /dis[ck]|disque|drive|storage|volume|platte|hdd|ssd|nvme|dat(?:a|en)\b/i;
 
 /** Marks a heading whose figures are part of a disk, or are no size of one. */
 const NO_FURTHER_DISK = /use|free|frei|belegt|read|write|iops|%|#|count|backup|hidden/i;
