@@ -65,6 +65,15 @@ test('namesakes and files without Latin names are named by their paths (long)', 
 	t.is(new Set(junit.match(/<testsuite name="[^"]*"/g)).size, names.length);
 });
 
+test('a hidden file, such as macOS leaves in archives, is no test (long)', async t => {
+	const {prove} = await repository(t);
+	const {tests} = await prove({'chaos/node.yaml': KNOWN, 'chaos/._node.yaml': '\0\u0005Mac OS X'});
+	t.deepEqual(
+		tests?.map(({name}) => name),
+		['node'],
+	);
+});
+
 test('a saved baseline excuses only the file that failed in it (long)', async t => {
 	const {cwd, prove} = await repository(t);
 	const saved = await prove({'chaos/b/node.yaml': KNOWN});

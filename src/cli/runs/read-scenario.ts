@@ -1,5 +1,5 @@
 /** What `--scenario` names: a shipped scenario, a file, or a folder of them. */
-import {relative} from 'node:path';
+import {basename, relative} from 'node:path';
 import {uniqBy} from 'es-toolkit/array';
 import {invalid, usage} from '../../core/errors.ts';
 import {filesAt, readPathKind, readInput} from '../../core/files/read.ts';
@@ -74,8 +74,8 @@ const isComposeFile = (file: string, text: string): boolean =>
 export type YamlFile = {readonly file: string; readonly text: string};
 
 /**
- * Sorts a folder's YAML files into scenarios and designs. It skips compose files, and the copies in saved runs unless the folder is itself among those.
- * Any other file counts as a scenario, so that a test with a misspelt key is not passed over.
+ * Sorts a folder's YAML files into scenarios and designs. It skips hidden files, compose files, and the copies in saved runs unless
+ * the folder is itself among those. Any other file counts as a scenario, so that a test with a misspelt key is not passed over.
  */
 export async function documentsIn(
 	folder: string,
@@ -83,7 +83,9 @@ export async function documentsIn(
 	const scenarios: YamlFile[] = [];
 	const designs: string[] = [];
 	const isCandidate = (file: string): boolean =>
-		isYaml(file) && (isSavedInput(`${folder}/`) || !isSavedInput(file));
+		isYaml(file) &&
+		!basename(file).startsWith('.') &&
+		(isSavedInput(`${folder}/`) || !isSavedInput(file));
 	for (const file of (await filesAt(folder)).filter(isCandidate)) {
 		const text = await readInput(file, 'scenario');
 		if (isComposeFile(file, text)) continue;
