@@ -32,6 +32,8 @@ const iscsi = (multipath: object, protection = 'cluster-lvm'): Changes => ({
 	'services/db/storage': 'iscsi:fast',
 });
 const retry = (value: unknown): Changes => iscsi({no_path_retry: value});
+/** This guest has its disk on the backup server, so it would gain from backups elsewhere. */
+const OFF_NAS = {'services/web': null};
 const KEEPALIVE = {'switches/sw1/keepalive': true, 'switches/sw2/keepalive': true};
 const NO_DEVICE = {'stack/corosync/quorum/device': null, 'servers/pi/role': 'bystander'};
 const BY_NODE = {...NO_DEVICE, 'stack/corosync/quorum/auto_tie_breaker': true};
@@ -42,7 +44,7 @@ test('a protection against a second failure is lost in one direction only (long)
 		['path-wait', SAN, retry(60), retry(2)],
 		['path-wait', SAN, {'stack/nvme/fast/ctrl_loss_tmo': -1}, {}],
 		['path-wait', PAIR, {}, {'stack/iscsi/vms/replacement_timeout': 15}],
-		['backup', SAN, {}, {'traffic/backup/to': 'n1'}],
+		['copies', SAN, OFF_NAS, {...OFF_NAS, 'traffic/backup/to': 'n1'}],
 		['peer-keepalive', PAIR, KEEPALIVE, {}],
 		['storm-control', PAIR, {'switches/sw1/stormControl/broadcast': 500}, {}],
 		['tie-breaker', EVEN, {}, NO_DEVICE],

@@ -2,6 +2,7 @@
 import {difference, partition, uniq} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import type {DesignChange} from '../../judge/compare/changes.ts';
+import {SLOWER_LINK} from '../../judge/compare/round-trips.ts';
 import {listExpectationCosts} from '../../judge/compare/tests.ts';
 import {type Finding, isOfCheck, UNTESTED} from '../../judge/scoring/findings/read.ts';
 import {blockerIdOf, listRunExpectations} from '../../judge/scoring/pipeline.ts';
@@ -110,7 +111,7 @@ function listTraitsOfKind(
 
 const reports = (finding: Finding, {id, change}: Regression): boolean =>
 	(change?.kind === 'failure' && finding.failures.includes(change.row.id)) ||
-	(change?.kind === 'answer' && change.after.findings.includes(finding.id)) ||
+	(id === SLOWER_LINK && finding.missesTwoMs === true) ||
 	finding.checks.includes(id) ||
 	blockerIdOf(finding) === id;
 
@@ -123,12 +124,9 @@ export function listFindingsAbout(
 	{findings}: Result,
 ): readonly string[] {
 	const ids = new Set(regressions.map(({id}) => id));
-	const ofAnswers = regressions.flatMap(({change}) =>
-		change?.kind === 'answer' ? difference(change.after.findings, change.before.findings) : [],
-	);
 	const isAbout = (finding: Finding): boolean =>
 		ids.has(blockerIdOf(finding)) ||
-		ofAnswers.includes(finding.id) ||
+		(ids.has(SLOWER_LINK) && finding.missesTwoMs === true) ||
 		ids.has(isOfCheck(finding) ? finding.id : `failure:${finding.failures[0] ?? ''}`);
 	return findings.filter(finding => finding.id !== UNTESTED && isAbout(finding)).map(({id}) => id);
 }

@@ -6,6 +6,7 @@ import type {Cost} from '../../judge/checks/check.types.ts';
 import {findCheck, readsTable} from '../../judge/checks/index.ts';
 import {type DesignChange, type JudgedDesign, listChanges} from '../../judge/compare/changes.ts';
 import {wasStoredWithout} from '../../judge/compare/pairing.ts';
+import {SLOWER_LINK} from '../../judge/compare/round-trips.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import {
@@ -19,7 +20,7 @@ import {describeChange} from '../../report/comparison/change-text.ts';
 import {hasId} from '../../core/named-items.ts';
 import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/rules/failure-table.ts';
 
-/** One failure, check, finding, answer, protection or expectation that got worse. */
+/** One failure, check, finding, link, protection or expectation that got worse. */
 export type Regression = Blocker & {
 	/** What an acceptance has to cover. Without costs, nobody can accept it. */
 	readonly costs?: readonly Cost[];
@@ -43,7 +44,7 @@ export function listRegressions(
 	const news = changes
 		.toSorted((a, b) => rankOf(a) - rankOf(b))
 		.filter(change => {
-			const isNew = !isRepeat(change, told, after.result);
+			const isNew = !isRepeat(change, told);
 			told.push(...(isNew || change.kind === 'check' ? [{...change, reason: ''}] : []));
 			return isNew;
 		});
@@ -77,7 +78,7 @@ export const sumsUpTable = (change: DesignChange | undefined): boolean =>
 	change?.kind === 'check' && readsTable(findCheck(change.id));
 
 /** Whether what was told before this change reports the same. */
-function isRepeat(change: DesignChange, told: readonly Blocker[], {findings}: Compared): boolean {
+function isRepeat(change: DesignChange, told: readonly Blocker[]): boolean {
 	const asCertain = told.filter(({status}) => status === 'fail' || status === change.status);
 	const has = (id: string): boolean => hasId(told, id);
 	const isReported = (finding: Finding): boolean =>
@@ -85,12 +86,13 @@ function isRepeat(change: DesignChange, told: readonly Blocker[], {findings}: Co
 			has,
 		);
 	if (change.kind === 'finding') {
-		// Expectations are compared one by one, and the 2 ms by the answer on latency.
+		// Expectations are compared one by one, and a slower link says by how much it misses the 2 ms.
 		const {id, missesTwoMs = false} = change.finding;
-		return id.startsWith('expectation:') || missesTwoMs || isReported(change.finding);
-	}
-	if (change.kind === 'answer') {
-		return findings.some(one => change.after.findings.includes(one.id) && isReported(one));
+		return (
+			id.startsWith('expectation:') ||
+			(missesTwoMs && hasId(asCertain, SLOWER_LINK)) ||
+			isReported(change.finding)
+		);
 	}
 	if (change.kind === 'link') {
 		return !change.spare && asCertain.some(({id}) => /^(?:finding:)?ring-latency$/.test(id));

@@ -59,26 +59,12 @@ function findWorseVerdict({verdict: before}: Compared, after: Compared) {
 	return isWorse ? [{id: 'verdict', status, before, after}] : [];
 }
 
-/** Lists the answers that have turned to no or to unknown. A no that became unknown does not count. */
-const findWorseAnswers = (earlier: Compared, later: Compared) =>
-	(['latency', 'quorum', 'guests'] as const).flatMap(question => {
-		const [before, after] = [earlier.answers[question], later.answers[question]];
-		const status: Blocker['status'] = after?.state === 'no' ? 'fail' : 'unknown';
-		return before &&
-			after &&
-			['no', 'unknown'].includes(after.state) &&
-			!['no', after.state].includes(before.state)
-			? {id: `answer:${question}`, status, question, before, after}
-			: [];
-	});
-
 const RULES = {
 	check: findWorseChecks,
 	failure: onResults(findCostlierFailures),
 	silent: onDesigns(findCostlierSilentFailures),
-	finding: onResults(findWorseFindings),
-	answer: onResults(findWorseAnswers),
 	link: onResults(findSlowerLinks),
+	finding: onResults(findWorseFindings),
 	verdict: onResults(findWorseVerdict),
 	harm: (_: JudgedDesign, {bySeeds}: JudgedDesign) => bySeeds?.harm ?? [],
 	protection: onDesigns(findLostProtections),

@@ -4,16 +4,15 @@ import {sum} from 'es-toolkit/math';
 import {listed, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {guestNamed, movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {guestNamed, movedGuests, nodesOf} from '../../model/network/queries/moved-guests.ts';
 import type {Guest, SharedDisk} from '../../model/network/workload.types.ts';
 import {costOf} from '../checks/_costs.ts';
 import type {Cost} from '../checks/check.types.ts';
-import {listBackupHostsWithDisks} from '../scoring/scope.ts';
 import type {IdentifiedChange, WithNetwork} from './change.types.ts';
 import type {Edit, Loss} from './protection.types.ts';
 import {backupTime, evacuation, rebuildTime, replicationTime} from './transfers.ts';
 import {pairTables} from './pairing.ts';
-import {backupServerOf} from '../checks/_network.ts';
+import {DATA_SAFETY_RULES} from './data-safety.ts';
 import {nameEarlierParts} from './part-names.ts';
 
 /** A rule's name is in the lines that accept a regression. */
@@ -22,11 +21,11 @@ const PROTECTION_RULES: Readonly<Record<string, (edit: Edit) => Loss | null>> = 
 	backup,
 	'shutdown-policy': shutdownPolicy,
 	evacuation,
-	replicas,
+	...DATA_SAFETY_RULES,
 	'replication-time': replicationTime,
 	'rebuild-time': rebuildTime,
 	'backup-time': backupTime,
-	'ceph-copies': cephCopies,
+	'ceph-copies': cephRebuild,
 	'start-retries': startRetries,
 	encryption,
 	'path-wait': pathWait,
@@ -76,28 +75,13 @@ function antiAffinity({guests}: Edit): Loss {
 	};
 }
 
-const nodesOf = ({highlyAvailable, group, server}: Guest) =>
-	highlyAvailable ? [server, ...group] : [server];
-
-function backup({before, after, guests}: Edit): Loss | null {
+function backup({before, after}: Edit): Loss | null {
 	const [was = Infinity, isMs = Infinity] = [before, after].map(
 		({traffic}) => traffic.backup?.everyMs,
-	);
-	const [host] = guests.flatMap(({old, now}) =>
-		before.traffic.backup && listSharedHosts(before, old).length === 0
-			? listSharedHosts(after, now)
-			: [],
 	);
 	const rarer = isMs > was ? [{...costOf('interval', 'time', isMs), was}] : [];
 	if (after.workload.services.length === 0) {
 		return null;
-	}
-	if (host !== undefined) {
-		return {
-			costs: [...rarer, ...lostFor('separate server')],
-			text: `Backups (\`traffic.backup.to\`) are now on ${host}, together with guests or their disks. If it is lost, their backups are lost with them.`,
-			merit: 'backs up to a separate server',
-		};
 	}
 	return isMs === Infinity
 		? {
@@ -111,12 +95,6 @@ function backup({before, after, guests}: Edit): Loss | null {
 				merit: 'backs up more often',
 			};
 }
-
-/** The servers that hold a guest's backups, and that hold its disks or may run it too. */
-const listSharedHosts = (network: Network, guest: Guest): readonly string[] => [
-	...listBackupHostsWithDisks(network, guest),
-	...nodesOf(guest).filter(node => node === backupServerOf(network)),
-];
 
 /** `conditional` and `failover` both stop guests for minutes in a reboot, so neither is the weaker. */
 const POLICIES = {migrate: 2, failover: 1, conditional: 1, freeze: 0};
@@ -134,34 +112,11 @@ function shutdownPolicy({before, after}: Edit): Loss | null {
 		: null;
 }
 
-/** Fewer replicas count unless the cluster has no node left for another. Losing the last replica shows in the table instead. */
-function replicas({after, guests}: Edit): Loss {
-	const copiesOf = ({server, replication}: Guest): number =>
-		new Set([server, ...(replication?.devices ?? [])]).size;
-	const costs = guests.flatMap(({old, now}) => {
-		const fewer =
-			Math.min(copiesOf(old), after.cluster?.members.length ?? Infinity) - copiesOf(now);
-		return now.replication && fewer > 0 ? costOf(now.name, 'count', fewer) : [];
-	});
-	const names = listed(costs.map(({subject}) => subject));
-	return {
-		costs,
-		text: `Fewer nodes hold a replica of ${names} (\`replication.to\`).`,
-		merit: `keeps more replicas of ${names}`,
-	};
-}
-
-function cephCopies({before, after}: Edit): Loss | null {
+/** Fewer copies are a matter of the rules for data safety. */
+function cephRebuild({before, after}: Edit): Loss | null {
 	const [old, now] = [before.workload.ceph, after.workload.ceph];
-	if (!old || !now) {
+	if (!old || !now || now.size < Math.min(old.size, now.osdHosts.length)) {
 		return null;
-	}
-	if (now.size < Math.min(old.size, now.osdHosts.length)) {
-		return {
-			costs: [costOf('fewer copies', 'count', old.size - now.size)],
-			text: `Ceph keeps fewer copies: \`size\` was ${old.size}, and is ${now.size}.`,
-			merit: `keeps ${old.size} copies in Ceph instead of ${now.size}`,
-		};
 	}
 	// Ceph rebuilds a lost host's copies on the hosts that have none. The pool then has to take writes with one copy less.
 	const [survived, survives] = [old, now].map(

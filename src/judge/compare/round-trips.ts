@@ -21,6 +21,9 @@ type SlowerLink = {
 	readonly missedMs: number;
 };
 
+/** The id of the change in which the links in use got slower. */
+export const SLOWER_LINK = 'answer:latency';
+
 const costOf = (subject: string, before: Range, after: Range): Cost => ({
 	subject,
 	measure: 'estimate',
@@ -46,7 +49,7 @@ function slowerInUse(earlier: Compared, later: Compared): readonly IdentifiedCha
 	return isClearlyMore(cost, before.typicalMs)
 		? [
 				{
-					id: 'answer:latency',
+					id: SLOWER_LINK,
 					status,
 					spare: null,
 					before,

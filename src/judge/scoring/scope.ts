@@ -4,9 +4,10 @@ import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, lookupOf} from '../../model/network/queries/lookup.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
+import {backupsOf, copiesOfGuest} from '../../model/workload/copies.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {needsPublicSubnet} from '../../model/workload/public-addresses.ts';
-import {findStore, sharedStores} from '../../model/workload/storage/index.ts';
+import {sharedStores} from '../../model/workload/storage/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {NotJudged} from './impact.schema.ts';
 import type {Result} from './result.types.ts';
@@ -48,15 +49,8 @@ function listUnjudgedBackups(network: Network): readonly NotJudged[] {
 }
 
 /** Lists the servers that hold both the disks of a guest and its backups. */
-export function listBackupHostsWithDisks(network: Network, guest: Guest): readonly DeviceId[] {
-	const [server] = network.traffic.backup?.ends ?? [];
-	if (server === undefined || guest.machine === server.device) {
-		return [];
-	}
-	const holdersOf = ({storage, server: node}: Guest): readonly DeviceId[] =>
-		findStore(network, storage)?.dataHosts ?? [node];
-	const asGuest = network.workload.services.find(({machine}) => machine === server.device);
-	return intersection(asGuest ? holdersOf(asGuest) : [server.device], holdersOf(guest));
+function listBackupHostsWithDisks(network: Network, guest: Guest): readonly DeviceId[] {
+	return intersection(backupsOf(network, guest)?.hosts ?? [], copiesOfGuest(network, guest).hosts);
 }
 
 /** A shared risk may be a UPS as well as a rack, so a design that has one is not said to describe no power. */

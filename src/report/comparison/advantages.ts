@@ -1,4 +1,5 @@
 /** Lists what speaks for one design against the other. Both sides get the same questions, so the order of the two never changes the outcome. */
+import {DATA_SAFETY_RULES} from '../../judge/compare/data-safety.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
@@ -61,19 +62,28 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 	const haveSameScope = knowsUsers[0] === knowsUsers[1];
 	const scope = !haveSameScope && knowsUsers[side] ? ['says how users reach the guests'] : [];
 	const drawbacks = listDrawbacks(compared, other);
-	const weighty = [
+	const ofFailures: readonly Advantage[] = [
 		...ofFindings('blocks'),
 		...figures.filter(isData).flatMap(figure => figureAdvantage(figure, side)),
 		...ofFindings('to-decide'),
+	];
+	const protections = drawbacks
+		.filter(change => change.kind === 'protection')
+		.filter(({status}) => status === 'fail');
+	// Another kind of storage loses on both rules for data, and usually has a risk or a loss of data that says so already.
+	const repeated = protections
+		.filter(({protection}) => protection in DATA_SAFETY_RULES)
+		.slice(ofFailures.some(({weight}) => weight === 'severe') ? 0 : 1);
+	const weighty = [
+		...ofFailures,
 		...quorumAdvantage(pair, side, avoided),
 		...(haveSameScope
 			? [...survivalAdvantage(pair, side, avoided), ...downtimeAdvantage(comparison, side)]
 			: []),
 		...targetAdvantage(comparison, side),
 		...scope.map(text => ({weight: 'scope' as const, text})),
-		...drawbacks
-			.filter(change => change.kind === 'protection')
-			.filter(({status}) => status === 'fail')
+		...protections
+			.filter(change => !repeated.includes(change))
 			.map(change => ({weight: 'severe' as const, text: describeMerit(change)})),
 	];
 	const hasOnlyMinor = weighty.every(({weight}) => weight === 'minor');
@@ -96,9 +106,7 @@ const smallerMerit = (
 	designs: Side<ReportInput>,
 ): readonly Advantage[] =>
 	drawbacks
-		.filter(
-			change => change.kind !== 'finding' && change.kind !== 'answer' && change.kind !== 'verdict',
-		)
+		.filter(change => change.kind !== 'finding' && change.kind !== 'verdict')
 		.filter(change => change.kind !== 'failure' || change.old !== undefined)
 		// A design that is not asked a question does no better than one that has no answer yet.
 		.filter(

@@ -1,5 +1,5 @@
 /** Words a change for the worse. */
-import {capital, listed} from '../../core/text.ts';
+import {listed} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {withoutRepeatedKind} from '../../outcome/words/failure-names.ts';
@@ -26,8 +26,6 @@ export function describeChange(change: DesignChange): string {
 			return `${withoutRepeatedKind(change.row)} (${describeCosts(change)})`;
 		case 'finding':
 			return change.finding.text;
-		case 'answer':
-			return `${capital(change.question)}: ${change.after.text} In the baseline: ${change.before.text}`;
 		case 'link':
 			return describeLink(change);
 		case 'verdict':

@@ -15,7 +15,6 @@ import {junit} from '../../../src/report/formats/junit.ts';
 import {edited, forecast, TARGET_BRANCH} from '../../_support/pull-requests.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
 import {judgedWithout, removalsOf} from './_support/one-part-less.ts';
-import {listWorseChanges} from '../../../src/judge/compare/changes.ts';
 
 const NEAR = `schemaVersion: 1
 name: three
@@ -59,9 +58,6 @@ test('an answer that becomes no fails a comparison, in every format', async t =>
 test('an answer that becomes unknown stops a comparison too', t => {
 	const overUsb = NEAR.replace('sw1], price', 'sw1], medium: usb, price');
 	t.like(check(overUsb).result.answers.latency, {state: 'unknown'});
-	t.like(listWorseChanges('answer', check(NEAR).result, check(overUsb).result)[0], {
-		status: 'unknown',
-	});
 	t.is(against(NEAR, overUsb).result.pipeline.exitCode, 2);
 });
 

@@ -156,8 +156,8 @@ test('a protection that is removed or weakened is named, and one that is added i
 		['backup', backedUp('1d'), backedUp('7d')],
 		['shutdown-policy', withPolicy('migrate'), PLAIN],
 		['shutdown-policy', PLAIN, withPolicy('freeze')],
-		['replicas', design({db: KINDS.often}), design({db: KINDS.often.replace('pve1, ', '')})],
-		['ceph-copies', PLAIN, PLAIN.replace('ceph: {', 'ceph: {size: 2, ')],
+		['copies', design({db: KINDS.often}), design({db: KINDS.often.replace('pve1, ', '')})],
+		['copies', PLAIN, PLAIN.replace('ceph: {', 'ceph: {size: 2, ')],
 		['start-retries', PLAIN, design({db: `${KINDS.ha}, maxRestart: 0, maxRelocate: 0`})],
 		['encryption', PLAIN, PLAIN.replace('corosync: {', 'corosync: {totem: {secauth: false}, ')],
 	] as const) {

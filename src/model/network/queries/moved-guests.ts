@@ -90,3 +90,7 @@ export const hasWatchdogs = (network: Network): boolean =>
 	network.cluster?.haFencing === true &&
 	haManagerOf(network) === 'pve-ha-manager' &&
 	movedGuests(network).length > 0;
+
+/** The nodes on which a guest may come to run by itself. */
+export const nodesOf = ({highlyAvailable, group, server}: Guest) =>
+	highlyAvailable ? [server, ...group] : [server];
