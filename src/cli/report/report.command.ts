@@ -37,7 +37,10 @@ export const reportCommand: CliCommand = (program, terminal) => {
 	program
 		.command('report')
 		.description('render a saved run in another format')
-		.argument('<run>', 'run folder, such as reports/runs/latest')
+		.argument(
+			'<run>',
+			'run folder, such as reports/runs/latest, or the saved output of `what-if --json`',
+		)
 		.addOption(
 			new Option('--format <format>', 'what to write')
 				.choices(['terminal', ...FORMAT_NAMES])
@@ -51,22 +54,10 @@ export const reportCommand: CliCommand = (program, terminal) => {
 		.option('-o, --output <file>', 'write to this file')
 		.addHelpText('after', EXAMPLES)
 		.run(async (run: string, {format, output, exploration, verbose = false, force}: Options) => {
-			const {readRun} = await import('../runs/read-run.ts');
-			const {withExploration} = await import('../runs/read-exploration.ts');
-			const {REPORT_FORMATS} = await import('../../report/index.ts');
-			const {terminalSummary} = await import('../../report/terminal.ts');
-			const kept = await readRun(run);
-			const input = exploration === undefined ? kept : await withExploration(kept, exploration);
-			const chosen = REPORT_FORMATS.find(({id}) => id === format);
-			const text =
-				chosen === undefined
-					? terminalSummary(input.result, {
-							width: terminal.columns,
-							colour: terminal.outColour && output === undefined,
-							reportPath: null,
-							verbose,
-						})
-					: await chosen.render(input);
+			const {renderSaved} = await import('./render-saved.ts');
+			const colour = terminal.outColour && output === undefined;
+			const screen = {width: terminal.columns, colour, verbose};
+			const text = await renderSaved(run, {format, exploration, screen});
 			if (output === undefined) {
 				// `out` adds the final line feed back, so the output has the same bytes as the saved file.
 				const show = format === 'github' ? terminal.commands : terminal.out;
@@ -75,7 +66,7 @@ export const reportCommand: CliCommand = (program, terminal) => {
 				const {writeOutput} = await import('../runs/write-output.ts');
 				await writeOutput(output, text, {
 					command: 'report',
-					format: chosen?.id ?? 'text',
+					format: format === 'terminal' ? 'text' : format,
 					force,
 					terminal,
 				});
