@@ -12,4 +12,4 @@ steps:
   - {wait: settled}
   - {fault: node-restart, target: "each:node"}
   - {wait: settled}
-expect: {quorate: members, downtimeMax: 0s, stallMax: 30s, reset: none}
+expect: {quorate: members, stopMax: 0s, stallMax: 30s, reset: none}

@@ -16,4 +16,4 @@ steps:
   - {heal: maintenance}
   - {wait: formed}
 # Linux gives a disk 30 s to answer.
-expect: {quorate: members, downtimeMax: 0s, stallMax: 30s, reset: none}
+expect: {quorate: members, stopMax: 0s, stallMax: 30s, reset: none}

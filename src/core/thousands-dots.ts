@@ -23,7 +23,7 @@ const RULES: readonly Rule[] = [
 		'100ms',
 	],
 	[
-		'downFor|wait|within|withoutQuorumMax|downtimeMax|stallMax|dataLostMax',
+		'downFor|wait|within|withoutQuorumMax|downtimeMax|stopMax|stallMax|dataLostMax',
 		parseDurationMs,
 		'100ms',
 	],

@@ -1,4 +1,5 @@
 /** An outcome, as results and explorations store it. */
+import {pathSchema} from '../engines/interface/probe.schema.ts';
 import * as z from 'zod';
 import {CAUSE_KINDS} from './causes.ts';
 import type {Outcome} from './outcome.types.ts';
@@ -55,3 +56,16 @@ const blindSpotSchema = z.object({
 export const outcomeSchema = z
 	.object({disruptions: z.array(disruptionSchema), unseen: z.array(blindSpotSchema)})
 	.describe('What is not listed was not disrupted.') as unknown as z.ZodType<Outcome>;
+
+/** Only a what-if stores them, as `outcome.roundTrips`. */
+export const roundTripsSchema = z.object({
+	fromMs: z.number(),
+	toMs: z.number().nullable(),
+	evidence: evidenceSchema,
+	rttMs: z.number(),
+	path: pathSchema,
+	limitMs: z.number(),
+	nodes: textsSchema,
+	slowPairs: z.array(z.tuple([z.string(), z.string()])),
+	lossRatio: z.number().optional(),
+});

@@ -1,5 +1,6 @@
 /** What a run or a forecast did to the cluster. The table of failures, tests, what-ifs, comparisons and pictures are all functions of it. */
 import type {Evidence} from '../engines/interface/engine.types.ts';
+import type {ProbePath} from '../engines/interface/probe.types.ts';
 import type {Cause} from './cause.types.ts';
 import type {BLIND_SPOTS, CONSEQUENCES, STATES, TOPICS} from './states.ts';
 
@@ -7,6 +8,24 @@ import type {BLIND_SPOTS, CONSEQUENCES, STATES, TOPICS} from './states.ts';
 export type Outcome = {
 	readonly disruptions: readonly Disruption[];
 	readonly unseen: readonly BlindSpot[];
+	/** A row of the table has none. */
+	readonly roundTrips?: readonly RoundTrips[];
+};
+
+/** The round trips between nodes for a time, on the links that corosync uses and on those that a fault has made worse. */
+export type RoundTrips = Omit<Times, 'atMostMs'> & {
+	/** The 99th percentile of the slowest pair, and its link. */
+	readonly rttMs: number;
+	readonly path: ProbePath;
+	/** The design's limit. */
+	readonly limitMs: number;
+	/** The nodes that reach another. */
+	readonly nodes: readonly string[];
+	/** The pairs that miss the limit, or lose more than 1 % of their round trips. */
+	readonly slowPairs: readonly (readonly [string, string])[];
+	readonly lossRatio?: number;
+	/** Bulk traffic ran for too short a time to be probed, so `rttMs` is a lower bound. */
+	readonly lacksQueues?: true;
 };
 
 export type Subject = keyof typeof STATES;

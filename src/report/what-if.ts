@@ -13,6 +13,7 @@ import {isNoticed, keepWorst, worstFirst, isSplitBrain} from '../outcome/severit
 import {facts, table} from './document/blocks.ts';
 import {blockLines} from './document/terminal.ts';
 import {describeDisruption, type Group} from '../outcome/words/disruption.ts';
+import {describeRoundTrips} from '../outcome/words/round-trips.ts';
 import {FORMS} from '../outcome/words/forms.ts';
 import {blocksText, dimmed, hanging, screenOf, type ScreenOptions} from './screen/lines.ts';
 import {type Asked, inSome, isHidden, momentsText, rangeOf} from '../outcome/words/table/asked.ts';
@@ -45,6 +46,7 @@ export function whatIfText(
 	);
 	const blocks = [
 		facts([
+			{label: 'Round trip', text: describeRoundTrips(network, answer.outcome.roundTrips ?? [])},
 			{label: 'Quorum', text: describeQuorum(asked)},
 			{label: 'Split brain', text: describeSplitBrain(asked)},
 			{label: 'Also', text: also.join('; ')},

@@ -24,8 +24,8 @@ for (const ending of ['heal', 'inject', 'stop'] as const) {
 	test(`\`${ending}\` throws, once, for an expectation that did not keep holding`, async t => {
 		const lab = await partitioned();
 		await lab.settle();
-		const kill = {fault: 'node-kill', target: 'node:node2'};
-		await t.throwsAsync(ending === 'inject' ? lab.inject(kill) : lab[ending](), BROKEN);
+		const cut = {fault: 'cable-cut', target: 'cable:office1'};
+		await t.throwsAsync(ending === 'inject' ? lab.inject(cut) : lab[ending](), BROKEN);
 		await lab.stop();
 		t.is((JSON.parse(await lab.report('json')) as Result).outcome, 'failed');
 	});
@@ -137,7 +137,7 @@ for (const [title, design, steps, outcome] of [
 	['a split that is healed at once', PAIR, [CUT_OFF, HEAL, ALL_QUORATE], 'failed'],
 	['a split as the last step', PAIR, [ALL_QUORATE, CUT_OFF], 'failed'],
 	['a limit that a ramp exceeds', THREE_NODES, [RAMP, FAST], 'failed'],
-	['a limit after a ramp and a wait', THREE_NODES, [RAMP, {wait: '5s'}, FAST], 'passed'],
+	['a limit after a ramp and a wait', THREE_NODES, [RAMP, {wait: '5s'}, FAST], 'failed'],
 	['a limit that a ramp keeps', THREE_NODES, [RAMP, {expect: {roundTripMax: '50ms'}}], 'passed'],
 	[
 		'a second limit after a ramp',

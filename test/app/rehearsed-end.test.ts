@@ -26,7 +26,7 @@ const WITH_CEPH = smallCluster({
   vm1..3: {server: n1..3, memory: 4GiB, network: eth0, highlyAvailable: true, storage: ceph}`,
 });
 
-const WITH_HA = smallCluster({nodes: 3, rest: haGuest('n2')});
+const WITH_HA = smallCluster({nodes: 3, rest: haGuest('n2, n3')});
 
 /** The simulator stands in for the lab. With `real`, it runs another design than the rehearsal does. */
 async function inLab(design: string, body: string, real = design) {

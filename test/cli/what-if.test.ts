@@ -33,7 +33,7 @@ test('an answer fits a screen, exits with 0 whatever happened, and leaves no fil
 		stdout,
 		/Quorum +lost.*n2 +is without quorum.*n2 +is reset by watchdog +\d:\d\d.*vm1 +stays down: no quorum/s,
 	);
-	t.true(stdout.split('\n').length <= 22);
+	t.true(stdout.split('\n').length <= 23);
 	t.deepEqual(await readdir(folder), ['cluster.yaml']);
 });
 

@@ -55,6 +55,22 @@ test.serial(
 	},
 );
 
+test.serial('the lab times a delay while it lasts, and the limit fails after its end', async t => {
+	const {result} = await prove(latencyDesign(DESIGN), {
+		engine: createDockerEngine,
+		scenario: scenario(
+			'{fault: impairment, target: "ring:0", delay: 5ms, id: slow}',
+			'{wait: 21s}',
+			'{heal: slow}',
+			BELOW_2_MS,
+		),
+	});
+	const [expectation] = result.scenarios[0]?.expectations ?? [];
+	t.is(expectation?.status, 'fail');
+	t.regex(expectation?.found ?? '', /^from 0:00 to 0:\d\d, /);
+	t.notRegex(expectation?.found ?? '', /forecast/);
+});
+
 test.serial('jitter that only the lab’s cables have fails the design', async t => {
 	const stated = {kind: 'vxlan', oneWayDelayMs: 0.35, tunnelMs: 0.2} as const;
 	// The p99 of four such cables is 2.6 times the jitter above the median: 2.5 ms in all.

@@ -3,47 +3,21 @@ import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import fc from 'fast-check';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
-import {RingproofError} from '../../src/core/errors.ts';
 import {commandKeys} from '../../src/engines/scenario/commands/command.schema.ts';
 import {expectSchema} from '../../src/engines/scenario/expect.schema.ts';
-import {createJobRunner, scenarioJobsOf} from '../../src/engines/scenario/isolated.ts';
-import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
-import {planNamed} from '../../src/engines/scenario/plan-tests.ts';
-import {createSimulator} from '../../src/engines/simulator/simulator.ts';
-import {judgeTests} from '../../src/judge/scoring/tests/judge-tests.ts';
 import type {Network} from '../../src/model/network/network.types.ts';
 import {DRAWS} from './_draws.ts';
 import {CLAIMS, DESIGNS, type DrawnTest, drawnTests} from './drawn-tests/claims.ts';
 import type {Step} from './drawn-tests/draw.ts';
+import {type Folder, plansOf, runLast} from './drawn-tests/run.ts';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 
-/** The tests of a folder, of which the last one is judged. */
-type Folder = readonly DrawnTest[];
+/** These laws are about the expectations alone. */
+const lenient = (folder: Folder): Folder => folder.map(one => ({...one, failOnHarm: false}));
 
-/** Returns `null` if the design refuses the tests. */
-function plansOf(network: Network, folder: Folder) {
-	try {
-		const scenarios = folder.map((one, index) =>
-			parseScenario(
-				JSON.stringify({schemaVersion: 2, name: `t${index}`, failOnHarm: false, ...one}),
-			),
-		);
-		const plans = planNamed(scenarios, {network, seed: 1});
-		return plans.every(({refusal}) => refusal === null) ? plans : null;
-	} catch (error) {
-		if (error instanceof RingproofError) return null;
-		throw error;
-	}
-}
-
-async function outcomeOf(network: Network, folder: Folder) {
-	const run = createJobRunner(network, seed =>
-		createSimulator({network, seed, onProgress: () => undefined}),
-	);
-	const job = scenarioJobsOf(plansOf(network, folder) ?? [], 1).at(-1);
-	return job && judgeTests(network, [await run(job)]).tests?.[0]?.outcome;
-}
+const outcomeOf = async (network: Network, folder: Folder) =>
+	(await runLast(network, lenient(folder)))?.test?.outcome;
 
 const TRUE = {expect: {splitBrain: 'none'}};
 const BLIP = {fault: 'impairment', target: 'cable:idle', extraDelay: '0.001ms'};

@@ -80,7 +80,7 @@ export async function requireMet(
 
 /** Whether a claim limits an outage that is still going on. That has no length yet, so it is judged later, by `requireKept`. */
 const isOpenOutage = ({key, status, measured}: ClaimResult): boolean =>
-	['withoutQuorumMax', 'downtimeMax', 'stallMax'].includes(key) &&
+	['withoutQuorumMax', 'downtimeMax', 'stopMax', 'stallMax'].includes(key) &&
 	status !== 'not-applicable' &&
 	measured === null;
 

@@ -9,6 +9,7 @@ import {judgeAskedFaults} from './asked-row.ts';
 import {findLimits} from './limits.ts';
 import {keyEvents} from '../../outcome/words/key-events.ts';
 import type {Runs} from '../../outcome/history/asked.ts';
+import {readRoundTrips} from '../../outcome/history/round-trips.ts';
 import {readWhereabouts} from '../../outcome/history/whereabouts.ts';
 
 export function answerOf(design: Design, runs: Runs) {
@@ -24,7 +25,11 @@ export function answerOf(design: Design, runs: Runs) {
 		design: identity,
 		evidence: run.evidence,
 		faults: briefFaultsOf(network, run),
-		outcome: {...outcome, unseen: [...outcome.unseen, ...unseen]},
+		outcome: {
+			...outcome,
+			unseen: [...outcome.unseen, ...unseen],
+			roundTrips: readRoundTrips({network, run, within}),
+		},
 		...readWhereabouts(network, runs, {outcome, within}),
 		isRebuilding: awaitsCopies(network, outcome) && findRebuilds(run).isUnderWay,
 		stops: row?.stops ?? [],

@@ -1,5 +1,7 @@
 /** Collects what the engines cannot see of a what-if's faults, and the doubts that a test would have. */
-import {uniq} from 'es-toolkit/array';
+import {findUnmodelledFact} from '../../judge/expectations/doubts/unmodelled.ts';
+import {isNoticed} from '../../outcome/severity.ts';
+import {compact, uniq} from 'es-toolkit/array';
 import {capital} from '../../core/text.ts';
 import {FAULTS} from '../../engines/faults/index.ts';
 import {type BlindSpotId, listUnseen} from '../../engines/faults/_unseen.ts';
@@ -19,6 +21,7 @@ import {loadDoubts} from '../../judge/checks/latency/_resetting-load.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {listLostDataGuesses} from '../../model/workload/traffic/replica-age.ts';
+import {ofKind} from '../../core/of-kind.ts';
 import {intersects} from '../../core/lists.ts';
 import {sharedStoresOf} from '../../engines/interface/workload-state.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
@@ -44,10 +47,8 @@ export function findLimits(
 ): {readonly limits: readonly string[]; readonly unseen: readonly BlindSpot[]} {
 	const [run] = runs;
 	const stall = stallOf(network, run);
-	const doubts = [
-		...(row?.status === 'unclear' ? [`${capital(row.reason ?? '')}.`] : []),
-		...describeChance(network, run),
-	];
+	const fact = findOpenFact(network, run, outcome);
+	const doubts = [...compact([fact]), ...describeUnclear(row), ...describeChance(network, run)];
 	const engine = run.evidence === 'measured' ? 'lab' : 'simulator';
 	const mayHideQuorum =
 		doubts.length > 0 || loadDoubts(network, run).some(({affects}) => affects('quorate'));
@@ -57,11 +58,7 @@ export function findLimits(
 	return {
 		limits: [
 			...listUnseenIn(network, run).map(({text}) => `The ${engine} cannot see ${text}.`),
-			...new Set(
-				runs.flatMap(
-					each => assessRun(network, each).unwatched?.replace(`${NO_HARM_SEEN}, but `, '') ?? [],
-				),
-			),
+			...(fact === undefined ? describeUnwatched(network, runs) : []),
 			...doubts,
 			...(engine === 'lab' && awaitsCopies(network, outcome)
 				? [
@@ -81,6 +78,21 @@ export function findLimits(
 			: listHidden(network, runs, outcome),
 	};
 }
+
+const describeUnclear = (row: ReturnType<typeof judgeAskedFaults>['row']): readonly string[] =>
+	row?.status === 'unclear' ? [`${capital(row.reason ?? '')}.`] : [];
+
+const describeUnwatched = (network: Network, runs: Runs): readonly string[] =>
+	uniq(
+		runs.flatMap(
+			run => assessRun(network, run).unwatched?.replace(`${NO_HARM_SEEN}, but `, '') ?? [],
+		),
+	);
+
+/** A what-if is an all-clear for what it does not list, and may also list harm. */
+const findOpenFact = (network: Network, run: ScenarioRun, {disruptions}: Outcome) =>
+	findUnmodelledFact(network, run, {isPass: true}) ??
+	(disruptions.some(isNoticed) ? findUnmodelledFact(network, run, {isPass: false}) : undefined);
 
 /** What one engine cannot see, the other may have seen. */
 function listHidden(network: Network, runs: Runs, outcome: Outcome): readonly BlindSpot[] {
@@ -149,7 +161,9 @@ function listUnseenIn(network: Network, run: ScenarioRun): ReturnType<typeof lis
 	const engine = run.evidence === 'measured' ? 'docker' : 'simulator';
 	const {faults} = runTimeline(network, run);
 	const spots = faults.flatMap(({fault, effects}) =>
-		listUnseen(network, {...FAULTS.find(({kind}) => kind === fault), effects}, engine),
+		listUnseen(network, {...FAULTS.find(({kind}) => kind === fault), effects}, engine).filter(
+			({id}) => id === 'migration-data' || !isBriefDelay(effects),
+		),
 	);
 	const migratesOnBadPath =
 		listRunMigrations(network, run).length > 0 &&
@@ -158,6 +172,14 @@ function listUnseenIn(network: Network, run: ScenarioRun): ReturnType<typeof lis
 		({id}) => id !== 'migration-data' || migratesOnBadPath,
 	);
 }
+
+/** Some milliseconds more stop no write and no user. */
+const isBriefDelay = (effects: readonly Effect[]): boolean =>
+	isSlight({effects}) &&
+	ofKind(effects, 'impair').every(
+		({settings: {lossRatio, corruptRatio, burstLoss}}) =>
+			(lossRatio ?? corruptRatio ?? burstLoss ?? null) === null,
+	);
 
 /** A cluster that loses packets at random can look settled, and fall apart a minute later. */
 function describeChance(network: Network, run: ScenarioRun): readonly string[] {

@@ -126,7 +126,7 @@ export function testOfFaults(
 				'Name another fault or target.',
 			);
 		}
-		return {text, scenario};
+		return {text, scenario: {...scenario, timesRoundTrips: true}};
 	} catch (error) {
 		// Nobody has seen the text that the places are in.
 		throw error instanceof RingproofError

@@ -8,7 +8,7 @@ import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {readInput, readPathKind} from '../../core/files/read.ts';
 import {readJson} from '../../core/input.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {evidenceSchema, outcomeSchema} from '../../outcome/outcome.schema.ts';
+import {evidenceSchema, outcomeSchema, roundTripsSchema} from '../../outcome/outcome.schema.ts';
 import {readDesign} from './read-design.ts';
 import {firstIssue} from './read-result.ts';
 import {RESULT_FILE} from './run-names.ts';
@@ -30,7 +30,7 @@ const shownSchema = z.object({
 	faults: z.array(
 		z.object({text: z.string(), headline: z.string(), atMs: z.number(), notes: texts}),
 	),
-	outcome: outcomeSchema,
+	outcome: outcomeSchema.and(z.object({roundTrips: z.array(roundTripsSchema).optional()})),
 	otherSeeds: z.array(z.object({seed: z.number(), outcome: outcomeSchema})),
 	moved: z.array(z.object({ids: texts, node: z.string()})),
 	stoppedOnPurpose: texts,

@@ -45,12 +45,14 @@ export const claimBodySchema = z.discriminatedUnion('kind', [
 	variantSchema('memberships', {countMax: countSchema}),
 	// The longest time since the first step in which no member was quorate.
 	variantSchema('without-quorum', {durationMsMax: amountSchema}),
-	// The longest time since the first step for which any guest was stopped, or waited for its disk.
+	// The time since the first step in which users could not use a guest, or its longest wait for its disk.
 	z.object({
 		kind: z.enum(['downtime', 'stall']),
 		durationMsMax: amountSchema,
 		/** If set, a `downtime` limits the writes that these guests lose instead. The published kinds of claim cannot grow. */
 		lostWritesOf: textsSchema.optional(),
+		/** If set, a `downtime` limits only the longest stop. */
+		isOfStops: z.literal(true).optional(),
 	}),
 	// Whether the last edit was written, and every listed node has the shared corosync.conf and runs it.
 	variantSchema('config', {isApplied: z.boolean()}),

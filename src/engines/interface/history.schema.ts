@@ -166,7 +166,7 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 	}),
 	event('probe', {
 		result: probeResultSchema,
-		/** The moments of the expectations whose measurement this repeats. */
+		/** Set if no step asked for it: the moments of the expectations whose measurement this repeats, if any. */
 		repeats: z.array(momentSchema).optional(),
 	}),
 	/** One of the user's containers has started or exited. */

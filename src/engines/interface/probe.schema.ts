@@ -16,7 +16,7 @@ import {
  */
 export type ProbePath = `ring:${number}` | 'underlay' | 'servers';
 
-const pathSchema = z
+export const pathSchema = z
 	.string()
 	.regex(/^(ring:\d|underlay|servers)$/)
 	.transform(path => path as ProbePath);

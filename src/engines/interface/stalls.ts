@@ -1,5 +1,6 @@
 /** Finds the times at which the cluster could not write, because it had no quorum or its token had stopped circulating. */
 import {isQuorate} from './beliefs.ts';
+import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {applyToRings, openRing} from './rings.ts';
 import type {ScenarioRun} from './run.types.ts';
@@ -22,13 +23,24 @@ export function listStalls(
 	run: Pick<ScenarioRun, 'events'>,
 	within: Span,
 ): readonly Span[] {
-	const {nodes} = runTimeline(network, run);
-	const broken = brokenRings(network, run);
-	const working = nodes.flatMap(({node, spans}) => {
-		const inquorate = spans.filter(span => !isQuorate(span));
-		return complement(mergeSpans([...inquorate, ...(broken.get(node) ?? [])]), within);
-	});
+	const working = [...listStallsByNode(network, run).values()].flatMap(stalls =>
+		complement(stalls, within),
+	);
 	return complement(mergeSpans(working), within);
+}
+
+/** The times in which each node could not write, for whatever reason. */
+export function listStallsByNode(
+	network: Network,
+	run: Pick<ScenarioRun, 'events'>,
+): ReadonlyMap<DeviceId, readonly Span[]> {
+	const broken = brokenRings(network, run);
+	return new Map(
+		runTimeline(network, run).nodes.map(({node, spans}) => [
+			node,
+			mergeSpans([...spans.filter(span => !isQuorate(span)), ...(broken.get(node) ?? [])]),
+		]),
+	);
 }
 
 /** Each node's spans from the last token of its ring to its next membership. */

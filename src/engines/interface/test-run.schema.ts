@@ -14,6 +14,8 @@ export const testRunSchema = z.object({
 	failsOnForbiddenHarm: flagSchema,
 	/** Set unless the scenario is a shipped one. It then also fails on the gravest harm, whatever the table says. */
 	isOwn: flagSchema,
+	/** Set if an expectation about a part that the design lacks has no answer, and is not skipped. */
+	hasToFit: flagSchema,
 	/** Set for a shipped scenario without expectations, which the design's requirements judge. */
 	isByRequirements: flagSchema,
 	/** The place of `failOnHarm` in the scenario's file. */

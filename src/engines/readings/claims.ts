@@ -41,8 +41,12 @@ export const limitsData = (claim: Claim): claim is DataClaim =>
 	'lostWritesOf' in claim && claim.lostWritesOf !== undefined;
 
 /** What a claim is about. Claims with the same subject speak of the same harm. */
-export const subjectOf = (claim: Claim): string =>
-	'name' in claim ? `${claim.kind}:${claim.name}` : limitsData(claim) ? 'lost-writes' : claim.kind;
+export function subjectOf(claim: Claim): string {
+	if ('name' in claim) {
+		return `${claim.kind}:${claim.name}`;
+	}
+	return limitsData(claim) ? 'lost-writes' : 'isOfStops' in claim ? 'stop' : claim.kind;
+}
 
 /** A step `run` is judged like an expectation, but it is no `expect`. */
 export const isRunStep = (expectation: Expectation | undefined): boolean =>
@@ -97,7 +101,7 @@ function clusterWords(claim: Exclude<Claim, PlacedClaim | {kind: 'command' | 'co
 		case 'without-quorum':
 			return `at most ${formatDurationMs(claim.durationMsMax)} without quorum`;
 		case 'downtime':
-			return `no guest is down for more than ${formatDurationMs(claim.durationMsMax)}`;
+			return `no guest is ${claim.isOfStops === true ? 'stopped' : 'down'} for more than ${formatDurationMs(claim.durationMsMax)}`;
 		case 'stall':
 			return `no guest waits more than ${formatDurationMs(claim.durationMsMax)} for its disk`;
 		case 'split-brain':

@@ -37,6 +37,7 @@ const NEEDED_PARTS: Readonly<Record<string, WhyMissing>> = {
 	services: guests,
 	users: guests,
 	downtimeMax: guests,
+	stopMax: guests,
 	stallMax: guests,
 	dataLostMax: guests,
 	addresses: ({workload}) =>

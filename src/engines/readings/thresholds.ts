@@ -8,6 +8,8 @@ export const HARM_MS = {
 	recount: 1000,
 	/** An address that moves is announced by both holders for a moment. */
 	addressTwice: 1000,
+	/** A shorter outage is no downtime, and the live lab's writers report a write only once it has waited this long (lab/observers). */
+	downtime: 2000,
 	/**
 	 * The HA manager and its agents run a round every 10 s (pve-ha-manager, LRM and CRM loops), so they do not act on
 	 * anything shorter.

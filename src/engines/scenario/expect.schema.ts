@@ -91,8 +91,11 @@ export const expectSchema = z.strictObject({
 		'The longest time without any quorum since the first step. The milliseconds of a change of membership do not count.',
 	).optional(),
 	downtimeMax: durationMsSchema(
-		'The longest time for which any guest was down since the first step: stopped, or without its disk until a fault ended. ' +
-			'It counts from when its users lost it. `0s`: none is.',
+		'The most time since the first step, in total, in which users could not use a guest: it was stopped, unreachable or read-only, or waited for its disk. ' +
+			'An outage of less than 2 s does not count.',
+	).optional(),
+	stopMax: durationMsSchema(
+		'The longest time since the first step for which a guest was stopped, frozen or read-only, from when its users lost it. `0s`: none is.',
 	).optional(),
 	stallMax: durationMsSchema(
 		'The longest time for which any running guest waited for its disk since the first step.',
@@ -108,8 +111,8 @@ export const expectSchema = z.strictObject({
 		)
 		.optional(),
 	roundTripMax: durationMsSchema(
-		'The 99th percentile of 200 round trips, at this moment and once the cluster has settled, between any two running nodes, on each uncut corosync link. ' +
-			'A lost one counts as too slow. A limit inside the range of an estimated delay has no answer.',
+		'The 99th percentile of round trips between any two running nodes, on each uncut corosync link, in every state since the first step. ' +
+			'A lost one counts as too slow. Alone with `within`, or under `expectAfterRepair`, it asks only about the recovery.',
 	).optional(),
 	since: z
 		.literal('first-expect', {error: '`first-expect`'})

@@ -54,6 +54,8 @@ export type ScenarioLab = Agenda & {
 	neverForms: boolean;
 	/** When a vote was last seen to be missing, or 0. It is not set unless the run follows the votes for a deadline of `links`. */
 	lackedVoteMs?: number | undefined;
+	/** Whether waits are used to time the round trips under each impairment. */
+	timesRoundTrips?: true | undefined;
 	/** The commands in the background, by their id and container. */
 	readonly jobs: Map<string, BackgroundJob>;
 	/** The planned expectations that have been reached, with `others` as it was then. */

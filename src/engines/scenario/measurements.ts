@@ -8,24 +8,28 @@ import {clusterIn} from './config/config-file.ts';
 import type {ScenarioLab} from './lab.ts';
 import {plannedProbes} from './planned-probes.ts';
 import {isSettling} from '../interface/events.ts';
+import {effectsOfAll} from '../interface/effect-lists.ts';
 import {hasKind} from '../../core/of-kind.ts';
 import {isMeasured, judgeMeasuredClaim} from '../readings/measurements/measured-claims.ts';
 
 /** The defaults of a `probe: rtt` step. */
 const ROUND_TRIPS = {kind: 'rtt', path: 'rings', count: 200, intervalMs: 5} as const;
 
-const probesFor = ({network}: ScenarioLab, claims: readonly Claim[]): readonly Probe[] =>
-	hasKind(claims, 'round-trip')
-		? plannedProbes(ROUND_TRIPS, network).map(probe =>
-				probe.kind === 'rtt' ? {...probe, isJudged: true} : probe,
-			)
-		: [];
+const judgedProbes = ({network}: ScenarioLab): readonly Probe[] =>
+	plannedProbes(ROUND_TRIPS, network).map(probe =>
+		probe.kind === 'rtt' ? {...probe, isJudged: true} : probe,
+	);
+
+const probesFor = (lab: ScenarioLab, claims: readonly Claim[]): readonly Probe[] =>
+	hasKind(claims, 'round-trip') ? judgedProbes(lab) : [];
 
 /** A probe waits this long for its last answers. */
 const LAST_ANSWERS_MS = 1000;
 
+const PROBE_MS = ROUND_TRIPS.count * ROUND_TRIPS.intervalMs + LAST_ANSWERS_MS;
+
 export const measuringMs = (lab: ScenarioLab, claims: readonly Claim[]): number =>
-	probesFor(lab, claims).length * (ROUND_TRIPS.count * ROUND_TRIPS.intervalMs + LAST_ANSWERS_MS);
+	probesFor(lab, claims).length * PROBE_MS;
 
 async function surveyFor(
 	{files}: ScenarioLab,
@@ -98,19 +102,63 @@ export async function repeatRoundTrips(
 	watched: readonly Expectation[],
 	untilMs = Infinity,
 ): Promise<void> {
-	const {engine} = lab;
 	const due = watched.filter(
 		expectation => expectation.isAboutActiveFaults === true && isOutdated(lab, expectation),
 	);
-	const claims = due.flatMap(expectation => expectation.claims);
+	if (due.length > 0) {
+		await probeInSpareTime(lab, {
+			untilMs,
+			probeMs: PROBE_MS,
+			repeats: due.map(({moment}) => moment),
+		});
+	}
+}
+
+/** A live lab probes in slow motion, and a fault should not last longer for that. It is a guess. */
+const LIVE_PROBE_MS = 20_000;
+
+/** Times the round trips once in each state that has a delay, a loss or a load, if the test waits for long enough anyway. */
+export async function timeImpairedPaths(
+	lab: ScenarioLab,
+	watched: readonly Expectation[],
+	untilMs = Infinity,
+): Promise<void> {
+	const isWatched = watched.some(({claims}) => hasKind(claims, 'round-trip'));
+	if (lab.timesRoundTrips === true && !isWatched && hasUntimedImpairment(lab)) {
+		const probeMs = lab.engine.kind === 'docker' ? LIVE_PROBE_MS : PROBE_MS;
+		await probeInSpareTime(lab, {untilMs, probeMs, repeats: []});
+	}
+}
+
+function hasUntimedImpairment({engine, activeFaults}: ScenarioLab): boolean {
+	const last = engine
+		.history()
+		.findLast(event =>
+			event.kind === 'probe' ? event.repeats !== undefined : event.kind === 'fault',
+		);
+	const effects = effectsOfAll(activeFaults());
+	return last?.kind === 'fault' && (hasKind(effects, 'impair') || hasKind(effects, 'load'));
+}
+
+type SpareTime = {
+	readonly untilMs: number;
+	readonly probeMs: number;
+	readonly repeats: readonly string[];
+};
+
+async function probeInSpareTime(
+	lab: ScenarioLab,
+	{untilMs, probeMs, repeats}: SpareTime,
+): Promise<void> {
+	const {engine} = lab;
 	const temporary = lab.temporary();
 	const spareMs = Math.min(
 		Math.min(untilMs, lab.lastMomentMs(temporary.map(({fault}) => fault.id))) - engine.nowMs(),
 		...temporary.flatMap(({pauseMs}) => (pauseMs > 0 ? pauseMs : [])),
 	);
-	for (const probe of measuringMs(lab, claims) <= spareMs ? probesFor(lab, claims) : []) {
-		const result = await engine.probe(probe);
-		engine.record({kind: 'probe', result, repeats: due.map(({moment}) => moment)});
+	const probes = judgedProbes(lab);
+	for (const probe of probes.length * probeMs <= spareMs ? probes : []) {
+		engine.record({kind: 'probe', result: await engine.probe(probe), repeats});
 	}
 }
 

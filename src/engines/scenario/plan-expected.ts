@@ -74,6 +74,10 @@ export function planExpected(
 			{kind: 'without-quorum', durationMsMax},
 		]),
 		...guestsMax('downtimeMax', 'downtime'),
+		...claimFor('stopMax', durationMsMax => [
+			formatDurationMs(durationMsMax),
+			{kind: 'downtime', durationMsMax, isOfStops: true},
+		]),
 		...guestsMax('stallMax', 'stall'),
 		...dataClaims(expected.dataLostMax, aim.network),
 		...claimFor('config', state => [state, {kind: 'config', isApplied: state === 'applied'}]),

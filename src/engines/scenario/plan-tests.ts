@@ -2,6 +2,7 @@
 import {difference} from 'es-toolkit/array';
 import type {TestRun} from '../interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {unmetNeed} from './needs.ts';
 import {planRuns} from './plan.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import type {Scenario} from './scenario.types.ts';
@@ -63,7 +64,10 @@ function plansOf(scenario: Scenario, {network, seed, seeds}: TestOptions): reado
 	const first = plannedWith(seed);
 	// A scenario that the user named is reported as skipped, even if it has no expectations.
 	if (first.every(({refusal}) => refusal !== null)) {
-		return first.map(plan => asTest(plan, scenario, {seed, isRepeated: false}));
+		const applies = hasToFit(scenario) && unmetNeed(scenario.needs, network) === null;
+		return first.map(plan =>
+			asTest(applies ? {...plan, applies} : plan, scenario, {seed, isRepeated: false}),
+		);
 	}
 	if (!isTestScenario(scenario)) {
 		return first.map(plan => withHealthTest(plan, scenario, seed));
@@ -73,6 +77,9 @@ function plansOf(scenario: Scenario, {network, seed, seeds}: TestOptions): reado
 		plannedWith(chosen).map(plan => asTest(plan, scenario, {seed: chosen, isRepeated: count > 1})),
 	);
 }
+
+/** A user's test that is silently left out would guard nothing. */
+const hasToFit = ({isShipped, needs}: Scenario): boolean => isShipped !== true && !needs.namedParts;
 
 function withHealthTest(plan: PlannedRun, scenario: Scenario, seed: number): PlannedRun {
 	const {test} = asTest(plan, {...scenario, failsOnHarm: true}, {seed, isRepeated: false});
@@ -103,6 +110,7 @@ function asTest(
 		title,
 		...harmRules(failsOnHarm),
 		...(scenario.isShipped !== true && {isOwn: true}),
+		...(hasToFit(scenario) && {hasToFit: true}),
 		target: targetOf(plan),
 		seed,
 		isRepeated,

@@ -168,6 +168,7 @@ function planRun(aim: Aim): PlannedRun {
 			steps,
 			...(aim.compose && {compose: aim.compose}),
 			...(changes && {changes}),
+			...(asksForRoundTrips(scenario) && {timesRoundTrips: true}),
 			...(expected !== null && {
 				expectAfterRepair: expectationOf({path: ['expectAfterRepair'], expected}, aim),
 			}),
@@ -179,6 +180,12 @@ function planRun(aim: Aim): PlannedRun {
 		throw error;
 	}
 }
+
+const asksForRoundTrips = ({timesRoundTrips, steps, expectAfterRepair}: Scenario): boolean =>
+	timesRoundTrips === true ||
+	[...ofKind(steps, 'expect').map(({expected}) => expected), expectAfterRepair].some(
+		expected => expected?.roundTripMax !== undefined,
+	);
 
 /** A run without steps. With a `refusal` of `null`, it is the base that `planRun` fills in. */
 function refusedRun(scenario: Scenario, refusal: string | null): PlannedRun {

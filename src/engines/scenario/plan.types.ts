@@ -30,6 +30,8 @@ export type PlannedRun = {
 	readonly compose?: ComposeRequest;
 	/** Set if the scenario changes corosync's configuration. */
 	readonly changes?: PlannedChanges;
+	/** Set if a limit or a what-if asks for the round trips in every state of the faults. */
+	readonly timesRoundTrips?: true;
 	/** Set if the scenario is a test, which passes or fails. */
 	readonly test?: TestRun;
 	/** Set if the scenario has services and no expectations. It is this test if they turn out to have health checks. */

@@ -180,6 +180,7 @@ async function perform(
 	const {lab} = session;
 	// A boot takes real minutes in a live lab, so its proof leaves what follows to the simulator.
 	lab.awaitsResetNodes = isJudged(plan) || lab.engine.kind === 'simulator';
+	lab.timesRoundTrips = plan.timesRoundTrips;
 	lab.lackedVoteMs = plannedExpectationsOf(plan).some(hasLinksDeadline) ? 0 : undefined;
 	await lab.probe({kind: 'quorum'});
 	lab.retellWorkload();

@@ -48,6 +48,8 @@ export type Scenario = {
 	readonly seeds?: number;
 	/** Whether harm that no expectation mentions fails it. By default only a split brain does. */
 	readonly failsOnHarm?: boolean;
+	/** Whether round trips are timed under its faults, although it expects no limit on them. */
+	readonly timesRoundTrips?: true;
 	/** Whether this is a shipped scenario, or an unchanged copy of one. */
 	readonly isShipped?: true;
 	/** The argument of `--scenario` that selects this scenario. The default is its name. */

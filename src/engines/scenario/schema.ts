@@ -245,9 +245,14 @@ const scenarioWords = {
 			),
 			qdevice: need('The cluster has a QDevice.'),
 			guestMachines: need('One of the design’s servers is a guest of another.'),
+			namedParts: need(
+				'The design has all that the steps and expectations are about, such as an `arbiter` or a virtual IP.',
+			),
 		})
 		.prefault({})
-		.describe('The scenario is skipped for designs that do not meet these.'),
+		.describe(
+			'The scenario is skipped for designs that do not meet these. Otherwise, your own test has no answer on a design that it does not fit.',
+		),
 	startCluster: z
 		.union([z.literal(['all', 'none']), nodeSelectors], {
 			error: `\`all\`, \`none\` or ${SELECTOR_PHRASE}`,

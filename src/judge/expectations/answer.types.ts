@@ -3,6 +3,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Claim, Expectation, Mark} from '../../engines/interface/expectation.types.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import type {Disruption} from '../../outcome/outcome.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Answer} from '../../engines/readings/measurements/measurement.types.ts';
 
@@ -11,6 +12,8 @@ export type ClaimAnswer = Answer & {
 	readonly hit?: readonly string[];
 	/** If several guests miss it: the figure of each one that has one. */
 	readonly measuredByGuest?: Readonly<Record<string, number>>;
+	/** The longest outage of the guest that misses a limit by most. */
+	readonly longestOutage?: {readonly guest: string; readonly state: Disruption['state']};
 	/** Whether the claim is true now, but was false at some time after the first fault. */
 	readonly wasInterrupted?: boolean;
 	/** Whether the claim was true at its moment, and false later. */

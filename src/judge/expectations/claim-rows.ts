@@ -2,26 +2,19 @@
 import type {Place} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
-import {formatDurationMs, stopwatchText} from '../../core/units.ts';
-import type {Claim, Expectation, Mark} from '../../engines/interface/expectation.types.ts';
+import {formatDurationMs} from '../../core/units.ts';
+import type {Claim, Expectation} from '../../engines/interface/expectation.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {oneOrMany} from '../../core/text.ts';
 import type {JudgedClaim} from './answer.types.ts';
 import {isCountedClaim, isMomentary, type PlacedClaim} from '../../engines/readings/claims.ts';
-import {
-	judgedAfterWords,
-	judgedWhileWords,
-	firstStepMs,
-} from '../../engines/readings/faults/fault-words.ts';
+import {judgedAfterWords, judgedWhileWords} from '../../engines/readings/faults/fault-words.ts';
 import {withinWords} from './judge-expectations.ts';
 import {cutShortWords} from './kept-answer.ts';
 import {missingDanger, missingPart} from '../../engines/readings/missing-parts.ts';
 import {assumedWords, whoseUsers} from '../../engines/readings/reach.ts';
 import {guestsText, formatNameList, nodesText, lengthText} from '../../engines/readings/words.ts';
-import {hadBegunBy} from './covered.ts';
-import {runTimeline} from '../../engines/interface/timeline.ts';
-import {uniq} from 'es-toolkit/array';
 
 export type ClaimRow = {
 	/** The moment, such as `step 3`. It is the same for all targets that are taken in turn. */
@@ -101,7 +94,12 @@ function answerOf(
 	const [worst] = deciding;
 	const noDanger = missingDanger(network, key);
 	if (worst === undefined) {
-		return {...withoutAnswer(network, key, expectation), measured: null, limit: null, worst: null};
+		return {
+			...withoutAnswer(network, run, {key, group, expectation}),
+			measured: null,
+			limit: null,
+			worst: null,
+		};
 	}
 	const limit = limitOf(worst.asked, worst.expectation);
 	const common = {status: worst.status, measured: worst.measured ?? null, limit, worst};
@@ -121,10 +119,17 @@ function answerOf(
 
 function withoutAnswer(
 	network: Network,
-	key: string,
-	{claims}: Expectation,
+	{test}: ScenarioRun,
+	{key, expectation: {claims}}: WrittenAnswers,
 ): Pick<ClaimRow, 'status' | 'found'> {
-	const lacking = missingPart(network, key) ?? missingDanger(network, key);
+	const part = missingPart(network, key);
+	if (part !== null && test?.hasToFit === true) {
+		return {
+			status: 'unknown',
+			found: `${part}; to skip it on such designs, write \`needs: {namedParts: true}\``,
+		};
+	}
+	const lacking = part ?? missingDanger(network, key);
 	if (lacking !== null) {
 		return {status: 'not-applicable', found: lacking};
 	}
@@ -155,8 +160,9 @@ function findingWords(
 		isClear || worst.mark === null
 			? ''
 			: judgedWhileWords(network, run, {...worst.mark, heldUntilMs: worst.heldUntilMs});
-	const isOfMoment = !isCountedClaim(worst.asked) && worst.hasHeld !== true;
-	const after = isOfMoment ? afterWords(network, run, worst) : '';
+	const isOfMoment =
+		!isCountedClaim(worst.asked) && worst.asked.kind !== 'round-trip' && worst.hasHeld !== true;
+	const after = isOfMoment && worst.mark !== null ? judgedAfterWords(network, run, worst.mark) : '';
 	const remarks = when + after + assumedWords(network, reachedGuests);
 	return foundWords(network, worst, deciding) + limitText + remarks;
 }
@@ -169,24 +175,6 @@ export function limitOf(claim: Claim, {withinMs}: Expectation): number | null {
 		return claim.durationMsMax;
 	}
 	return 'countMax' in claim ? claim.countMax : 'rttMsMax' in claim ? claim.rttMsMax : null;
-}
-
-function afterWords(network: Network, run: ScenarioRun, {mark, asked}: JudgedClaim): string {
-	if (mark === null) {
-		return '';
-	}
-	const words = judgedAfterWords(network, run, mark);
-	return words === '' && asked.kind === 'round-trip' ? timedAfterWords(network, run, mark) : words;
-}
-
-/** Other limits cover the whole test, but a round trip is timed at one moment. So it names the faults that were over by then. */
-function timedAfterWords(network: Network, run: ScenarioRun, mark: Mark): string {
-	const ended = runTimeline(network, run).faults.filter(
-		({healed, toMs}) => healed && hadBegunBy(run, mark, {fromMs: toMs}),
-	);
-	const titles = uniq(ended.map(({title}) => `“${title}”`));
-	const at = stopwatchText(mark.atMs - firstStepMs(network, run));
-	return titles.length === 0 ? '' : ` (timed at ${at}, after ${formatNameList(titles)} had ended)`;
 }
 
 function limitWords({kind}: Claim, limit: number): string {

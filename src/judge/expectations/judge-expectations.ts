@@ -13,6 +13,7 @@ import {
 } from '../../engines/readings/claims.ts';
 import {noteComingRebuild} from './doubts/coming-rebuild.ts';
 import {doubtScatteredBond, doubtDirectPath} from './doubts/best-paths.ts';
+import {doubtNearReset} from './doubts/near-resets.ts';
 import {doubtPageCache} from './doubts/page-cache.ts';
 import {doubtPortWait} from './doubts/port-waits.ts';
 import {doubtStaleCopy} from './doubts/stale-copies.ts';
@@ -29,6 +30,7 @@ import {unlessCephIsUnwatched, unlessServerQuorumIsLost} from './doubts/unwatche
 import {storesBehind} from './doubts/left-out-stores.ts';
 import {unknownAnswer} from '../../engines/readings/measurements/answers.ts';
 import {isMeasured} from '../../engines/readings/measurements/measured-claims.ts';
+import {unlessUnmodelled} from './doubts/unmodelled.ts';
 import {unlessLeftOut} from './doubts/left-out.ts';
 import {noteUnpartedStores} from './doubts/unparted-stores.ts';
 import {doubtStuckRing} from './doubts/stuck-ring.ts';
@@ -37,13 +39,19 @@ import {orderedEvents} from './positions.ts';
 const NOT_REACHED: ClaimAnswer = unknownAnswer('the scenario did not get that far');
 
 /** These take back a failure too, if the engine did not run what it rests on. */
-const OF_ANY_ANSWER = [unlessLeftOut, unlessCephIsUnwatched, unlessServerQuorumIsLost];
+const OF_ANY_ANSWER = [
+	unlessLeftOut,
+	unlessUnmodelled,
+	unlessCephIsUnwatched,
+	unlessServerQuorumIsLost,
+];
 
 const OF_PASSES = [
 	doubtMissingCommand,
 	doubtImpairedStorage,
 	doubtLateStorage,
 	doubtUnstatedWait,
+	doubtNearReset,
 	doubtPortWait,
 	doubtScatteredBond,
 	doubtDirectPath,

@@ -18,7 +18,8 @@ import {getOrCreate} from '../../core/get-or-create.ts';
 import {ofKind} from '../../core/of-kind.ts';
 import {type Covered, beganIn, coveredBy, hadBegunBy, statusOf} from './covered.ts';
 import {idsOf} from '../../outcome/disruptions.ts';
-import {judgeDowntimeLimit, judgeQuorumLimit, judgeStallLimit} from './outage-limits.ts';
+import {judgeDowntimeLimit, judgeStallLimit} from './guest-limits.ts';
+import {judgeQuorumLimit} from './outage-limits.ts';
 import {judgeSplitBrainClaim} from './split-brain-answer.ts';
 import {readResets} from '../../outcome/history/lasting-harm.ts';
 
@@ -39,7 +40,7 @@ function countedAnswer(claim: CountedClaim, covered: Covered): ClaimAnswer {
 		case 'without-quorum':
 			return judgeQuorumLimit(claim.durationMsMax, covered);
 		case 'downtime':
-			return judgeDowntimeLimit(claim.durationMsMax, covered);
+			return judgeDowntimeLimit(claim, covered);
 		case 'stall':
 			return judgeStallLimit(claim.durationMsMax, covered);
 		case 'split-brain':

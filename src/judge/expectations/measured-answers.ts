@@ -11,6 +11,7 @@ import {
 	type MeasuredClaim,
 	judgeMeasuredClaim,
 } from '../../engines/readings/measurements/measured-claims.ts';
+import {judgeRoundTripLimit} from './round-trip-limit.ts';
 import {unlessEstimated} from './round-trip-range.ts';
 
 /** Judges a measurement together with its deadline and its watch. */
@@ -21,9 +22,11 @@ export function judgeMeasuredClaimInTime(claim: MeasuredClaim, context: Case): C
 		arrivalsOf(claim, context),
 	);
 	if (claim.kind === 'round-trip') {
-		return answer.status === 'pass'
-			? judgeRoundTripsInWatch(answer, context, claim)
-			: unlessEstimated(answer, claim.rttMsMax, context);
+		const atStep =
+			answer.status === 'pass'
+				? judgeRoundTripsInWatch(answer, context, claim)
+				: unlessEstimated(answer, claim.rttMsMax, context);
+		return judgeRoundTripLimit(atStep, context, claim);
 	}
 	if (answer.status !== 'pass' || claim.kind !== 'links') {
 		return answer;

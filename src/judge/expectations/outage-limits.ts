@@ -7,43 +7,32 @@ import {type Covered, beganIn, hadBegunBy, statusOf} from './covered.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import type {LimitedOutage} from './doubts/assumed-times.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import {
-	actedSpanOf,
-	listDowntimes,
-	listHangs,
-	listQuorumLosses,
-	stoppedMsOf,
-} from '../../outcome/history/downtimes.ts';
+import {actedSpanOf, listQuorumLosses, stoppedMsOf} from '../../outcome/history/downtimes.ts';
 import {clip, lengthOf, middleOf} from '../../engines/interface/spans.ts';
-import {figuresByGuest} from './by-guest.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {guestsText, lengthText} from '../../engines/readings/words.ts';
 import {inState, spanOf, about, laterMsOf} from '../../outcome/disruptions.ts';
-import {orderedEvents} from './positions.ts';
-import {partition, uniq} from 'es-toolkit/array';
 import {readDisruptions} from '../../outcome/history/read.ts';
-import {runTimeline} from '../../engines/interface/timeline.ts';
-import {slowestMs, timeMs} from '../../model/network/times.ts';
-import {subjectOf} from '../../engines/readings/claims.ts';
+import {groupBy} from '../../core/group-by.ts';
+import {sumBy} from 'es-toolkit/math';
 import {unlessFasterWouldHold, waitBehindOutage} from './doubts/faster-times.ts';
 import {unlessSlowerWouldMiss} from './doubts/slower-times.ts';
 
 /** One subject's disruption, as far as a limit covers it. */
-type Counted = LimitedOutage & {
+export type CountedOutage = LimitedOutage & {
 	readonly entry: Disruption;
 	readonly name: string;
+	/** Its length. Where a limit is on the total, it is that of all the subject's outages. */
 	readonly longestMs: number;
 	/** Whether it had not ended by itself. */
 	readonly isOpen: boolean;
 };
 
 /** The longest comes first. */
-function listCounted(
+export function listCounted(
 	entries: readonly Disruption[],
 	limitMs: number,
 	covered: Covered,
-): readonly Counted[] {
+): readonly CountedOutage[] {
 	const {network, run, watched, end, expectation} = covered;
 	return entries
 		.filter(entry => hadBegunBy(run, end, entry))
@@ -77,10 +66,10 @@ function listCounted(
 }
 
 /** `describe` says what was found of some outages, which all have the same fate. */
-function judgeOutages(
-	outages: readonly Counted[],
+export function judgeOutages(
+	outages: readonly CountedOutage[],
 	covered: Covered,
-	describe: (some: readonly Counted[]) => string,
+	describe: (some: readonly CountedOutage[]) => string,
 ): ClaimAnswer {
 	const {run, span, mark, end} = covered;
 	const [longest] = outages;
@@ -106,9 +95,22 @@ function judgeOutages(
 	return tooLong.length > 0
 		? unlessFasterWouldHold(
 				answer,
-				tooLong.map(outage => waitBehindOutage(covered, outage)),
+				[...groupBy(tooLong, ({total}) => total ?? {}).values()].map(own =>
+					waitBehindExcess(covered, own),
+				),
 			)
 		: unlessSlowerWouldMiss(answer, covered, {outages});
+}
+
+/** Returns a wait at whose fast end these outages together might have kept their limit. */
+function waitBehindExcess(covered: Covered, outages: readonly [CountedOutage, ...CountedOutage[]]) {
+	const excessMs = -outages[0].spareMs;
+	const blamed = outages.flatMap(outage => {
+		const savedMs = outages.length === 1 ? excessMs : Math.min(excessMs, lengthOf(outage.span));
+		const wait = waitBehindOutage(covered, {...outage, spareMs: -savedMs});
+		return wait === undefined ? [] : {wait, savedMs};
+	});
+	return sumBy(blamed, ({savedMs}) => savedMs) >= excessMs ? blamed[0]?.wait : undefined;
 }
 
 export function judgeQuorumLimit(limitMs: number, covered: Covered): ClaimAnswer {
@@ -124,96 +126,3 @@ export function judgeQuorumLimit(limitMs: number, covered: Covered): ClaimAnswer
 	const whole = listCounted(stalls, limitMs, covered).map(stall => ({...stall, spareMs: limitMs}));
 	return unlessSlowerWouldMiss(answer, covered, {outages: [], whole});
 }
-
-/** A guest whose writes have failed has waited for its disk in vain. */
-export function judgeStallLimit(limitMs: number, covered: Covered): ClaimAnswer {
-	const {network, run} = covered;
-	const entries = [
-		...listHangs(network, run),
-		...inState(readDisruptions(network, run), 'read-only'),
-	];
-	return judgeGuests(listCounted(entries, limitMs, covered), covered, {
-		none: 'no disk stalled',
-		some: 'stalled for',
-	});
-}
-
-/**
- * A test's last limit on downtime also covers what the repair sets off, such as a container's way back. It does not with a given watch,
- * or with `since`, which leaves out faults that the repair ends too. Such a pass says where it ends.
- */
-export function judgeDowntimeLimit(limitMs: number, covered: Covered): ClaimAnswer {
-	const {network, run, end, span, expectation} = covered;
-	const downtimes = listDowntimes(network, run);
-	const judgeUpTo = (upTo: Covered): ClaimAnswer =>
-		judgeGuests(listCounted(downtimes, limitMs, upTo), upTo, {
-			none: 'no guest stopped',
-			some: 'had no disk for',
-		});
-	const answer = judgeUpTo(covered);
-	const later = orderedEvents(run).filter(({seq}) => seq > end.seq);
-	const next = later.find(({kind}) => ['fault', 'daemon', 'config', 'phase'].includes(kind));
-	if (answer.status !== 'pass' || next?.kind !== 'phase' || next.phase !== 'faults') {
-		return answer;
-	}
-	const watched = {...covered.watched, toMs: runTimeline(network, run).toMs};
-	const afterRepair = judgeUpTo({...covered, watched, end: later.at(-1) ?? end});
-	if (afterRepair.status !== 'fail') {
-		return answer;
-	}
-	const lastLimit = run.expectations?.findLast(({claims}) =>
-		claims.some(other => subjectOf(other) === 'downtime'),
-	);
-	return span.needsSettling && lastLimit === expectation && expectation.since === undefined
-		? {...afterRepair, found: `after the repair, ${afterRepair.found}`}
-		: {...answer, found: `${answer.found} before the repair`};
-}
-
-function judgeGuests(
-	outages: readonly Counted[],
-	covered: Covered,
-	words: Readonly<Record<'none' | 'some', string>>,
-): ClaimAnswer {
-	const {network} = covered;
-	const describe = (some: readonly Counted[]): string => {
-		const [first] = some;
-		const who = guestsText(
-			network,
-			some.map(({name}) => name),
-		);
-		if (first === undefined) {
-			return words.none;
-		}
-		if (first.isOpen && some.every(({entry}) => entry.state === 'read-only')) {
-			return `the writes of ${who} failed, and no restart followed`;
-		}
-		const hasStopped = some.some(({entry}) => entry.state === 'down');
-		const text = `${who} ${hasStopped ? 'stopped for' : words.some} ${lengthText(some)}`;
-		if (first.isOpen) {
-			return `${text} and had not come back`;
-		}
-		const mayMissWithBoot =
-			first.entry.state === 'down' &&
-			0 <= first.spareMs &&
-			first.spareMs < uncountedBootMs(network);
-		return mayMissWithBoot ? `${text} plus the guest’s own boot` : text;
-	};
-	const answer = judgeOutages(outages, covered, describe);
-	const [open, ended] = partition(
-		outages.filter(({isOpen, spareMs}) => isOpen || spareMs < 0),
-		({isOpen}) => isOpen,
-	);
-	const hit = uniq([...open, ...ended].map(({name}) => name));
-	const bounded = ended.filter(({name}) => open.every(outage => outage.name !== name));
-	return {
-		...answer,
-		hit,
-		...figuresByGuest(
-			hit,
-			bounded.map(({name, longestMs}) => [name, longestMs]),
-		),
-	};
-}
-
-const uncountedBootMs = (network: Network): number =>
-	slowestMs(network, 'guest-boot') - timeMs(network, 'guest-boot');

@@ -35,7 +35,7 @@ export type Network = {
 	readonly assumptions: readonly string[];
 	readonly unconfirmed: readonly Unconfirmed[];
 	/** The copied lines that may change a failover and are not modelled, each with its interface. Left out where there are none. */
-	readonly untestedLines?: readonly string[];
+	readonly untestedLines?: readonly UntestedLine[];
 	readonly guesses: Guesses;
 	readonly delays: Delays;
 	readonly sites: readonly Site[];
@@ -356,6 +356,12 @@ export type Requirement = {
 	readonly origin: 'max-rtt-flag' | 'max-rtt-key' | 'design-line' | Profile['origin'];
 	/** The citation that a reader sees. */
 	readonly source: string;
+};
+
+export type UntestedLine = {
+	readonly setting: string;
+	readonly port: string;
+	readonly servers: readonly DeviceId[];
 };
 
 /** What an import guessed or dropped; the design's schema describes the fields. */

@@ -2,6 +2,7 @@
  * Whether a cluster that runs is still the one that was proven. Both are networks, the running one made by the import of its
  * files; what no file describes is not compared, and neither are machines whose files are not there.
  */
+import {nameUntestedLines} from '../../model/network/queries/open-lines.ts';
 import {difference, uniq} from 'es-toolkit/array';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
@@ -55,7 +56,9 @@ export function compareWithRunning(
 	const cables = compareCables(proven, found, imported);
 	const unreadMachines = memberIds(proven).filter(id => !reported.includes(id));
 	const hasNames = formats.includes('hosts') && proven.names.length > 0;
-	const ofMachines: AuditedPart['addTraits'] = ({devices, names, untestedLines = []}, add) => {
+	const ofMachines: AuditedPart['addTraits'] = (network, add) => {
+		const {devices, names} = network;
+		const untestedLines = nameUntestedLines(network);
 		// These are not listed by machine, so every node has to be read.
 		if (unreadMachines.length === 0 && untestedLines.length > 0)
 			add('untested lines that may change a failover', sortedList(untestedLines), 'minor');

@@ -1,4 +1,5 @@
 /** The design's record of what the import guessed or dropped, which keeps a verdict that rests on it inconclusive. */
+import {nameUntestedLines} from '../../model/network/queries/open-lines.ts';
 import {uniq, uniqBy} from 'es-toolkit/array';
 import {listed} from '../../core/text.ts';
 import {TEXT_CHARACTERS_MAX} from '../../core/fields.ts';
@@ -124,8 +125,9 @@ export function askAboutUnreachable(network: Network, notes: Notes): void {
 }
 
 /** Asks about the lines that the design keeps for an export, but that no run tests. */
-export function askAboutCopiedLines({untestedLines}: Network, notes: Notes): void {
-	if (untestedLines !== undefined) {
+export function askAboutCopiedLines(network: Network, notes: Notes): void {
+	const untestedLines = nameUntestedLines(network);
+	if (untestedLines.length > 0) {
 		ask(
 			notes,
 			`Do these lines change a failover? They are copied but not modelled, and assumed harmless: ${listed(untestedLines, 8)}.`,

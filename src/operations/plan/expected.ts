@@ -173,7 +173,7 @@ export function frameOf(
 			: expectStep(design, {quorate, hasStorage: false});
 	const expect = {
 		...(guestsOf(design).length > 0 && {
-			downtimeMax: hasRestarts ? restartLimit(start.network) : '0s',
+			stopMax: hasRestarts ? restartLimit(start.network) : '0s',
 			stallMax: '30s',
 		}),
 		...(design.cluster !== null && !isShutdown && {withoutQuorumMax: '30s'}),

@@ -109,9 +109,6 @@ export const isSlowestFailover = (network: Network, lastsMs: number): boolean =>
 const greatestCommonDivisor = (one: number, other: number): number =>
 	other === 0 ? one : greatestCommonDivisor(other, one % other);
 
-/** Whether an outage lasts no longer than a failover may. */
-export const fitsFailover = (outage: Span): boolean => lengthOf(outage) <= SLOWEST_FAILOVER_MS;
-
 /** When a guest started on another node in the run, when it does at the latest, and how much of that is the wait for its turn. */
 type Failover = {readonly startMs: number; readonly latestMs: number; readonly waitMs: number};
 

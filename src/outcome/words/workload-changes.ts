@@ -9,8 +9,9 @@ import {describeState, nameSubjects} from './disruption.ts';
 import {describeEnd} from './state-words.ts';
 import {inState, bootMsOf, disruptionsOf, onlyFor, spanOf} from '../disruptions.ts';
 import type {Disruption} from '../outcome.types.ts';
-import {actedSpanOf, listDowntimes} from '../history/downtimes.ts';
-import {overlapsSpan} from '../../engines/interface/spans.ts';
+import {actedSpanOf, listStops} from '../history/downtimes.ts';
+import {lengthOf, overlapsSpan} from '../../engines/interface/spans.ts';
+import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import {readDisruptions} from '../history/read.ts';
 
 export function workloadChanges(
@@ -25,15 +26,14 @@ export function workloadChanges(
 			!['node', 'cluster'].includes(subject) &&
 			!['no-memory', 'address-moves'].includes(cause.kind),
 	);
-	const downtimes = listDowntimes(network, run);
+	const stops = listStops(network, run);
 	// A stall that the guest sits out gets a line only if it is what failed, and so does a lost path.
 	const shown = onlyFor(all, (name, entry) =>
 		entry.state === 'paused'
-			? isAsked('stall', 'storage') ||
-				disruptionsOf(downtimes, 'guests', name).some(down =>
-					overlapsSpan([spanOf(down)], spanOf(entry)),
-				)
-			: entry.state !== 'unreachable' || isAsked('users'),
+			? isAsked('stall', 'storage', 'downtime') ||
+				lengthOf(spanOf(entry)) > HARM_MS.diskTimeout ||
+				overlapsSpan(disruptionsOf(stops, 'guests', name).map(spanOf), spanOf(entry))
+			: entry.state !== 'unreachable' || isAsked('users', 'downtime'),
 	);
 	// A guest that stops is neither running nor reached again.
 	const hasEnd = (name: string, {toMs}: Disruption): boolean =>

@@ -1,4 +1,5 @@
 /** The limits of a verdict: what it assumes, and what was not tested. */
+import {nameUntestedLines} from '../../model/network/queries/open-lines.ts';
 import {formatCommand} from '../../core/design-commands.ts';
 import {counted, listed, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
@@ -52,10 +53,12 @@ export function untestedOf({result, network, exploration}: ReportInput): readonl
 }
 
 /** Names the copied lines that may change a failover. A result has this among its notes too, so that every screen shows it. */
-export const describeUntestedLines = ({untestedLines}: Network): readonly string[] =>
-	untestedLines === undefined
+export const describeUntestedLines = (network: Network): readonly string[] =>
+	network.untestedLines === undefined
 		? []
-		: [`Copied lines that may change a failover were not tested: ${listed(untestedLines, 8)}.`];
+		: [
+				`Copied lines that may change a failover were not tested: ${listed(nameUntestedLines(network), 8)}.`,
+			];
 
 /** What this run could have tried and did not. */
 function gapsOf({consequences, scenarios}: Result): readonly string[] {

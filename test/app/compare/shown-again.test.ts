@@ -64,7 +64,7 @@ const HARMFUL: Readonly<Record<string, readonly [exitCode: number, key: RegExp, 
 	],
 	'a line that no model reads': [
 		2,
-		/^not-judged:edits => servers\.n1\.interfaces\.bond1\.extraLines, /,
+		/^import-confirmed => unknown AND not-judged:edits => servers\.n1\.interfaces\.bond1\.extraLines, /,
 		['address: 10.7.0.$n/24', 'address: 10.7.0.$n/24, extraLines: [bond-min-links 2]'],
 	],
 	'switching off what nothing notices': [

@@ -151,7 +151,7 @@ type OnlyOfLab = 'ha-manager' | 'kernel-clients' | 'scale-model';
 for (const [id, [design, steps, expect]] of Object.entries(EXAMPLES)) {
 	test(`a claim that rests on the blind spot ${id} has no answer`, async t => {
 		t.true(unseenIn(design, steps[0]).some(unseen => unseen === id));
-		const {result} = await chaosTest(design, {steps, expect});
+		const {result} = await chaosTest(design, {steps, expect, failOnHarm: false});
 		t.is(result.outcome, 'could-not-tell');
 	});
 }

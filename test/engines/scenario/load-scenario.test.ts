@@ -119,6 +119,7 @@ steps:
 		guestMachines: false,
 		overlay: 'openvpn',
 		multicastTransport: false,
+		namedParts: false,
 		qdevice: false,
 	});
 	t.is(startCluster, 'all');

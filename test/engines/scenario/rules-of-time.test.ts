@@ -21,6 +21,9 @@ import {
 	NO_RESET,
 } from './_support/timed-steps.ts';
 
+/** This leaves out the time before the first expectation, and so shows whether a delay was still in force then. */
+const FAST_FROM_NOW = {...FAST, since: 'first-expect'};
+
 const CASES: readonly (readonly [
 	title: string,
 	design: string,
@@ -101,7 +104,7 @@ const CASES: readonly (readonly [
 	[
 		'a second expectation is about the same fault',
 		THREE,
-		[{...SLOW, for: '3s'}, expect(MEMBERS), expect(FAST)],
+		[{...SLOW, for: '3s'}, expect(MEMBERS), expect(FAST_FROM_NOW)],
 		'passed',
 		'failed',
 	],
@@ -198,11 +201,17 @@ const CASES: readonly (readonly [
 	[
 		'for every expectation that follows',
 		THREE,
-		[RAMP, expect(MEMBERS), expect(FAST)],
+		[RAMP, expect(MEMBERS), expect(FAST_FROM_NOW)],
 		'passed',
 		'failed',
 	],
-	['also after a wait of no length', THREE, [RAMP, {wait: '0s'}, expect(FAST)], 'passed', 'failed'],
+	[
+		'also after a wait of no length',
+		THREE,
+		[RAMP, {wait: '0s'}, expect(MEMBERS), expect(FAST_FROM_NOW)],
+		'passed',
+		'failed',
+	],
 	[
 		'a ramp waits for an open expectation',
 		THREE,
@@ -210,7 +219,13 @@ const CASES: readonly (readonly [
 		'could-not-tell',
 		'passed',
 	],
-	['and until the next wait', THREE, [RAMP, {wait: 'settled'}, expect(FAST)], 'passed', 'passed'],
+	[
+		'and until the next wait',
+		THREE,
+		[RAMP, {wait: 'settled'}, expect(MEMBERS), expect(FAST_FROM_NOW)],
+		'passed',
+		'passed',
+	],
 	[
 		'a limit covers its fault to the end',
 		THREE,

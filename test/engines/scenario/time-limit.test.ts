@@ -39,7 +39,14 @@ const TAKES_TIME: Readonly<Record<string, readonly string[]>> = {
 const DELAYS = ['delay', 'extraDelay', 'jitter'];
 
 /** These are compared with what happened, and nothing waits for them. */
-const BOUNDS = ['dataLostMax', 'downtimeMax', 'roundTripMax', 'stallMax', 'withoutQuorumMax'];
+const BOUNDS = [
+	'dataLostMax',
+	'downtimeMax',
+	'roundTripMax',
+	'stallMax',
+	'stopMax',
+	'withoutQuorumMax',
+];
 
 /** This ends once the membership changes, so only a run shows how long it takes. */
 const ENDS_EARLY = ['confirm'];

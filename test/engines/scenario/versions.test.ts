@@ -37,9 +37,9 @@ test('a fault that is judged at its last moment lasts as long as it was written'
 });
 
 test('a row says when it was judged, if that was after its fault', async t => {
-	const steps = [{...SLOW, for: '5s'}, expect({roundTripMax: '50ms'})];
+	const steps = [{...SLOW, for: '5s'}, expect(MEMBERS)];
 	t.regex((await tested(1, THREE, steps)).found, /judged at 0:1\d, when “.*” was not in force/);
-	t.regex((await tested(2, THREE, steps)).found, /judged at 0:03, while “.*” was still in force/);
+	t.regex((await tested(2, THREE, steps)).found, /judged at 0:05, while “.*” was still in force/);
 });
 
 test('a row says for how long a pass was watched', async t => {

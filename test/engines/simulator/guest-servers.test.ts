@@ -14,7 +14,7 @@ import {
 	virtualNas,
 	virtualQdevice,
 } from '../../model/workload/_support/guest-designs.ts';
-import {actedSpanOf, listDowntimes} from '../../../src/outcome/history/downtimes.ts';
+import {actedSpanOf, listStops} from '../../../src/outcome/history/downtimes.ts';
 
 const QDEVICE = virtualQdevice('server: pve1');
 
@@ -110,7 +110,7 @@ function listOutages(network: Network, run: ScenarioRun) {
 		return machine === null
 			? []
 			: clip(
-					listDowntimes(network, run)
+					listStops(network, run)
 						.filter(({ids}) => ids.includes(inRun.name))
 						.map(down => actedSpanOf(network, down)),
 					watched,

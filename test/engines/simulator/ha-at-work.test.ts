@@ -40,7 +40,7 @@ const withoutPathOfFirst = (design: string, cable: string, nic: string): string 
 async function run(
 	design: string,
 	steps: readonly object[],
-	{seed = 1, ...keys}: {seed?: number; schemaVersion?: number} = {},
+	{seed = 1, ...keys}: {seed?: number; schemaVersion?: number; failOnHarm?: boolean} = {},
 ) {
 	const scenarios = [
 		parseScenario(
@@ -185,11 +185,17 @@ test('disarming leaves a node in maintenance its watchdog while its guest cannot
 		LONG,
 		{fault: 'switch-down', target: 'switch:ring'},
 	];
-	t.deepEqual((await run(designWith(VM), [...steps, {expect: {reset: 'none'}}])).statuses, [
-		'pass',
-	]);
 	t.deepEqual(
-		(await run(designWith(VM), [cut('sync1'), ...steps, {expect: {reset: 'pve1'}}])).statuses,
+		(await run(designWith(VM), [...steps, {expect: {reset: 'none'}}], {failOnHarm: false}))
+			.statuses,
+		['pass'],
+	);
+	t.deepEqual(
+		(
+			await run(designWith(VM), [cut('sync1'), ...steps, {expect: {reset: 'pve1'}}], {
+				failOnHarm: false,
+			})
+		).statuses,
 		['pass'],
 	);
 });

@@ -149,6 +149,13 @@ const ROWS: Readonly<Record<Key, readonly Row[]>> = {
 		{expect: 'downtimeMax: 0s', failsAfter: [kill('node1'), briefly(kill('node2'), '5s')]},
 		{expect: 'downtimeMax: 1h', holdsAfter: kill('node1'), failsAfter: [kill('node2')]},
 	],
+	stopMax: [
+		{
+			expect: 'stopMax: 0s',
+			holdsAfter: briefly(down('storage'), '20s'),
+			failsAfter: [kill('node1')],
+		},
+	],
 	stallMax: [
 		{
 			expect: 'stallMax: 30s',

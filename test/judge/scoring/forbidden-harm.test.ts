@@ -1,9 +1,9 @@
-/** A test fails on unmentioned harm that the design's requirements forbid for the same single failure. */
+/** A test fails on unmentioned harm that the design's requirements forbid, whichever faults are in force. */
 import test from 'ava';
 import {whatIf} from '../../../src/app/what-if/what-if.ts';
 import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {judgeTests} from '../../../src/judge/scoring/tests/judge-tests.ts';
-import {chaos, chaosTest} from '../../_support/chaos.ts';
+import {CEPH_CLUSTER, chaos, chaosTest} from '../../_support/chaos.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
@@ -83,7 +83,7 @@ for (const [why, given] of Object.entries(PASSING)) {
 test('a stop of every HA guest fails a test, though the purpose allows it or two faults caused it', async t => {
 	for (const {claims} of [
 		await tested([REBOOT, SETTLE], {}, design('purpose: home-ha')),
-		await tested([CRASH, SWITCH_DOWN, SETTLE]),
+		await tested([CRASH, SWITCH_DOWN, SETTLE], {}, design('purpose: home-ha')),
 	]) {
 		t.like(claims.at(-1), {claim: 'no stop of every HA guest', status: 'fail'});
 	}
@@ -113,4 +113,38 @@ test('the test that a what-if saves passes, and allows harm only if it has to', 
 	);
 	t.regex(text, /failOnHarm: false/);
 	t.notRegex((await whatIf(design(), [CRASH])).test, /failOnHarm/);
+});
+
+/** Corosync, Ceph and the guests each have a switch of their own. */
+const APART = CEPH_CLUSTER.replace('node1..5: 1}', 'node1..3: 1}').replace(
+	'[node1..5]',
+	'[node1..3]',
+);
+
+const cut = (...cables: readonly string[]) =>
+	cables.map(cable => ({fault: 'cable-cut', target: `cable:${cable}`, mode: 'no-carrier'}));
+
+const WAIT = {wait: '10min'};
+const QUORUM = {expect: {quorate: 'members'}};
+
+test('a little delay on another cable excuses nothing', async t => {
+	const delay = {fault: 'impairment', target: 'cable:ring1', extraDelay: '0.1ms'};
+	const steps = [delay, {fault: 'switch-down', target: 'switch:office'}, WAIT];
+	t.like(await tested(steps, QUORUM, APART), {outcome: 'failed', failed: ['failOnHarm']});
+});
+
+test('guests that hang after two failures fail a test, unless it expects to lose their store', async t => {
+	const steps = [...cut('storage1', 'storage2'), WAIT];
+	t.like(await tested(steps, QUORUM, APART), {outcome: 'failed', failed: ['failOnHarm']});
+	t.like(await tested(steps, {expect: {storage: 'lost'}}, APART), {outcome: 'passed'});
+});
+
+test('a power cut that the test itself makes is no news', async t => {
+	const steps = [{fault: 'node-kill', target: 'members', for: '10min'}, SETTLE];
+	t.like(await tested(steps), {outcome: 'passed'});
+});
+
+test('harm within a limit of the test is no harm', async t => {
+	const {outcome, harm} = await tested([CRASH, SETTLE], {expect: {downtimeMax: '5min'}});
+	t.deepEqual([outcome, harm], ['passed', []]);
 });

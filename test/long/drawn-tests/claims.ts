@@ -4,6 +4,7 @@ import type {Step} from './draw.ts';
 
 export type DrawnTest = {
 	readonly steps: readonly Step[];
+	readonly failOnHarm?: boolean;
 	readonly each?: 'in-turn';
 	readonly expectAfterRepair?: Step;
 };
@@ -85,6 +86,7 @@ export const CLAIMS: Readonly<Record<string, readonly unknown[]>> = {
 	membershipsMax: [0, 3],
 	withoutQuorumMax: ['0s', '30s'],
 	downtimeMax: ['0s', '1min'],
+	stopMax: ['0s'],
 	stallMax: ['0s'],
 	dataLostMax: ['0s', '10min'],
 	roundTripMax: ['2ms'],
@@ -123,7 +125,7 @@ const FAULT = fc.oneof(
 	),
 );
 
-const CHANGE = fc.oneof(
+export const CHANGE = fc.oneof(
 	{arbitrary: fc.tuple(FAULT, LENGTH).map(([fault, length]) => ({...fault, ...length})), weight: 4},
 	oneOf<Step>(
 		{fault: 'cable-flap', target: 'cable:lan1', down: '20s', up: '40s', times: 3},

@@ -94,7 +94,7 @@ test('a shutdown takes the guests first and the monitors last, and everything st
 });
 
 const onBattery = (...steps: readonly string[]): string =>
-	`steps:\n${steps.map(step => `  - ${step}\n  - {wait: 2min}\n`).join('')}expect: {downtimeMax: 0s, stallMax: 30s, reset: none}`;
+	`steps:\n${steps.map(step => `  - ${step}\n  - {wait: 2min}\n`).join('')}expect: {stopMax: 0s, stallMax: 30s, reset: none}`;
 const DISARM = '{fault: ha-disarm, target: members}';
 const GUESTS = '{fault: guests-stop, target: members}';
 const stop = (nodes: string): string => `{fault: node-stop, target: 'node:${nodes}'}`;

@@ -116,7 +116,7 @@ test('a failover ends on another node, and neither a restart in place nor a live
 	t.like(downtimeOf(NETWORK, moved()).guests.at(-1), {name: 'own'});
 });
 
-test('a hang joins the stop next to it, and is downtime alone only if it waits for the end of a long fault', t => {
+test('a hang joins the stop next to it, and is downtime alone from 2 s on', t => {
 	const network = networkOf(storedGuests('nfs').replace('highlyAvailable: true', ''));
 	const hang = (
 		fromMs: number,
@@ -139,20 +139,11 @@ test('a hang joins the stop next to it, and is downtime alone only if it waits f
 		return {...run, events: run.events.toSorted((a, b) => a.atMs - b.atMs)};
 	};
 	const isDown = (run: ScenarioRun) => listDowntimes(network, run).length > 0;
-	t.deepEqual([hang(19_999, 50_000), hang(20_000, 50_000), hang(2000, 49_999)].map(isDown), [
-		true,
-		false,
-		false,
-	]);
-	const untilRepair = hang(END_MS - 1000, END_MS);
 	t.deepEqual(
-		[
-			untilRepair,
-			hang(END_MS, END_MS + 1000),
-			hang(END_MS - 1000, END_MS - 1),
-			{...untilRepair, endedEarly: true as const},
-		].map(isDown),
-		[true, false, false, false],
+		[hang(20_000, 50_000), hang(2000, 4000), hang(2000, 3999), hang(END_MS - 1000, END_MS)].map(
+			isDown,
+		),
+		[true, true, false, false],
 	);
 	const stopped = hang(2000, 9000, ({at}) => {
 		at(5000).device('n1', 'killed');

@@ -9,7 +9,11 @@ import {
 	losesPackets,
 	packetSizes,
 } from '../../../model/workload/packet-sizes.ts';
-import {failedAnswer} from './answers.ts';
+import {failedAnswer, unknownAnswer} from './answers.ts';
+import type {StackEnd} from '../../../model/network/workload.types.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {pathEnds} from '../../interface/probe-ends.ts';
+import {unorderedPairs} from '../../../core/lists.ts';
 import {hasMtuPair, mtuGap} from '../mtu-gaps.ts';
 import {networkUnder} from '../network-under.ts';
 import {noticedRemoval} from '../remaining-network.ts';
@@ -33,11 +37,35 @@ export function judgeMtuClaim({network, events}: MeasuredCase): Answer {
 				'pings get through, and bulk transfers such as storage writes stall',
 		);
 	}
-	return narrow === undefined
+	if (narrow !== undefined) {
+		return failedAnswer(
+			`${narrow.title} sent ${narrow.sentBytes} bytes, but its path passed only ${narrow.passesBytes}`,
+		);
+	}
+	const lost = findLostPath(network, noticedRemoval(network, now));
+	return lost === undefined
 		? {status: 'pass', found: 'every path passed what the servers send'}
-		: failedAnswer(
-				`${narrow.title} sent ${narrow.sentBytes} bytes, but its path passed only ${narrow.passesBytes}`,
-			);
+		: unknownAnswer(`${lost} had no path, so nothing shows what size it passes`);
+}
+
+/** Names two running servers that have lost all their paths for corosync, for a store, or else for anything. One of several paths may be down. */
+function findLostPath(network: Network, removal: Removal): string | undefined {
+	const endsOf = (title: string, ends: readonly StackEnd[]) =>
+		unorderedPairs(ends).map(([from, to]) => ({title, from, to}));
+	const ways = [
+		...storagePaths(network).map(({store, title, from, to}) => ({title: store ?? title, from, to})),
+		...(network.cluster?.rings.flatMap(({addresses}) => endsOf('corosync', addresses)) ??
+			endsOf('the network', pathEnds(network, 'servers'))),
+	].filter(({from, to}) => !removal.devices.has(from.device) && !removal.devices.has(to.device));
+	const byPair = groupBy(
+		ways,
+		({title, from, to}) => `${title} between ${from.device} and ${to.device}`,
+	);
+	const hasPath = (own: typeof ways, without: Removal): boolean =>
+		own.some(({from, to}) => pathTo(network, {from: from.device, address: to.address}, without));
+	return [...byPair].find(
+		([, own]) => !hasPath(own, removal) && hasPath(own, NOTHING_REMOVED),
+	)?.[0];
 }
 
 /** Whether the design has any path that the claim is about. */

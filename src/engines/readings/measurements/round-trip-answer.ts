@@ -7,7 +7,6 @@ import {pathTo} from '../../../model/network/queries/path.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {MISSED_TUNNEL_QUEUE} from '../../interface/busyness.ts';
-import type {Effect} from '../../interface/effect.types.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
 import type {ProbePath, RttPair} from '../../interface/probe.types.ts';
 import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
@@ -32,7 +31,7 @@ export function judgeRoundTripClaim(
 		return failedAnswer(`${between(silent)} got no answer from each other`);
 	}
 	const unanswered = pairs.filter(({p99Ms}) => p99Ms === null);
-	const impairedOn = impairedCables(network, broken, isHeavy);
+	const impairedOn = heavilyImpairedCables(network, broken);
 	const impaired = unanswered.find(pair => impairedOn(pair).length > 0);
 	if (impaired !== undefined) {
 		const found = `the impairment made every round trip between ${between(impaired)}${linkText(impaired)} too slow for an answer, or lost it`;
@@ -76,19 +75,15 @@ export function probedPairs(later: MeasuredCase['later']) {
 
 export const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
 
-const isHeavy = (effect: Effect): boolean => !isSlight({effects: [effect]});
-
-/** Returns a function that lists the cables with an impairment that counts on a pair's path. A link that is cut has none. */
-export function impairedCables(
-	network: Network,
-	{effects, devices}: RunSituation['broken'],
-	counts: (impairment: Effect) => boolean,
-) {
+/** Returns a function that lists the cables with more than a slight impairment on a pair's path. A link that is cut has none. */
+function heavilyImpairedCables(network: Network, {effects, devices}: RunSituation['broken']) {
 	const cut = listDeadCables(effects);
 	const isUp = (id: CableId): boolean =>
 		!cut.includes(id) && !intersects(devices, devicesJoinedBy(network, id));
 	const impaired = effects.flatMap(effect =>
-		effect.kind === 'impair' && counts(effect) && isUp(effect.cable) ? effect.cable : [],
+		effect.kind === 'impair' && !isSlight({effects: [effect]}) && isUp(effect.cable)
+			? effect.cable
+			: [],
 	);
 	const left = removal({devices, cables: cut});
 	return ({from, to, path}: RttPair & {readonly path: ProbePath}): readonly CableId[] => {
@@ -106,6 +101,9 @@ export function impairedCables(
 /** The most round trips that a pair may lose: 1 %, which is 2 of the usual 200. A smaller sample may lose 2 as well, by chance. */
 const LOST_MAX = {count: 2, ratio: 0.01};
 
+export const losesTooMany = ({sent, received}: Pick<RttPair, 'sent' | 'received'>): boolean =>
+	sent - received > Math.max(LOST_MAX.count, LOST_MAX.ratio * sent);
+
 /** A lost round trip is slower than any limit. Returns the pair that lost most, if that reaches into its p99. */
 function worstLoss<Pair extends RttPair>(pairs: readonly Pair[]) {
 	return pairs
@@ -116,7 +114,7 @@ function worstLoss<Pair extends RttPair>(pairs: readonly Pair[]) {
 				lost: sent - received,
 			})),
 		)
-		.filter(({sent, lost}) => lost > Math.max(LOST_MAX.count, LOST_MAX.ratio * sent))
+		.filter(({sent, lost}) => losesTooMany({sent, received: sent - lost}))
 		.sort((a, b) => b.lost / b.sent - a.lost / a.sent)[0];
 }
 

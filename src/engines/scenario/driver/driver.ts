@@ -7,7 +7,7 @@ import type {ProbeResult} from '../../interface/probe.types.ts';
 import {isSlight} from '../../readings/crippled.ts';
 import {copyToRejoinedNodes} from '../config/cluster-files.ts';
 import type {ScenarioLab} from '../lab.ts';
-import {repeatRoundTrips} from '../measurements.ts';
+import {repeatRoundTrips, timeImpairedPaths} from '../measurements.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {runStep} from './run-step.ts';
@@ -68,9 +68,7 @@ export function createDriver(options: DriverOptions): Driver {
 	};
 
 	const pass = (durationMs: number): Promise<void> =>
-		watch.awaitsSettling()
-			? passWatching(lab, {patience: patience(), watch}, durationMs)
-			: lab.pass(durationMs);
+		passTime(lab, {patience: patience(), watch}, durationMs);
 
 	const perform = async (step: PlannedStep): Promise<readonly ProbeResult[]> => {
 		signal?.throwIfAborted();
@@ -87,7 +85,10 @@ export function createDriver(options: DriverOptions): Driver {
 		if (STEP_KINDS[step.kind].isChange) {
 			noteChange(step, step.kind === 'ramp' ? engine.nowMs() : stepMs);
 		}
-		await (awaitsQuiet(step) ? repeatRoundTrips(lab, watch.open()) : null);
+		if (awaitsQuiet(step)) {
+			await repeatRoundTrips(lab, watch.open());
+			await timeImpairedPaths(lab, watch.open());
+		}
 		hasWaited = waitsInFull(step, lab) || (hasWaited && !needsReaction(step, lab));
 		return results;
 	};
@@ -139,10 +140,19 @@ const nextSeq = ({engine}: ScenarioLab): number => (engine.history().at(-1)?.seq
 const awaitsQuiet = (step: PlannedStep): boolean =>
 	step.kind === 'wait' && (step.until === 'settled' || step.until === 'reacted');
 
+type Watching = {readonly patience: Patience; readonly watch: ExpectationWatch};
+
+async function passTime(lab: ScenarioLab, watching: Watching, durationMs: number): Promise<void> {
+	const beginMs = lab.engine.nowMs();
+	await timeImpairedPaths(lab, watching.watch.open(), beginMs + durationMs);
+	const leftMs = Math.max(0, durationMs - (lab.engine.nowMs() - beginMs));
+	await (watching.watch.awaitsSettling() ? passWatching(lab, watching, leftMs) : lab.pass(leftMs));
+}
+
 /** The history has to show whether the cluster settled under a fault, even if that happens in the middle of a stated time. */
 async function passWatching(
 	lab: ScenarioLab,
-	{patience, watch}: {readonly patience: Patience; readonly watch: ExpectationWatch},
+	{patience, watch}: Watching,
 	durationMs: number,
 ): Promise<void> {
 	const untilMs = lab.engine.nowMs() + durationMs;

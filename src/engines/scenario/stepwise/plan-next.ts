@@ -32,6 +32,7 @@ const EMPTY_SCENARIO: Scenario = {
 		multicastPath: false,
 		qdevice: false,
 		guestMachines: false,
+		namedParts: false,
 	},
 	startCluster: 'all',
 	recovery: 'full',

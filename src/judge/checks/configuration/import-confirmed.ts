@@ -1,3 +1,4 @@
+import {listOpenLines} from '../../../model/network/queries/open-lines.ts';
 import {counted} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
 import {notApplicable, unknown, askQuestion} from '../_outcome.ts';
@@ -20,7 +21,10 @@ export const importConfirmed: Check = {
 	costs: 'whole',
 	judge({network}) {
 		// With `worstCase`, the design is already judged by the worse answer, so a ready verdict does not rest on that question.
-		const open = network.unconfirmed.filter(({worstCase, confirmed}) => !worstCase && !confirmed);
+		const open = [
+			...network.unconfirmed.filter(({worstCase, confirmed}) => !worstCase && !confirmed),
+			...listOpenLines(network).filter(({isAsked}) => !isAsked),
+		];
 		const [first] = open;
 		return first === undefined
 			? notApplicable(

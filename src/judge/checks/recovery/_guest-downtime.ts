@@ -7,7 +7,7 @@ import {clip, touching} from '../../../engines/interface/spans.ts';
 import type {ObservedFault} from '../../../outcome/history/single-fault.ts';
 import {acceptedRuns} from '../../impact/table.ts';
 import {disruptionsOf, isLasting} from '../../../outcome/disruptions.ts';
-import {type Downtime, actedSpanOf, listDowntimes} from '../../../outcome/history/downtimes.ts';
+import {type Downtime, actedSpanOf, listStops} from '../../../outcome/history/downtimes.ts';
 import {faultsSpanOf} from '../../../outcome/history/read.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {observeSingleFaults} from '../_simulated-guests.ts';
@@ -50,7 +50,7 @@ function measureDowntimes(
 	const {run, timeline, fault, keepsQuorum} = observation;
 	const counted = {fromMs: keepsQuorum ? fault.fromMs : fault.toMs, toMs: timeline.toMs};
 	const deadlineMs = keepsQuorum ? timeline.repairMs : timeline.toMs;
-	const all = listStops(network, observation);
+	const all = listStopsInFault(network, observation);
 	return movedGuests(network).map(({name: guest}) => {
 		const stops = disruptionsOf(all, 'guests', guest);
 		const acted = stops.map(stop => actedSpanOf(network, stop));
@@ -70,9 +70,12 @@ function measureDowntimes(
 }
 
 /** A guest that hangs on its storage has not stopped. The time after the repair is read only if a stop may reach into it. */
-function listStops(network: Network, {run, timeline, lasted}: ObservedFault): readonly Downtime[] {
+function listStopsInFault(
+	network: Network,
+	{run, timeline, lasted}: ObservedFault,
+): readonly Downtime[] {
 	const stopsIn = (within?: Span) =>
-		listDowntimes(network, run, within).filter(
+		listStops(network, run, within).filter(
 			({state, cause}) => state === 'down' || cause.kind === 'node-frozen',
 		);
 	const underFault = stopsIn(faultsSpanOf(network, run));

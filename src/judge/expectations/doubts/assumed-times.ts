@@ -46,7 +46,13 @@ export type LimitedOutage = {
 	readonly guest?: string;
 	/** When that guest stopped. Its users may have lost it earlier. */
 	readonly stoppedMs?: number | undefined;
+	/** Set if the limit is on the total of the guest's outages. They share this object, and `spareMs` and `laterMs` are those of them all. */
+	readonly total?: {readonly outageCount: number; readonly stopCount: number};
 };
+
+/** The share of the spare time that one boot may take, if each of the guest's stops waits for one. */
+export const spareMsPerStop = ({spareMs, total}: LimitedOutage): number =>
+	spareMs / Math.max(1, total?.stopCount ?? 1);
 
 type TimeCondition = {
 	/** The end of a sentence: `only if a node boots within 90 s (1 min is assumed)`. */
@@ -71,11 +77,11 @@ export function timeCondition(
 	];
 	for (const outage of outages.toSorted((a, b) => a.spareMs - b.spareMs)) {
 		const wait = waits
-			.filter(({endMs, slowEndMs}) => Math.round(slowEndMs - endMs) > outage.spareMs)
+			.filter(({endMs, slowEndMs}) => Math.round(slowEndMs - endMs) > spareMsPerStop(outage))
 			.find(candidate => hasWaitedFor(candidate, outage, {network, run}));
 		if (wait !== undefined) {
 			const {typical, key} = ASSUMPTIONS[wait.time];
-			const withinMs = Math.floor((typical + outage.spareMs) / 1000) * 1000;
+			const withinMs = Math.floor((typical + spareMsPerStop(outage)) / 1000) * 1000;
 			return {
 				text: `only if ${SUBJECTS[wait.time]} within ${formatDurationMs(Math.max(typical, withinMs))} (${formatDurationMs(typical)} is assumed)`,
 				key,

@@ -67,7 +67,7 @@ export function waitBehindOutage(judged: Judged, outage: LimitedOutage): Assumed
 }
 
 /** A fault can take this long to reset a node: the watchdog's minute, after corosync and the HA manager have noticed it. */
-const FAULT_TO_RESET_MS = 90_000;
+export const FAULT_TO_RESET_MS = 90_000;
 
 /** Returns the wait that would have been over at its fast end before this harm began, unless another fault may have caused the harm. */
 export function waitBehindHarm(judged: Judged, atMs: number): AssumedWait | undefined {

@@ -20,7 +20,9 @@ import type {Case, Pass, Reservation} from '../answer.types.ts';
 import {gapWords, mtuGap, openConnectionGap} from '../../../engines/readings/mtu-gaps.ts';
 import {cripplingBy, NEEDED_BYTES} from '../../../engines/readings/crippled.ts';
 import {effectsOfAll} from '../../../engines/interface/effect-lists.ts';
-import {expectsAbsence} from '../../../engines/readings/claims.ts';
+import {expectsAbsence, subjectOf} from '../../../engines/readings/claims.ts';
+import type {Claim} from '../../../engines/interface/expectation.types.ts';
+import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import {hasKind} from '../../../core/of-kind.ts';
 import {storesNearFaults} from './left-out.ts';
 
@@ -29,11 +31,14 @@ const UNNOTICED_MS = 500;
 
 const NO_WRITES = 'but the simulator sends no writes of guests';
 
-export function doubtImpairedStorage({claim, stores}: Pass, context: Case): Reservation {
+export function doubtImpairedStorage(
+	{claim, stores, measured = 0}: Pass,
+	context: Case,
+): Reservation {
 	if (stores.length === 0 || expectsAbsence(claim)) {
 		return null;
 	}
-	const limitMs = claim.kind === 'stall' ? claim.durationMsMax : Number.MAX_VALUE;
+	const limitMs = allowedWaitMs(claim, measured);
 	if (limitMs < UNNOTICED_MS && intersects(stores, storesNearFaults(context))) {
 		return `no engine sees a stall of less than ${formatDurationMs(UNNOTICED_MS)}; allow at least that`;
 	}
@@ -43,6 +48,16 @@ export function doubtImpairedStorage({claim, stores}: Pass, context: Case): Rese
 			({store, waitMs}) => stores.includes(store) && waitMs > Math.max(limitMs, UNNOTICED_MS),
 		)?.found ?? null
 	);
+}
+
+/** How long a write may wait unseen without making the claim false. */
+function allowedWaitMs(claim: Claim, measuredMs: number): number {
+	if (claim.kind === 'stall') {
+		return claim.durationMsMax;
+	}
+	return claim.kind === 'downtime' && subjectOf(claim) === 'downtime'
+		? Math.max(HARM_MS.downtime, claim.durationMsMax - measuredMs)
+		: Number.MAX_VALUE;
 }
 
 /** Which faults count: those in force at the expectation, or also those that have ended. */

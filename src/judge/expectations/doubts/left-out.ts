@@ -12,6 +12,7 @@ import {
 	reportedStores,
 } from '../../../engines/readings/left-out/gaps.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
+import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -69,19 +70,16 @@ function missingParts(network: Network, run: ScenarioRun): readonly Gap[] {
 	];
 }
 
-/** The live lab's writers report a write only once it has waited this long (lab/observers). */
-const SEEN_IN_LAB_MS = 2000;
-
 /** For a tighter limit on stalls, the lab lacks every store that a fault came near. */
 function unseenStalls(claim: Claim, context: Case): readonly Gap[] {
 	if (
 		claim.kind !== 'stall' ||
-		claim.durationMsMax >= SEEN_IN_LAB_MS ||
+		claim.durationMsMax >= HARM_MS.downtime ||
 		context.run.evidence !== 'measured'
 	) {
 		return [];
 	}
-	const text = `the lab sees no stall of less than ${formatDurationMs(SEEN_IN_LAB_MS)}`;
+	const text = `the lab sees no stall of less than ${formatDurationMs(HARM_MS.downtime)}`;
 	return storesNearFaults(context).map(touches => ({text, touches}));
 }
 

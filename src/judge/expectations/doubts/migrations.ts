@@ -22,7 +22,7 @@ import {ofKind} from '../../../core/of-kind.ts';
 export function doubtMigration(pass: Pass, context: Case): Reservation {
 	const {claim} = pass;
 	const namesGuestsNode = isAboutGuest(claim) && typeof claim.at !== 'string';
-	if (!namesGuestsNode && subjectOf(claim) !== 'downtime') {
+	if (!namesGuestsNode && !['downtime', 'stop'].includes(subjectOf(claim))) {
 		return null;
 	}
 	const {network, run, mark, expectation} = context;

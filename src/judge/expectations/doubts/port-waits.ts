@@ -28,6 +28,8 @@ import {
 	listPoweredOffDevices,
 	listUnpluggedCables,
 } from '../../../engines/interface/effect-lists.ts';
+import {failsByReset} from './near-resets.ts';
+import {safeOutageMs} from '../../../model/cluster/ha/times.ts';
 import {touching} from '../../../engines/interface/spans.ts';
 
 export const PORT_SUBJECTS = {
@@ -139,21 +141,17 @@ function meetsNextFault(wait: PortWait, untilMs: number, {network, run}: Case): 
 	);
 }
 
-/** A watchdog resets a node that has been without quorum for this long, at the earliest and at the latest. */
-const RESET_AFTER_MS = {min: 60_000, max: 75_000};
-
 /** Whether nodes that the fault cut off from corosync were back just soon enough for the token or for their watchdogs. */
 function wouldBeNoticed(
 	network: Network,
-	{time, fault, endMs, slowEndMs}: PortWait,
-	{claim: {kind}, measured}: Pass,
+	{time, fault, slowEndMs}: PortWait,
+	{claim, measured}: Pass,
 ): boolean {
+	const {kind} = claim;
 	const isUnnoticed = (kind === 'memberships' || kind === 'without-quorum') && measured === 0;
 	const mayReset =
-		(kind === 'reset' || kind === 'downtime') &&
-		network.cluster?.haFencing === true &&
-		endMs - fault.fromMs < RESET_AFTER_MS.max &&
-		slowEndMs - fault.fromMs >= RESET_AFTER_MS.min;
+		failsByReset(network, {claim, measured}) &&
+		slowEndMs - fault.fromMs > safeOutageMs(network.cluster?.totem.effectiveTokenMs ?? 0);
 	if (time !== 'edge-port' || !(isUnnoticed || mayReset)) {
 		return false;
 	}
@@ -166,5 +164,8 @@ function wouldBeNoticed(
 	const cutOff = reach.filter(
 		([node, reached]) => 2 * new Set([node, ...reached]).size <= memberIds(network).length,
 	);
-	return kind === 'without-quorum' ? cutOff.length === reach.length : cutOff.length > 0;
+	const expected = claim.kind === 'reset' ? claim.nodes : [];
+	return kind === 'without-quorum'
+		? cutOff.length === reach.length
+		: cutOff.some(([node]) => !expected.includes(node));
 }

@@ -8,6 +8,7 @@ import {
 	hasWaitedFor,
 	type LimitedOutage,
 	SAME_MOMENT_MS,
+	spareMsPerStop,
 	SUBJECTS,
 	timeCondition,
 } from './assumed-times.ts';
@@ -69,10 +70,10 @@ function findGuestBoot(
 			.flat()
 			.flatMap(name => inState(disruptionsOf(disruptions, 'guests', name), 'down'))
 			.some(stop => lastsTo({...span, toMs: span.toMs + SAME_MOMENT_MS}, spanOf(stop).toMs));
-	const isTooTight = ({span, spareMs, laterMs = 0}: LimitedOutage): boolean =>
+	const isTooTight = (outage: LimitedOutage): boolean =>
 		claim?.kind === 'service'
-			? lengthOf(span) + spareMs < GUEST_BOOT_MS_MIN
-			: spareMs - laterMs < roomMs;
+			? lengthOf(outage.span) + outage.spareMs < GUEST_BOOT_MS_MIN
+			: spareMsPerStop({...outage, spareMs: outage.spareMs - (outage.laterMs ?? 0)}) < roomMs;
 	return roomMs > 0 && outages.some(outage => isTooTight(outage) && hasWaited(outage))
 		? `and the limit leaves less than ${formatDurationMs(roomMs)} for a guest to boot; allow for it, or ${askForTimes(TIME_ASSUMPTIONS['guest-boot'].key)}`
 		: null;
@@ -102,7 +103,8 @@ function findUncountedBoot(
 	const boot = boots.find(candidate =>
 		outages.some(
 			outage =>
-				outage.spareMs < candidate.takesMs && hasWaitedFor(candidate, outage, {network, run}),
+				spareMsPerStop(outage) < candidate.takesMs &&
+				hasWaitedFor(candidate, outage, {network, run}),
 		),
 	);
 	return boot === undefined

@@ -14,7 +14,12 @@ import type {Effect} from '../../../engines/interface/effect.types.ts';
 import {lengthOf} from '../../../engines/interface/spans.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Case, Pass, Reservation} from '../answer.types.ts';
-import {expectsHealth, isMomentary, timeLimitOf} from '../../../engines/readings/claims.ts';
+import {
+	expectsHealth,
+	isMomentary,
+	subjectOf,
+	timeLimitOf,
+} from '../../../engines/readings/claims.ts';
 import {SAME_MOMENT_MS} from './assumed-times.ts';
 import {effectsDuring} from '../../../engines/readings/migrations.ts';
 import {ofKind} from '../../../core/of-kind.ts';
@@ -49,12 +54,15 @@ const PATH_FAILOVER_MS_MAX = 60_000;
 /** A guest's writes are not continuous, so the pause that it sees can be this much shorter than the array's. */
 const BETWEEN_WRITES_MS = 2000;
 
-/** The takeovers of guessed length that the claim has waited for. Such a pause is a stall, and no downtime. */
+/** The takeovers of guessed length that the claim has waited for. */
 function listTakeovers(
 	{claim, measured, untilMs, stores}: TimedPass,
 	{network, run}: Case,
 ): readonly UnstatedWait[] {
-	if (claim.kind === 'downtime' || measured < TAKEOVER_MS - BETWEEN_WRITES_MS) {
+	if (
+		['lost-writes', 'stop'].includes(subjectOf(claim)) ||
+		measured < TAKEOVER_MS - BETWEEN_WRITES_MS
+	) {
 		return [];
 	}
 	const effects = effectsDuring(network, run, {fromMs: -Infinity, toMs: untilMs});
@@ -68,7 +76,8 @@ function listTakeovers(
 			return arraysServing(network.workload, disk)
 				.filter(isInDoubt)
 				.map(({name}) => ({
-					slowestMs: isShare ? measured - TAKEOVER_MS + longestMs : longestMs,
+					slowestMs:
+						isShare || claim.kind === 'downtime' ? measured - TAKEOVER_MS + longestMs : longestMs,
 					doubt:
 						`that assumes a takeover of ${formatDurationMs(TAKEOVER_MS)}, and such arrays take up to ${formatDurationMs(longestMs)}; ` +
 						`write the vendor’s figure as the \`takeover\` of ${name}`,

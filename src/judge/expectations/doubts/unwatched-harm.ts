@@ -24,6 +24,7 @@ import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {listHangs} from '../../../outcome/history/downtimes.ts';
 import {listMisses} from '../misses.ts';
 import {readUnusable} from '../../../outcome/history/unusable.ts';
+import {subjectOf} from '../../../engines/readings/claims.ts';
 import {spanOf} from '../../../outcome/disruptions.ts';
 import {wholeRun} from '../../../outcome/history/reading.ts';
 
@@ -43,7 +44,11 @@ export function findUnwatchedHarm(
 	);
 	// A stall that a limit of the test allows is no harm, if that limit covers all faults.
 	const allowedMs = answers.flatMap(({asked, mark}) =>
-		asked.kind === 'stall' && mark !== null && mark.atMs >= lastFaultMs ? asked.durationMsMax : [],
+		'durationMsMax' in asked &&
+		['stall', 'downtime'].includes(subjectOf(asked)) &&
+		(mark?.atMs ?? 0) >= lastFaultMs
+			? asked.durationMsMax
+			: [],
 	);
 	const stallMsMax = Math.max(HARM_MS.diskTimeout, ...allowedMs);
 	return [

@@ -5,9 +5,10 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import {type BlindSpot, blindSpots} from '../../../engines/readings/ceph/blind-spots.ts';
 import type {Case, ClaimAnswer} from '../answer.types.ts';
-import {expectsAbsence} from '../../../engines/readings/claims.ts';
-import {situationAfter, guestHosts} from '../../../engines/readings/situation.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
+import {expectsAbsence, subjectOf} from '../../../engines/readings/claims.ts';
+import {situationAfter, guestHosts} from '../../../engines/readings/situation.ts';
+import {sumBy} from 'es-toolkit/math';
 import {formatNameList} from '../../../engines/readings/words.ts';
 import {storesBehind} from './left-out-stores.ts';
 import {ofKind} from '../../../core/of-kind.ts';
@@ -36,14 +37,19 @@ export function unlessCephIsUnwatched(answer: Answer, claim: Claim, context: Cas
 
 function limitAnswer(
 	answer: ClaimAnswer,
-	{kind, durationMsMax}: Extract<Claim, {kind: 'stall' | 'downtime'}>,
+	claim: Extract<Claim, {kind: 'stall' | 'downtime'}>,
 	spots: readonly BlindSpot[],
 ): ClaimAnswer {
-	// A stall is downtime only if Ceph does not end it by itself.
-	const isDowntime = (spot: BlindSpot): boolean =>
+	const subject = subjectOf(claim);
+	// A stall can end in a stop only if Ceph does not end it by itself.
+	const mayStop = (spot: BlindSpot): boolean =>
 		spot.kind === 'path' ? spot.stallMsMax > HARM_MS.diskTimeout : spot.stallMsMax === Infinity;
-	const [longest] = kind === 'stall' ? spots : spots.filter(isDowntime);
-	return longest !== undefined && longest.stallMsMax > durationMsMax
+	const [longest] = ['stall', 'downtime'].includes(subject) ? spots : spots.filter(mayStop);
+	const slowestMs =
+		subject === 'downtime'
+			? (answer.measured ?? 0) + sumBy(spots, ({stallMsMax}) => stallMsMax)
+			: (longest?.stallMsMax ?? 0);
+	return longest !== undefined && slowestMs > claim.durationMsMax
 		? unknownAnswer(blindSpotWords(longest))
 		: withPause(answer, longest);
 }

@@ -1,6 +1,7 @@
 /**
  * Assesses one run as a test: which of its claims hold, whether a busy host makes that unreliable, and any harm that no claim mentions.
  */
+import {describeUnmodelled, findUnmodelledFact} from '../../expectations/doubts/unmodelled.ts';
 import {memoizePair} from '../../../core/memoize.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -75,8 +76,15 @@ export const assessRun = memoizePair((network: Network, run: ScenarioRun): Asses
 		.filter(claim => isAnsweredByThisRun(run, claim));
 	const written = rowsOfThisEngine(run, claimRows(network, run, answers));
 	const forbidden = findForbiddenHarm(network, run, harm);
+	const unlessUnmodelled = <Row extends Pick<RunRow, 'status' | 'found'>>(row: Row): Row => {
+		const fact =
+			row.status === 'unknown'
+				? undefined
+				: findUnmodelledFact(network, run, {isPass: row.status === 'pass'});
+		return fact === undefined ? row : {...row, status: 'unknown', found: describeUnmodelled(fact)};
+	};
 	const furtherRows = [
-		...[...findBrokenPremises(network, run), ...judged.rows].map(row =>
+		...[...findBrokenPremises(network, run), ...judged.rows.map(unlessUnmodelled)].map(row =>
 			runRow({...row, found: markIfSimulated(run, row.found)}),
 		),
 		...splitBrainRows(network, run, answers),
@@ -85,7 +93,8 @@ export const assessRun = memoizePair((network: Network, run: ScenarioRun): Asses
 					doubt: unseen ?? leftOutOfRun(run, HARM_KEY),
 					stall: stallOf(network, run),
 				})
-			: forbiddenHarmRow(network, run, forbidden)),
+			: forbiddenHarmRow(network, run, forbidden)
+		).map(unlessUnmodelled),
 	];
 	return {
 		run,

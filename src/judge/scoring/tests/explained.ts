@@ -8,7 +8,12 @@ import type {JudgedClaim} from '../../expectations/answer.types.ts';
 import {type Symptom, eventsBefore} from '../../../engines/readings/story/cause.ts';
 import type {FailedClaim} from '../../../engines/readings/story/change.types.ts';
 import type {ClaimRow} from '../../expectations/claim-rows.ts';
-import {isMomentary, limitsData} from '../../../engines/readings/claims.ts';
+import {
+	expectsAbsence,
+	isAboutGuest,
+	isMomentary,
+	limitsData,
+} from '../../../engines/readings/claims.ts';
 import {
 	healthChanges,
 	healthWords,
@@ -119,12 +124,16 @@ const SYMPTOMS: Partial<Record<Claim['kind'], Symptom['about']>> = {
 };
 
 /** If the claim expected something to be down, there is no harm to explain. */
-const symptomOf = (claim: Claim, atMs: number): Symptom => ({
-	atMs,
-	about:
-		('at' in claim && claim.at === 'none') || limitsData(claim) ? undefined : SYMPTOMS[claim.kind],
-	guest: claim.kind === 'service' || claim.kind === 'users' ? claim.name : undefined,
-});
+function symptomOf({asked, longestOutage}: JudgedClaim, atMs: number): Symptom {
+	if (asked.kind === 'downtime' && longestOutage?.state === 'unreachable') {
+		return {atMs, about: 'users', guest: longestOutage.guest};
+	}
+	return {
+		atMs,
+		about: expectsAbsence(asked) || limitsData(asked) ? undefined : SYMPTOMS[asked.kind],
+		guest: isAboutGuest(asked) ? asked.name : undefined,
+	};
+}
 
 const CAUSES_MAX = 3;
 
@@ -201,7 +210,7 @@ function claimFailed(
 	}
 	const {asked, failedAtMs = mark.atMs, measured = 0} = claim;
 	const endMs = isMomentary(asked) ? mark.sinceMs + measured + 1 : 0;
-	const {cause: ofFaults, broken} = causeOf(network, run, symptomOf(asked, failedAtMs));
+	const {cause: ofFaults, broken} = causeOf(network, run, symptomOf(claim, failedAtMs));
 	return {
 		cause:
 			asked.kind === 'command'

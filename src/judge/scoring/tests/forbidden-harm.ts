@@ -1,164 +1,71 @@
-/**
- * Picks the unmentioned harm that the design's requirements forbid. It has to come from a single failure of the table, with no other fault
- * active. The failure's row has to forbid that very loss, and still do so for as long as the loss lasted in the run.
- */
+/** Picks the unmentioned harm that the design's requirements forbid, and says which of them does. */
 import {uniq} from 'es-toolkit/array';
-import {joined} from '../../../core/text.ts';
+import {capital, joined} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {lengthOf} from '../../../engines/interface/spans.ts';
-import {type FaultSpan, runTimeline, type Span} from '../../../engines/interface/timeline.ts';
-import {HARM_MS} from '../../../engines/readings/thresholds.ts';
 import type {Survival} from '../../../model/design/presets/purposes.ts';
-import type {Network} from '../../../model/network/network.types.ts';
+import type {Network, SurvivalDemands} from '../../../model/network/network.types.ts';
 import type {HarmKind} from './schema.ts';
-import {whatFailed} from '../../../outcome/history/single-fault.ts';
-import type {Row} from '../../../outcome/row.schema.ts';
-import {damagesData, recoversByItself} from '../../../outcome/severity.ts';
-import {isLasting, topicOf, inState, bootMsOf} from '../../../outcome/disruptions.ts';
+import {damagesData} from '../../../outcome/severity.ts';
+import {isLasting, inState} from '../../../outcome/disruptions.ts';
 import type {Disruption} from '../../../outcome/outcome.types.ts';
-import {isForbidden} from '../../../outcome/rows.ts';
-import {allowedInterruptionMs, lastsTooLong, awaitedBootMs} from '../../impact/demands.ts';
-import {buildImpactTable} from '../../impact/table.ts';
+import {allowedInterruptionMs} from '../../impact/demands.ts';
 import type {TestHarm, ForbiddenHarm} from './harm.types.ts';
 import {findFailure} from '../../../outcome/catalogue/failures.ts';
-import {actedSpanOf} from '../../../outcome/history/downtimes.ts';
-import {intersects} from '../../../core/lists.ts';
-import {judgeRiskState} from '../../impact/risk-state.ts';
-import {findStopOfAll} from './stop-of-all.ts';
 import {judgedSinceMs} from './mentions.ts';
+import {type Breach, findBreach} from './breaches.ts';
 
 /** The expectations that mention a kind of harm. */
 const KEYS: Partial<Record<HarmKind, readonly string[]>> = {
 	guests: ['services', 'downtimeMax'],
-	users: ['users'],
+	users: ['users', 'downtimeMax'],
 	storage: ['storage'],
 	addresses: ['addresses'],
 	quorum: ['quorate', 'withoutQuorumMax'],
 };
 
-/** Returns that of the first failure which does any. It is `null` if there is none, or if the test is not judged this way. */
+/** Returns `null` if there is none, or if the test is not judged this way. */
 export function findForbiddenHarm(
 	network: Network,
 	run: ScenarioRun,
 	harm: readonly TestHarm[],
 ): ForbiddenHarm | null {
-	const isJudged = run.test?.failsOnForbiddenHarm === true && run.test.isByRequirements !== true;
-	if (!isJudged || run.status !== 'completed' || harm.every(({entries}) => entries === undefined)) {
-		return null;
-	}
-	const accepted: Span[] = [];
-	for (const alone of listFaultsAlone(network, run)) {
-		const {failures} = whatFailed(network, alone.fault);
-		const rows = (failures.length === 0 ? [] : (buildImpactTable(network, [run]) ?? [])).filter(
-			({id}) => failures.includes(id),
-		);
-		const [found] = rows.flatMap(row => forbiddenBy({network, row}, harm, alone) ?? []);
-		if (found !== undefined) {
-			return found;
-		}
-		if (rows.some(row => isAcceptedByName(network, row))) {
-			accepted.push({fromMs: alone.fault.fromMs, toMs: alone.untilMs});
-		}
-	}
-	return run.test.isOwn === true ? findStopOfAll(network, run, {harm, accepted}) : null;
-}
-
-function isAcceptedByName(network: Network, row: Row): boolean {
-	const risk = judgeRiskState(network, row);
-	return risk?.state === 'accepted' && risk.by === 'design';
-}
-
-function forbiddenBy(
-	{network, row}: {readonly network: Network; readonly row: Row},
-	harm: readonly TestHarm[],
-	alone: FaultAlone,
-): ForbiddenHarm | null {
-	const marked = row.outcome.disruptions.filter(isForbidden);
-	const demanded = {
-		demand: row.demand,
-		demands: network.requirements.survival,
-		bootMs: awaitedBootMs(network, row.outcome.disruptions),
-	};
-	const forbidden = harm.flatMap(found =>
-		listJudged(found).flatMap(outage =>
-			marked
-				.filter(({ids}) => intersects(ids, outage.ids))
-				.filter(entry => topicOf(entry) === topicOf(outage))
-				.flatMap(entry => {
-					const loss = asItLasted(entry, {network, outage}, alone);
-					return loss === null || (loss !== entry && !lastsTooLong(loss, demanded))
-						? []
-						: {found, loss};
-				}),
-		),
+	const sinceMs = judgedSinceMs(run);
+	const breaches = (isJudged(run) ? harm : []).flatMap(found =>
+		listJudged(found)
+			.filter(({fromMs}) => fromMs >= sinceMs)
+			.flatMap(outage => findBreach(network, run, outage) ?? [])
+			.map(breach => ({found, ...breach})),
 	);
-	const [first] = forbidden;
+	const first = breaches.find(({row}) => row !== undefined) ?? breaches[0];
 	if (first === undefined) {
 		return null;
 	}
-	const kept = uniq(forbidden.map(({found}) => found));
+	const {row, loss, isOfEveryHaGuest} = first;
+	const kept = uniq(breaches.map(({found}) => found));
+	const failure = row === undefined || damagesData(loss) ? undefined : findFailure(network, row.id);
 	return {
 		harm: kept,
-		requirement: describeRequirement(network, row, first.loss),
-		remedy: describeRemedy(
-			kept,
-			damagesData(first.loss) ? null : (findFailure(network, row.id)?.acceptId ?? null),
-		),
+		...(isOfEveryHaGuest === true
+			? EVERY_HA_GUEST
+			: {requirement: describeRequirement(network.requirements.survival, first)}),
+		remedy: describeRemedy(kept, failure?.acceptId ?? null),
 	};
 }
 
-/** A reset counts by what it does to quorum and guests. Of the harm to data, the others have expectations or rows of their own. */
-const listJudged = ({kind, entries = []}: TestHarm): readonly Disruption[] =>
-	kind === 'data' ? inState(entries, 'held-twice') : entries;
-
-type FaultAlone = {
-	readonly fault: FaultSpan;
-	/** When the next fault begins, or the run ends. */
-	readonly untilMs: number;
-	readonly repairMs: number;
-	/** Whether an outage that lasts until the repair would have gone on. If not, the steps ended while the cluster was recovering. */
-	readonly isFinal: boolean;
+const EVERY_HA_GUEST = {
+	claim: 'no stop of every HA guest',
+	requirement: 'Every HA guest was down, and no expectation mentions that',
 };
 
-/** Lists the faults that began while no other was active. */
-function listFaultsAlone(network: Network, run: ScenarioRun): readonly FaultAlone[] {
-	const {faults, repairMs, toMs: endMs} = runTimeline(network, run);
-	const sinceMs = judgedSinceMs(run);
-	return faults.flatMap((fault, index) =>
-		fault.fromMs < sinceMs || faults.slice(0, index).some(({toMs}) => toMs > fault.fromMs)
-			? []
-			: {
-					fault,
-					untilMs: faults[index + 1]?.fromMs ?? endMs,
-					repairMs,
-					isFinal: fault.toMs >= repairMs || run.endedEarly !== true,
-				},
-	);
-}
+const isJudged = ({test, status}: ScenarioRun): boolean =>
+	test?.failsOnForbiddenHarm === true && test.isByRequirements !== true && status === 'completed';
 
-/** The table says what a failure costs if it lasts. An outage that has ended is an interruption, and one that the fault did not begin is `null`. */
-function asItLasted(
-	loss: Disruption,
-	{network, outage}: {readonly network: Network; readonly outage: Disruption},
-	alone: FaultAlone,
-): Disruption | null {
-	const {fault, untilMs, repairMs, isFinal} = alone;
-	const span = actedSpanOf(network, outage);
-	if (span.fromMs < fault.fromMs || span.fromMs >= Math.min(untilMs, repairMs)) {
-		return null;
-	}
-	const own = {...span, toMs: Math.min(span.toMs, untilMs)};
-	const stays = own.toMs >= repairMs && isFinal && !recoversByItself(loss);
-	if (stays || damagesData(loss)) {
-		return loss;
-	}
-	if (loss.subject === 'cluster') {
-		return lengthOf(own) >= HARM_MS.diskTimeout ? loss : null;
-	}
-	const lastsMs = lengthOf(own) + bootMsOf(network, outage);
-	return {...loss, fromMs: 0, toMs: lastsMs, atMostMs: lastsMs};
-}
+/** A reset counts by what it does to quorum and guests. Of the harm to data, the others have expectations or rows of their own. */
+const listJudged = ({kind, entries = []}: TestHarm): readonly Disruption[] =>
+	kind === 'data'
+		? inState(entries, 'held-twice')
+		: entries.filter(({subject}) => subject !== 'node');
 
 const DEMANDS: Readonly<Record<Survival, string>> = {
 	restart: 'that the cluster keeps quorum, and that guests keep running or restart',
@@ -167,21 +74,22 @@ const DEMANDS: Readonly<Record<Survival, string>> = {
 	accept: 'that no data is damaged',
 };
 
-function describeRequirement(
-	{requirements: {survival}}: Network,
-	row: Row,
-	loss: Disruption,
-): string {
+function describeRequirement(survival: SurvivalDemands, breach: Breach): string {
 	const {purpose, written = [], candidates} = survival;
-	const source = written.includes(row.class)
-		? `\`requirements.survive.${row.class}: ${row.demand}\``
-		: `the ${candidates === undefined ? '' : 'guessed '}purpose \`${purpose}\``;
+	const {row, level} = breach;
+	const source =
+		row !== undefined && written.includes(row.class)
+			? `\`requirements.survive.${row.class}: ${level}\``
+			: `the ${candidates === undefined ? '' : 'guessed '}purpose \`${purpose}\``;
+	const condition = row === undefined ? '' : `if ${row.title} fails, `;
+	return capital(`${condition}${source} requires ${describeDemand(survival, breach)}`);
+}
+
+function describeDemand(survival: SurvivalDemands, {loss, level}: Breach): string {
 	const limit = formatDurationMs(allowedInterruptionMs(loss, survival, () => 0));
-	const demand =
-		loss.subject !== 'cluster' && !isLasting(loss) && !damagesData(loss) && row.demand !== 'restart'
-			? `that no outage lasts longer than ${limit}`
-			: `${DEMANDS[row.demand]}${row.demand === 'restart' ? ` within ${limit}` : ''}`;
-	return `If ${row.title} fails, ${source} requires ${demand}`;
+	return loss.subject !== 'cluster' && !isLasting(loss) && !damagesData(loss) && level !== 'restart'
+		? `that no outage lasts longer than ${limit}`
+		: `${DEMANDS[level]}${level === 'restart' ? ` within ${limit}` : ''}`;
 }
 
 function describeRemedy(harm: readonly TestHarm[], acceptId: string | null): string {

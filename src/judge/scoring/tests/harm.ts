@@ -4,7 +4,7 @@ import type {Disruption} from '../../../outcome/outcome.types.ts';
 import {
 	type Downtime,
 	actedSpanOf,
-	listDowntimes,
+	listStops,
 	stoppedMsOf,
 } from '../../../outcome/history/downtimes.ts';
 import {HARM_MS} from '../../../engines/readings/thresholds.ts';
@@ -149,13 +149,10 @@ const lacksMemory = ({cause}: Disruption): boolean => cause.kind === 'no-memory'
 
 function guestsDown(watchedRun: WatchedRun, all: readonly Disruption[]): readonly TestHarm[] {
 	const {network, run, claims, repairMs} = watchedRun;
-	const downtimes = listDowntimes(network, run);
+	const stops = listStops(network, run);
 	const stalls = inState(all, 'paused').filter(
 		pause =>
-			!overlapsSpan(
-				disruptionsOf(downtimes, 'guests', pause.ids[0] ?? '').map(spanOf),
-				spanOf(pause),
-			),
+			!overlapsSpan(disruptionsOf(stops, 'guests', pause.ids[0] ?? '').map(spanOf), spanOf(pause)),
 	);
 	const isAllowed = (entry: Disruption): boolean => {
 		// An expectation that waits for a guest to run says nothing of the errors that it got meanwhile.
@@ -165,19 +162,23 @@ function guestsDown(watchedRun: WatchedRun, all: readonly Disruption[]): readonl
 		const span = actedSpanOf(network, entry);
 		return (
 			isMentioned(watchedRun, span, own) ||
+			isLimited(watchedRun, span, claims.get('downtime')) ||
 			(entry.state !== 'down' && isLimited(watchedRun, span, claims.get('stall')))
 		);
 	};
-	const isUnlimited = (downtime: Downtime): boolean =>
-		!downtime.parts.every(lacksMemory) &&
-		!isLimited(watchedRun, actedSpanOf(network, downtime), claims.get('downtime'));
+	const isOfMemory = ({parts}: Downtime): boolean => parts.every(lacksMemory);
 	const isLong = (stall: Disruption): boolean =>
 		isLongOutage(spanOf(stall), repairMs) || timesOut(network, stall);
 	return [
 		...toHarm(
 			watchedRun,
 			'down',
-			downtimes.filter(down => isUnlimited(down) && !isAllowed(down)),
+			stops.filter(
+				stop =>
+					!isOfMemory(stop) &&
+					!isAllowed(stop) &&
+					!isLimited(watchedRun, actedSpanOf(network, stop), claims.get('stop')),
+			),
 		),
 		...toHarm(
 			watchedRun,
@@ -203,12 +204,13 @@ const timesOut = (network: Network, entry: Disruption): boolean =>
  * reported. The wait for a restarted guest's address belongs to its restart.
  */
 function usersCutOff(watchedRun: WatchedRun, all: readonly Disruption[]): readonly TestHarm[] {
-	const {network, run, repairMs, watched} = watchedRun;
+	const {network, run, repairMs, watched, claims} = watchedRun;
 	const {faults} = runTimeline(network, run);
 	const cutOffs = inState(all, 'unreachable').filter(
 		entry =>
 			entry.cause.kind !== 'address-moves' &&
-			!isMentioned(watchedRun, spanOf(entry), claimsOn(watchedRun, entry, 'users')),
+			!isMentioned(watchedRun, spanOf(entry), claimsOn(watchedRun, entry, 'users')) &&
+			!isLimited(watchedRun, spanOf(entry), claims.get('downtime')),
 	);
 	const longFaults = faults.filter(fault => isLongOutage(fault, repairMs));
 	const endsWith = (fault: Span) => cutOffs.filter(entry => lastsTo(spanOf(entry), fault.toMs));
@@ -344,8 +346,6 @@ function toHarm(
 	const [harmKind, symptom] = KINDS[kind];
 	// A stop is harm however short it is, and a pause only once guests' disks time out.
 	const harmlessMs = kind === 'down' ? 0 : HARM_MS.diskTimeout;
-	// A guest that hangs until a fault ends counts as down.
-	const state = kind === 'down' ? kind : undefined;
 	return [...groupBy(all, entry => describeEnding(network, run, entry))]
 		.sort(([ending], [other]) => Number(ending === null) - Number(other === null))
 		.map(([ending, entries]) => {
@@ -354,6 +354,8 @@ function toHarm(
 				watched,
 			);
 			const [first = watched] = acted;
+			// A guest that hangs until the repair is as good as stopped.
+			const state = kind === 'down' || (kind === 'stalled' && ending !== null) ? 'down' : undefined;
 			const whole = entries.map(({fromMs, toMs}) => ({fromMs, toMs: toMs ?? watched.toMs}));
 			return {
 				kind: harmKind,

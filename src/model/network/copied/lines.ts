@@ -3,9 +3,12 @@
  *
  *   read        It counts like the key of the same meaning, or has no effect on a failover.
  *   overruled   A key or an earlier line says otherwise. The export leaves it out, so that the node gets what was tested.
- *   untested    It may change a failover, and is not modelled. The result names it.
+ *   untested    It may change a failover, and is not modelled. The failures that it touches have no answer.
  */
 import type {DesignSpec, ServerSpec} from '../../design/design.types.ts';
+import {type DeviceId, deviceId} from '../../../core/ids.ts';
+import type {UntestedLine} from '../network.types.ts';
+import {getOrCreate} from '../../../core/get-or-create.ts';
 import {type InterfaceSettings, isHarmless, isOfLayerTwo, readSetting} from './settings.ts';
 import {interfaceLinesOf, ovsWordsOf, spelledAlike} from './syntax.ts';
 
@@ -19,17 +22,26 @@ type CopiedLines = {
 };
 
 /** Returns the design with its copied settings as keys, and the untested ones, each with its interface. */
-export function withCopiedSettings(spec: DesignSpec): {spec: DesignSpec; untested: string[]} {
-	const named = new Set<string>();
+export function withCopiedSettings(spec: DesignSpec): {
+	spec: DesignSpec;
+	untested: readonly UntestedLine[];
+} {
+	const named = new Map<string, UntestedLine & {servers: DeviceId[]}>();
 	const servers = Object.entries(spec.servers).map(([id, server]) => {
 		const interfaces = Object.keys(server.interfaces).map(name => {
 			const {settings, untested} = readCopiedLines(server, name);
-			untested.forEach(text => named.add(`\`${text}\` on ${name}`));
+			for (const setting of untested) {
+				getOrCreate(named, `${name} ${setting}`, () => ({
+					setting,
+					port: name,
+					servers: [],
+				})).servers.push(deviceId(id));
+			}
 			return [name, settings] as const;
 		});
 		return [id, {...server, interfaces: Object.fromEntries(interfaces)}] as const;
 	});
-	return {spec: {...spec, servers: Object.fromEntries(servers)}, untested: [...named]};
+	return {spec: {...spec, servers: Object.fromEntries(servers)}, untested: [...named.values()]};
 }
 
 export function readCopiedLines({interfaces, extraStanzas}: ServerSpec, name: string): CopiedLines {

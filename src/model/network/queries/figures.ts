@@ -41,7 +41,7 @@ function figuresOf(network: Network, path: Path): PathFigures {
 }
 
 /** Returns a cable's average loss. In the Gilbert–Elliott model, the share of frames in the bad state is p / (p + r). */
-function longRunLoss({lossRatio, burstLoss}: Impairment): number {
+export function longRunLoss({lossRatio, burstLoss}: Impairment): number {
 	if (burstLoss === null || burstLoss.goodToBadRatio === 0) {
 		return lossRatio;
 	}
