@@ -33,6 +33,10 @@ export type OverlayDefinition<
 	readonly bridge: 'possible' | 'openvswitch' | 'never';
 	/** The UDP port on which the daemons listen, or `null` if the protocol has no ports. */
 	readonly udpPort: (spec: SpecOf<Shape>) => number | null;
+	/** Whether the daemons also call each other on that port by TCP, which carries their frames while UDP does not. */
+	readonly fallsBackToTcp?: true;
+	/** What a firewall has to pass, for a kind without ports. */
+	readonly ipProtocol?: string;
 	/** The number in each packet by which several tunnels of this kind can share one UDP port. */
 	readonly identifier?: (spec: SpecOf<Shape>) => number;
 	/** The prefix of the default interface name: `tap` gives `tap0`. */

@@ -44,6 +44,7 @@ export const gre: OverlayDefinition<'gre', typeof shape, GreOptions> = {
 	members: ({between}) => peersFrom('between', between),
 	bridge: 'openvswitch',
 	udpPort: () => null,
+	ipProtocol: 'IP protocol 47 (GRE)',
 	portPrefix: 'gre',
 	overheadBytes: ({key}, underlayFamily) =>
 		IP_HEADER_BYTES[underlayFamily] +

@@ -130,6 +130,7 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 	references: connectReferences,
 	bridge: 'possible',
 	udpPort: ({port}) => port ?? DEFAULT_PORT,
+	fallsBackToTcp: true,
 	portPrefix: 'tap',
 	overheadBytes: (_spec, underlayFamily) =>
 		IP_HEADER_BYTES[underlayFamily] +

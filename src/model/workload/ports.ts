@@ -10,6 +10,7 @@ import {diskServer} from '../network/queries/disk-server.ts';
 import {memberIds} from '../network/queries/lookup.ts';
 import {proxmoxVersion} from '../network/queries/release.ts';
 import type {SharedDisk} from '../network/workload.types.ts';
+import {overlayKindOf} from '../overlays/index.ts';
 import {applyAdapters} from './storage/index.ts';
 import {devicesOfEnds, type StorageAdapters} from './storage/kind.ts';
 
@@ -113,19 +114,18 @@ const STORAGE_PORTS: StorageAdapters<Network, readonly PortUse[]> = {
 	replicated: () => [],
 };
 
-function tunnelPorts({id, options, members}: Overlay): readonly PortUse[] {
-	if (options.kind === 'gre') {
+function tunnelPorts({id, options, members, mayBeBehindNat}: Overlay): readonly PortUse[] {
+	if (!('port' in options)) {
 		return [];
 	}
 	const port = udp(`tunnel ${id}`, options.port);
-	// These two go on through relays and other ports, which no model has.
-	if (options.kind === 'tailscale' || options.kind === 'zerotier') {
+	// Such a tunnel goes on through relays and other ports, which no model has.
+	if (mayBeBehindNat === 'both-ends') {
 		return [port];
 	}
-	const listening = members.filter(({role}) => options.kind !== 'openvpn' || role === 'server');
+	const listening = members.filter(({role}) => role !== 'client');
 	const own = {...port, daemon: `overlay:${id}`, hosts: listening.map(({device}) => device)};
-	// Without UDP, tinc sends its frames through its TCP connections.
-	return options.kind === 'tinc'
+	return overlayKindOf(options).fallsBackToTcp === true
 		? [
 				{...own, protocol: 'tcp', role: 'peers'},
 				{...own, role: 'second'},

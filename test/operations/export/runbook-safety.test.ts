@@ -88,7 +88,7 @@ test('repository, NIC names, clocks and the ZFS pool come before what needs them
 
 test('the firewall’s ports, the VLANs and the gateway’s switch port are listed', t => {
 	const {left, runbook} = company('ceph');
-	t.regex(left, /UDP 5405, 5406.*TCP 22 .*8006.*3300 and 6789.*6800 to 7568/);
+	t.regex(left, /UDP 5405 .*UDP 5406 .*TCP 22 .*8006.*3300.*6789.*6800 to 7568/);
 	t.regex(runbook, /Create VLAN 11, 12, 13\./);
 	t.regex(runbook, /node1 eth0 .*untagged 11/);
 	const plain = exported(

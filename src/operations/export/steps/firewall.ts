@@ -2,6 +2,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import type {FloatingAddress} from '../../../model/network/workload.types.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
 import {formatPorts, portsOf} from '../../../model/workload/ports.ts';
 import {when} from '../../procedures/blocks.ts';
 import type {SetupStep} from '../export.types.ts';
@@ -29,10 +30,7 @@ function listNeeds(network: Network): readonly string[] {
 		),
 		...new Set(workload.addresses.map(addressProtocol)),
 		...when(routing?.protocol === 'ospf', 'IP protocol 89 (OSPF)'),
-		...when(
-			overlays.some(({kind}) => kind === 'gre'),
-			'IP protocol 47 (GRE)',
-		),
+		...new Set(overlays.flatMap(overlay => overlayKindOf(overlay).ipProtocol ?? [])),
 		...when(cluster !== null || workload.ceph !== null, 'UDP 123 to the time servers'),
 	];
 }
