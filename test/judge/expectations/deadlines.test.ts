@@ -197,7 +197,7 @@ test('a flap does not hide a slow cable that the bond goes back to', async t => 
 		return (await run(design, steps)).outcome;
 	};
 	t.is(await outcome(FAST_LACP), 'failed');
-	t.is(await outcome(FAST_LACP, {for: '15s'}), 'could-not-tell');
+	t.is(await outcome(FAST_LACP, {for: '15s'}), 'failed');
 	t.is(await outcome(bonded('mode: active-backup', 'sw1..2: {}')), 'passed');
 });
 

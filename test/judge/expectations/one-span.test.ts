@@ -124,15 +124,15 @@ const CASES: readonly (readonly [
 			/held at first/,
 		]),
 		[
-			`${cable} is slow for too short a time to be measured`,
+			`${cable} is slow for too short a time to be probed`,
 			TUNNEL,
 			[
 				impair(cable, {extraDelay: '10ms', for: '121s'}),
 				{...IDLE, target: `cable:${cable}`, for: '2min'},
 				expect(FAST),
 			],
-			'could-not-tell',
-			/got an impaired one later/,
+			'failed',
+			/^from 2:00 to 2:01, /,
 		],
 		[
 			`${cable} flaps, and is fast`,

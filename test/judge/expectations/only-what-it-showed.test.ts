@@ -269,7 +269,7 @@ test('a limit inside the range of an estimated round trip has no answer', async 
 	t.is(await outcomeOf(twoSites(), [slowFibre({delay: '0.5ms'}), FAST]), 'passed');
 });
 
-test('a round trip that was timed after its fault says so', async t => {
+test('a delay that has ended fails the limit, which says when that was', async t => {
 	const found = async (wait: string) =>
 		(
 			await judged(twoSites(', length: 2km'), [
@@ -280,8 +280,8 @@ test('a round trip that was timed after its fault says so', async t => {
 		).claims[0];
 	t.like(await found('1min'), {status: 'fail'});
 	const late = await found('5min');
-	t.is(late?.status, 'pass');
-	t.regex(late?.found ?? '', /timed at 5:\d\d, after “.*” had ended/);
+	t.is(late?.status, 'fail');
+	t.regex(late?.found ?? '', /^from 0:00 to 5:00, /);
 });
 
 test('a guest that the first step moves is in its new place from then on', async t => {

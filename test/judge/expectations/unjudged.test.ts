@@ -36,12 +36,12 @@ for (const [missing, text, steps, keys] of [
 	],
 	['a virtual IP', LOCAL_GUEST, '', 'addresses: free'],
 ] as const) {
-	test(`without ${missing}, no expectation about them is judged`, async t => {
+	test(`without ${missing}, no expectation about them has an answer`, async t => {
 		const {outcome, claims} = await claimsOf(text, steps, `expect: {${keys}}`);
 		t.is(outcome, 'could-not-tell');
 		t.deepEqual(
 			claims.map(({status}) => status),
-			keys.split(', ').map(() => 'not-applicable'),
+			keys.split(', ').map(() => 'unknown'),
 		);
 	});
 }
@@ -109,7 +109,7 @@ for (const [text, steps, expect, key] of [
 	[LOCAL_GUEST, REBOOT, 'downtimeMax: 45s', 'times.serverBoot'],
 	[LOCAL_GUEST, SWITCH, 'withoutQuorumMax: 1min', 'times.switchBoot'],
 	[HA_GUEST, SWITCH, 'reset: none', 'times.switchBoot'],
-	[HA_GUEST, SWITCH, 'downtimeMax: 0s', 'times.switchBoot'],
+	[HA_GUEST, SWITCH, 'stopMax: 0s', 'times.switchBoot'],
 ] as const) {
 	test(`${expect} after ${steps} holds only with a fast boot, so it asks for ${key}`, async t => {
 		const withTimes = (times: string) => claimsOf(text + times, steps, `expect: {${expect}}`);

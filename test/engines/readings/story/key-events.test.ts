@@ -43,10 +43,12 @@ test('an outage that begins as a stall begins so in the timeline too', async t =
 		steps: [cut],
 		expect: {downtimeMax: '1s'},
 	});
-	const guestLines = timeline.filter(({text}) => text.startsWith('the 4 guests of node1'));
+	const guestLines = timeline.filter(({text}) =>
+		/^(all 20 guests|the 4 guests of node1)/.test(text),
+	);
 	t.deepEqual(
 		guestLines.map(({text}) => text.replace('the 4 guests of node1 ', '')),
-		['paused', 'down', 'running again'],
+		['all 20 guests paused', 'down', 'running again'],
 	);
 	t.is(
 		Math.round((guestLines.at(-1)?.atMs ?? 0) - (guestLines[0]?.atMs ?? 0)),
