@@ -124,7 +124,7 @@ test.serial('two nodes with a QDevice are never both quorate after they have spl
 test.serial(
 	'without options, the watchdog resets a node with HA guests that lacks quorum',
 	async t => {
-		await using lab = await startLab(WATCHDOG_DESIGN);
+		await using lab = await startLab(WATCHDOG_DESIGN.replace('to: [pve2]', 'to: [pve2, pve3]'));
 		await lab.inject({fault: 'partition', target: 'node:pve1'});
 		await lab.expect({reset: 'pve1', within: '3min'});
 		t.deepEqual(listResetNodes(lab.history()).map(String), ['pve1']);
