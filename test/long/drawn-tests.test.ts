@@ -50,8 +50,8 @@ async function inLibrary(design: string, steps: readonly Step[]) {
 	for (const call of [...steps.map(step => () => lab.step(step)), lab.stop]) {
 		await call().catch((error: unknown) => {
 			if (!(error instanceof RingproofError)) throw error;
-			// A file names a claim or a probe that the design has nothing for, and the library throws for it.
-			if (!/nothing to measure|the design has no/.test(error.message)) errors.push(error.message);
+			// A file skips a probe that the design has nothing for, and the library throws for it.
+			if (!error.message.includes('nothing to measure')) errors.push(error.message);
 		});
 	}
 	return {errors, beginMs};

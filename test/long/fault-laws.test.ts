@@ -198,7 +198,7 @@ test('a target that finds nothing leaves a test without an answer, unless it is 
 	t.like(await run({fault: 'cable-cut', target: ['cable:lan1', 'all:uplink']}), {
 		outcome: 'passed',
 	});
-	t.like(await run({fault: 'cable-cut', target: 'ring:1'}), {outcome: 'skipped'});
+	t.like(await run({fault: 'cable-cut', target: 'ring:1'}), {outcome: 'could-not-tell'});
 });
 
 /** An HA guest on each node, and `web` outside HA. */

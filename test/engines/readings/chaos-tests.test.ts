@@ -106,7 +106,7 @@ test('a skipped scenario says why, and a run in which nothing was tested does no
 	for (const body of [
 		needy,
 		`${needy}\nexpect: {reset: none}`,
-		'steps: []\nexpect: {addresses: held}',
+		'needs: {namedParts: true}\nsteps: []\nexpect: {addresses: held}',
 	]) {
 		const {result} = await chaos(body);
 		t.like(result, {outcome: 'could-not-tell', tests: [{outcome: 'skipped'}]});
@@ -196,7 +196,7 @@ test('a rolling reboot stops no HA guest, and names a guest that cannot move (lo
 	const pinned = await rolled(
 		CEPH_CLUSTER.replace('services:\n', 'services:\n  nas: {server: node3}\n'),
 	);
-	const row = pinned.tests?.[0]?.claims.find(({key}) => key === 'downtimeMax');
+	const row = pinned.tests?.[0]?.claims.find(({key}) => key === 'stopMax');
 	t.regex(row?.found ?? '', /^nas stopped for .*\(node3; failed in 1 of 5 turns\)$/);
 });
 

@@ -45,6 +45,7 @@ const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
 	'judge/advice/_runbook-settings.ts': 'iscsi',
 	'judge/advice/general/_storage-advice.ts': 'gluster',
 	'model/workload/storage-pauses.ts': 'gluster',
+	'operations/import/guest-list/unread-columns.ts': 'nvme',
 	'operations/import/pacemaker.ts': 'drbd',
 	// The kinds that the studio can add.
 	'studio/edit/storage.ts': 'gluster iscsi nfs',
