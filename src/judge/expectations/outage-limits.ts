@@ -7,7 +7,7 @@ import {type Covered, beganIn, hadBegunBy, statusOf} from './covered.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import type {LimitedOutage} from './doubts/assumed-times.ts';
-import {actedSpanOf, listQuorumLosses, stoppedMsOf} from '../../outcome/history/downtimes.ts';
+import {actedSpanUntil, listQuorumLosses, stoppedMsOf} from '../../outcome/history/downtimes.ts';
 import {clip, lengthOf, middleOf} from '../../engines/interface/spans.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {inState, spanOf, about, laterMsOf} from '../../outcome/disruptions.ts';
@@ -41,7 +41,7 @@ export function listCounted(
 				expectation.since === undefined || entry.subject === 'cluster' || beganIn(covered, entry),
 		)
 		.flatMap(entry =>
-			clip([actedSpanOf(network, entry)], watched)
+			clip([actedSpanUntil(network, entry, watched.toMs)], watched)
 				.filter(span => lengthOf(span) >= HARM_MS.outage)
 				.flatMap(span => {
 					const isOpen = span.toMs === watched.toMs;

@@ -143,6 +143,21 @@ export function actedSpanOf(network: Network, entry: Disruption | Downtime): Spa
 	return {fromMs: entry.fromMs, toMs: maxOf(endsMs)};
 }
 
+/** The acted span, without a stall that comes only after `untilMs`, while the guest boots. The outage would have ended without it. */
+export function actedSpanUntil(
+	network: Network,
+	entry: Disruption | Downtime,
+	untilMs: number,
+): Span {
+	if (!('parts' in entry)) {
+		return actedSpanOf(network, entry);
+	}
+	const parts = entry.parts.filter(
+		part => part.fromMs <= untilMs || !beginsInBoot(network, part, entry.parts),
+	);
+	return actedSpanOf(network, {...entry, parts});
+}
+
 /** The times in which running guests waited for their disks. */
 export const listHangs = (network: Network, run: ScenarioRun): readonly Disruption[] =>
 	inState(readDisruptions(network, run), 'paused').filter(

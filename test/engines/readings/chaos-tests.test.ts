@@ -47,7 +47,8 @@ test('guests that are down because of Ceph are one row, and Ceph is the cause', 
 
 test('a pass names the harm that no expectation mentions, and fails on it when asked to', async t => {
 	const body = `${TWO_DOWN}\nexpect: {quorate: others, within: 15s}`;
-	const passed = await tested(body);
+	t.is((await tested(body)).outcome, 'failed');
+	const passed = await tested(`${body}\nfailOnHarm: false`);
 	t.is(passed.outcome, 'passed');
 	t.like(passed.harm[0], {kind: 'guests', text: 'all 20 guests were down until the repair'});
 	const {result} = await chaos(`${body}\nfailOnHarm: true`);
@@ -135,7 +136,7 @@ test('seeds are counted, and the command of a failure replays its seed', async t
 
 test('targets take the names of reports, and ranges', async t => {
 	const {result} = await chaos([
-		`steps: [{fault: node-crash, target: 'server:node1..2'}]\nexpect: {quorate: 'node:node3..5', within: 20s}`,
+		`steps: [{fault: node-crash, target: 'server:node1..2'}]\nexpect: {quorate: 'node:node3..5', within: 20s}\nfailOnHarm: false`,
 		`steps: [{fault: daemon-kill, target: 'daemon:node1/ceph-mon'}]\nexpect: {services: {vm1..10: running}}`,
 		`steps: [{fault: cable-cut, target: 'each:cable:ring1..2'}]\nexpect: {quorate: members}`,
 	]);

@@ -15,11 +15,11 @@ const KILL = {fault: 'node-kill', target: 'n1'};
 
 test('a guest without its disk is down, unless it sits a short fault out', async t => {
 	const outcomes = [];
-	for (const length of [{}, {for: '2min'}, {for: '5s'}]) {
+	for (const length of [{}, {for: '2min'}, {for: '5s'}, {for: '1s'}]) {
 		const steps = [{fault: 'switch-down', target: 'switch:storage', ...length}];
 		outcomes.push((await chaosTest(CEPH_CLUSTER, {steps, expect: {downtimeMax: '1s'}})).outcome);
 	}
-	t.deepEqual(outcomes, ['failed', 'failed', 'passed']);
+	t.deepEqual(outcomes, ['failed', 'failed', 'failed', 'passed']);
 });
 
 test('a few seconds with quorum on both sides are a split brain', async t => {

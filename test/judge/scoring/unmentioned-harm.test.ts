@@ -26,7 +26,7 @@ async function harmOfTakeover(design: string, expect = {}) {
 		{fault: 'node-kill', target: 'controller:head1'},
 		{expect: {services: 'running', within: '3min'}},
 	];
-	const {harm} = await chaosTest(design, {steps, expect: {downtimeMax: '0s', ...expect}});
+	const {harm} = await chaosTest(design, {steps, expect: {stopMax: '0s', ...expect}});
 	return harm.map(({text}) => text);
 }
 
