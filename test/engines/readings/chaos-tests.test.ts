@@ -50,11 +50,15 @@ test('a pass names the harm that no expectation mentions, and fails on it when a
 	t.is((await tested(body)).outcome, 'failed');
 	const passed = await tested(`${body}\nfailOnHarm: false`);
 	t.is(passed.outcome, 'passed');
-	t.like(passed.harm[0], {kind: 'guests', text: 'all 20 guests were down until the repair'});
+	// The guests of the two nodes stop, and the others hang.
+	t.like(passed.harm, [
+		{kind: 'guests', text: '8 of 20 guests were down until the repair'},
+		{kind: 'guests', text: '12 of 20 guests were down until the repair'},
+	]);
 	const {result} = await chaos(`${body}\nfailOnHarm: true`);
 	t.is(result.outcome, 'failed');
 	t.is(pipelineOf(result).exitCode, 1);
-	t.regex(result.tests?.[0]?.claims.at(-1)?.found ?? '', /all 20 guests were down/);
+	t.regex(result.tests?.[0]?.claims.at(-1)?.found ?? '', /8 of 20 guests were down.*12 of 20/);
 	const foreseen = `${TWO_DOWN}\nfailOnHarm: true\nexpect: {services: stopped, storage: lost}`;
 	t.is((await tested(foreseen)).outcome, 'passed');
 });
