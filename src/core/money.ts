@@ -1,4 +1,5 @@
 /** Amounts of money. Currencies are never converted. */
+import {mapKeys} from 'es-toolkit/object';
 import {sum} from 'es-toolkit/math';
 import {groupBy} from './group-by.ts';
 import {BLANK} from './units.ts';
@@ -10,10 +11,7 @@ export type Price = {
 	readonly unpriced?: Unpriced;
 };
 
-/**
- * The hardware that has changed since a price was given, as counts by their unit, such as `GiB of memory` or `× NIC port`. A negative count was removed.
- * It is written behind the amount, so that a new price replaces it: `9800 EUR + 128 GiB of memory - 1 × NIC port`.
- */
+/** The hardware that has changed since a price was given, as counts by their unit, such as `GiB of memory` or `× NIC port`. A negative count was removed. */
 export type Unpriced = Readonly<Record<string, number>>;
 
 /**
@@ -37,6 +35,7 @@ const SYMBOLS: Readonly<Record<string, string>> = {
 };
 const CURRENCY = String.raw`[A-Z]{3}|[€£]|[Ee]uro|US\$`;
 
+/** Stored designs have such terms behind the amount: `9800 EUR + 128 GiB of memory`. They are read, and never written. */
 const UNPRICED = String.raw` ([+-]) (\d{1,12}) ((?:×|Gi?B of)(?: [A-Za-z]+)+)`;
 
 export const PRICE_PATTERN = new RegExp(
@@ -62,15 +61,25 @@ export function parsePrice(text: string): Price | undefined {
 	};
 }
 
-const amountIn = (text: string): string => text.replaceAll(new RegExp(UNPRICED, 'g'), '');
+export const amountIn = (text: string): string => text.replaceAll(new RegExp(UNPRICED, 'g'), '');
 
-/** Adds to what a written price lacks, and keeps the spelling of its amount. */
-export function withUnpriced(text: string, more: Unpriced = {}): string {
-	const terms = Object.entries(sumUnpriced([parsePrice(text)?.unpriced ?? {}, more])).map(
-		([unit, count]) => ` ${count < 0 ? '-' : '+'} ${Math.abs(count)} ${unit}`,
-	);
-	return amountIn(text) + terms.join('');
-}
+type Priced = {
+	readonly price?: string | undefined;
+	readonly addedSincePriced?: Readonly<Record<string, number>> | undefined;
+};
+
+/** What the price of a design's entry lacks. */
+export const unpricedOf = ({price = '', addedSincePriced = {}}: Priced): Unpriced =>
+	sumUnpriced([
+		parsePrice(price)?.unpriced ?? {},
+		mapKeys(addedSincePriced, (_, unit) => (/^Gi?B of /.test(unit) ? unit : `× ${unit}`)),
+	]);
+
+/** The value of `addedSincePriced` for this hardware, or `undefined` if there is none. */
+export const toAddedSincePriced = (unpriced: Unpriced): Record<string, number> | undefined =>
+	Object.keys(unpriced).length === 0
+		? undefined
+		: mapKeys(unpriced, (_, unit) => unit.replace('× ', ''));
 
 /** Leaves out what cancels out. */
 export function sumUnpriced(all: readonly Unpriced[]): Unpriced {

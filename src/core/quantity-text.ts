@@ -36,3 +36,7 @@ export function formatRoundTrips(lowMs: number, highMs: number | null = lowMs): 
 	}
 	return low === digits(highMs) ? `${low} ms` : `${low} to ${digits(highMs)} ms`;
 }
+
+/** Such as `800 m` or `12.5 km`. */
+export const formatLengthKm = (km: number): string =>
+	km < 1 ? `${Number((km * 1000).toFixed(2))} m` : `${Number(km.toFixed(3))} km`;

@@ -106,8 +106,15 @@ test.serial('added NIC ports have a price field, which completes the total (long
 	await page.getByText('30,240 EUR').waitFor();
 	t.is(await page.getByLabel('One NIC port').count(), 0);
 	t.deepEqual(
-		Object.values(specOf(await designOf(page)).servers).map(({price}) => price),
-		['10160 EUR + 64 GiB of memory', '10080 EUR', '10000 EUR'],
+		Object.values(specOf(await designOf(page)).servers).map(({price, addedSincePriced}) => [
+			price,
+			addedSincePriced,
+		]),
+		[
+			['10160 EUR', {'GiB of memory': 64}],
+			['10080 EUR', undefined],
+			['10000 EUR', undefined],
+		],
 	);
 	t.deepEqual([await flaws(page), incidents], [[], []]);
 });

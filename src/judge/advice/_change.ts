@@ -1,4 +1,5 @@
 /** The types of advice: a `RepairKind` proposes `Repair`s for a design, and each becomes a `Proposal` once its words and parts are derived. */
+import type {Extras} from './_extras.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -39,13 +40,13 @@ export type Repair = {
 	readonly namedPort?: string | undefined;
 	/** The work that it takes, if it buys nothing. */
 	readonly costs?: string;
-	/** What it buys that no design can show, such as the cable to a router that is not drawn. */
-	readonly outsideDesign?: Purchase;
+	/** What it buys beside the design's devices and cables, such as the cable to a router that is not drawn. */
+	readonly extras?: Extras;
 	/** A cheaper part than usual that will do: any gigabit switch, a line of 100 Mbit/s, or a new cable on the present ports. */
 	readonly suffices?: 'small-switch' | 'slow-line' | 'cable';
 	/** Lists the same repair without each of its optional purchases, or with a free edit in its place. `trim.ts` decides which are needless. */
 	readonly listLeaner?: () => readonly Repair[];
-	/** Set on a leaner form that has to do as well as the full one in every failure. Any other only has to serve the offer's purpose. */
+	/** Set on a leaner form that, against a risk, has to do as well as the full one in every failure. Any other only has to serve the offer's purpose. */
 	readonly mustDoAsWell?: true;
 	/** The drawback, if there is one. */
 	readonly weakens?: string | null | undefined;
@@ -65,6 +66,8 @@ export type Repair = {
 export type AnyRepair = Omit<Repair, 'title' | 'listLeaner'> & {
 	readonly title: string | ((after: DesignSpec, before: DesignSpec) => string);
 	readonly listLeaner?: () => readonly AnyRepair[];
+	/** The full form, of which `trim.ts` has left this one. */
+	readonly trimmedFrom?: Proposal;
 };
 
 /** A repair as it applies to one design. */

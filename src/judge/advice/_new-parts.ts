@@ -1,8 +1,8 @@
 /** What has to be bought or rented to get from one design to another. A "line" is any cable or uplink, and the part `lines` is one between sites. */
 import {difference, uniq} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
-import {parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.ts';
-import type {DesignSpec} from '../../model/design/design.types.ts';
+import {parseLengthKm, parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.ts';
+import type {CableSpec, DesignSpec} from '../../model/design/design.types.ts';
 import {listingControllers} from '../../model/edit/arrays.ts';
 import {poweredDevices} from '../../model/edit/power.ts';
 import {QUALITY_KEYS} from '../../model/edit/prices.ts';
@@ -207,11 +207,16 @@ function buyLines(change: Difference): readonly PartToBuy[] {
 	];
 }
 
-const asPart = (kind: PartToBuy['kind'], line: CableOrUplink): PartToBuy => ({
-	// Any speed will do for a slow line.
-	...onePiece(kind, kind === 'slowLines' ? 0 : rateOf(line)),
-	ends: line.ends,
-});
+function asPart(kind: PartToBuy['kind'], line: CableOrUplink): PartToBuy {
+	const {length} = line.settings as Partial<CableSpec>;
+	const lengthKm = parseLengthKm(length ?? '');
+	return {
+		// Any speed will do for a slow line.
+		...onePiece(kind, kind === 'slowLines' ? 0 : rateOf(line)),
+		ends: line.ends,
+		...(lengthKm !== undefined && {lengthKm}),
+	};
+}
 
 function replaceLine(
 	{after, suffices, newMachines}: Difference,

@@ -1,4 +1,5 @@
 /** Makes a repair on a copy of a design, and takes its words, parts and prices from what that changes. */
+import {addExtras, listExtraParts} from './_extras.ts';
 import {sum} from 'es-toolkit/math';
 import {joined, listed, oneOrMany} from '../../core/text.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
@@ -8,7 +9,7 @@ import {copyOf, unlessRefused} from '../../model/edit/spec.ts';
 import {GIGABIT, withNewCablesAtSpeed} from '../../model/edit/speeds.ts';
 import type {AnyRepair, DesignAsWritten, Proposal} from './_change.ts';
 import {listNewParts} from './_new-parts.ts';
-import {asUnpriced, countParts, inListOrder, listAsParts, shoppingList} from './_purchase.ts';
+import {countParts, inListOrder, shoppingList} from './_purchase.ts';
 import {titleOf} from './_repair.ts';
 import {withRunbookSettings} from './_runbook-settings.ts';
 import {describeSparePorts} from './_spare-ports.ts';
@@ -32,7 +33,8 @@ export const deriveProposal = memoizePair(
 				);
 			};
 			const powerText = powerNewDevices(draft, change);
-			settlePrices(before, draft, asUnpriced(repair.outsideDesign));
+			addExtras(draft, repair.extras);
+			settlePrices(before, draft);
 			return {powerText, settingTexts};
 		};
 		return unlessRefused(() => {
@@ -42,7 +44,7 @@ export const deriveProposal = memoizePair(
 			const pingsText = describeRemovedPings(design.spec, after);
 			const parts = [
 				...listNewParts(design, after, repair.suffices),
-				...listAsParts(repair.outsideDesign),
+				...listExtraParts(repair.extras),
 			].sort(inListOrder);
 			const purchase = countParts(parts);
 			const rents = parts.flatMap(({monthlyEur}) => monthlyEur ?? []);

@@ -1,5 +1,4 @@
 /** What a repair has to buy, and how much that weighs against other repairs. */
-import type {Unpriced} from '../../core/money.ts';
 import {oneOrMany} from '../../core/text.ts';
 
 /** The tiers of cost and effort, the cheapest first. Advice takes the lowest tier that removes the cause. */
@@ -155,6 +154,8 @@ export type PartToBuy = {
 	/** The speed of a cable or port, or of a switch's ports for servers. It is left out if the design states none. */
 	readonly rateBps?: number;
 	readonly ends?: readonly string[];
+	/** The length of a cable, if the design states it. */
+	readonly lengthKm?: number;
 	/** The rent of a server. */
 	readonly monthlyEur?: number;
 };
@@ -176,11 +177,6 @@ export const countParts = (parts: readonly PartToBuy[]): Purchase =>
 /** Lists a purchase as parts, in the order of the shopping list. */
 export const listAsParts = (purchase: Purchase = {}): readonly PartToBuy[] =>
 	ITEM_KINDS.map(kind => ({kind, count: purchase[kind] ?? 0})).filter(({count}) => count > 0);
-
-export const asUnpriced = (purchase: Purchase | undefined): Unpriced =>
-	Object.fromEntries(
-		listAsParts(purchase).map(({kind, count}) => [`× ${PURCHASE_ITEMS[kind].one}`, count]),
-	);
 
 export const inListOrder = (a: PartToBuy, b: PartToBuy): number =>
 	ITEM_KINDS.indexOf(a.kind) - ITEM_KINDS.indexOf(b.kind);

@@ -42,6 +42,7 @@ const nextStepSchema = z.object({
 				count: z.number(),
 				rateBps: z.number().describe('Its speed, if the design states one.').optional(),
 				ends: z.array(z.string()).describe('Where a cable is plugged in.').optional(),
+				lengthKm: z.number().describe('A cable’s length, if the design states it.').optional(),
 			}),
 		)
 		.describe('`toBuy` part by part, in the same order. Only a repair that buys something has it.')

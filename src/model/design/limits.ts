@@ -18,6 +18,7 @@ export const DESIGN_LIMITS = {
 	overlays: 32,
 	power: 64,
 	sharedRisks: 128,
+	extras: 64,
 	addresses: 64,
 	services: 1000,
 	/** The most interfaces of one server. */
@@ -60,7 +61,7 @@ export function limitProblems(design: unknown, placeOf: PlaceOf): readonly Probl
 
 const TOP_LEVEL = [
 	...(['sites', 'providers', 'servers', 'switches', 'cables', 'uplinks', 'overlays'] as const),
-	...(['power', 'arrays', 'sharedRisks', 'addresses', 'services'] as const),
+	...(['power', 'arrays', 'sharedRisks', 'extras', 'addresses', 'services'] as const),
 ];
 
 function counted(design: unknown): readonly Counted[] {

@@ -1,10 +1,18 @@
 /**
  * What an edit does to a design's prices. A new or replaced part takes the price of an equal one, or has none. A part that grows keeps its price,
- * followed by what that lacks, and so does a quote: `9800 EUR + 128 GiB of memory`. `0 EUR` means that a part is owned already, so no new part has it.
+ * and `addedSincePriced` says what that lacks. The same holds for a quote. `0 EUR` means that a part is owned already, so no new part has it.
  */
+import {isSameJson} from '../../core/merge-patch.ts';
 import {uniqBy} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
-import {parsePrice, type Unpriced, sumUnpriced, withUnpriced} from '../../core/money.ts';
+import {
+	amountIn,
+	parsePrice,
+	sumUnpriced,
+	toAddedSincePriced,
+	type Unpriced,
+	unpricedOf,
+} from '../../core/money.ts';
 import {parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.ts';
 import type {ArraySpec, CableSpec, DesignSpec, ServerSpec} from '../design/design.types.ts';
 import {suppliesOf} from './power.ts';
@@ -26,6 +34,7 @@ const PIECES = {
 	cables: 'cable',
 	uplinks: 'uplink',
 	sharedRisks: null,
+	extras: 'further part',
 } as const;
 
 type Section = keyof typeof PIECES;
@@ -34,15 +43,15 @@ type Section = keyof typeof PIECES;
 type Entry = Partial<ServerSpec & Pick<ArraySpec, 'capacity' | 'controllers'> & CableSpec> & {
 	readonly kind?: string;
 	readonly to?: string;
+	readonly count?: number;
 };
 
 type Part = {readonly section: Section; readonly name: string; readonly entry: Entry};
 
-/** Settles the prices in `after`, which an edit has made of `before`. `unseen` is what the edit buys although no design shows it. */
-export function settlePrices(before: DesignSpec, after: DesignSpec, unseen: Unpriced = {}): void {
+/** Settles the prices in `after`, which an edit has made of `before`. */
+export function settlePrices(before: DesignSpec, after: DesignSpec): void {
 	const [oldParts, parts] = [listParts(before), listParts(after)];
-	const priced = [after.quote ?? {}, ...parts.map(({entry}) => entry)].filter(hasPrice);
-	if (priced.length === 0) {
+	if (![after.quote ?? {}, ...parts.map(({entry}) => entry)].some(hasPrice)) {
 		return;
 	}
 	const oldOf = (part: Part) => oldParts.find(old => isSamePart(old, part));
@@ -73,8 +82,6 @@ export function settlePrices(before: DesignSpec, after: DesignSpec, unseen: Unpr
 		.forEach(part => takeEqualPrice(after, part, kept));
 	const pieces = difference(countPieces(oldParts), countPieces([...parts, ...replaced]));
 	addUnpriced(after.quote ?? {}, before.quote ?? {}, sumUnpriced([pieces, ...growths]));
-	const [first = {}] = priced.filter(hasPrice);
-	addUnpriced(first, first, unseen);
 }
 
 /** Leaves out the servers that are guests, and their virtual cables. */
@@ -94,8 +101,9 @@ const isSamePart = (a: Part, b: Part): boolean => a.name === b.name && a.section
 const hasPrice = ({price, monthlyPriceEur}: Entry): boolean =>
 	(price ?? monthlyPriceEur) !== undefined;
 
-const priceOf = ({price, monthlyPriceEur}: Entry): string =>
-	JSON.stringify([price, monthlyPriceEur]);
+const PRICE_KEYS = ['price', 'monthlyPriceEur', 'addedSincePriced'] as const;
+
+const priceOf = (entry: Entry): string => JSON.stringify(PRICE_KEYS.map(key => entry[key]));
 
 const offerOf = (spec: DesignSpec, part: Part): string =>
 	likenessOf(spec, part) + priceOf(part.entry);
@@ -120,7 +128,7 @@ function likenessOf(spec: DesignSpec, part: Part): string {
 	const {section, name, entry} = part;
 	return JSON.stringify([
 		section,
-		section === 'sharedRisks' && name,
+		['sharedRisks', 'extras'].includes(section) && name,
 		section === 'switches' ? switchRate(spec, [name]) : sizesOf(spec, part),
 		section === 'servers' ? (entry.role ?? 'member') : entry.kind === 'unmanaged',
 		joinsSites(spec, entry.ends ?? []),
@@ -144,9 +152,12 @@ function takeEqualPrice(spec: DesignSpec, part: Part, kept: readonly Part[]): vo
 		return;
 	}
 	const [equal = {}, other] = uniqBy(equals, priceOf);
-	for (const key of ['price', 'monthlyPriceEur'] as const) {
+	for (const key of PRICE_KEYS) {
 		drop(entry, key);
-		Object.assign(entry, other === undefined && key in equal && {[key]: equal[key]});
+		Object.assign(
+			entry,
+			other === undefined && key in equal && {[key]: structuredClone(equal[key])},
+		);
 	}
 }
 
@@ -188,7 +199,9 @@ const countPieces = (parts: readonly Part[]): Unpriced =>
 	sumUnpriced(
 		parts.map(({section, entry}) => {
 			const isNode = section === 'servers' && (entry.role ?? 'member') === 'member';
-			return PIECES[section] === null ? {} : {[`× ${isNode ? 'node' : PIECES[section]}`]: 1};
+			return PIECES[section] === null
+				? {}
+				: {[`× ${isNode ? 'node' : PIECES[section]}`]: entry.count ?? 1};
 		}),
 	);
 
@@ -200,9 +213,18 @@ const difference = (old: Unpriced, now: Unpriced): Unpriced =>
 		]),
 	);
 
-/** A price that the same edit has set is for the part as it is now. */
+/** A price that the same edit has set is for the part as it is now, unless the edit also says what it lacks. */
 function addUnpriced(entry: Entry, old: Entry, more: Unpriced): void {
-	if (hasPrice(entry) && priceOf(entry) === priceOf(old) && Object.keys(more).length > 0) {
-		entry.price = withUnpriced(entry.price ?? '0 EUR', more);
+	const isKept = hasPrice(entry) && priceOf(entry) === priceOf(old);
+	if (isKept && Object.keys(more).length > 0) {
+		const added = toAddedSincePriced(sumUnpriced([unpricedOf(entry), more]));
+		drop(entry, 'addedSincePriced');
+		Object.assign(
+			entry,
+			entry.price !== undefined && {price: amountIn(entry.price)},
+			added && {addedSincePriced: added},
+		);
+	} else if (!isKept && isSameJson(entry.addedSincePriced, old.addedSincePriced)) {
+		drop(entry, 'addedSincePriced');
 	}
 }

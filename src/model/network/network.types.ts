@@ -59,6 +59,12 @@ export type Network = {
 	readonly prices?: Readonly<Record<string, Price>>;
 	/** The monthly prices of cables and uplinks, by name. Left out where the design has none. */
 	readonly lineRentsEur?: Readonly<Record<string, number>>;
+	/** The parts to buy that are no device or cable of the network. Left out where the design has none. */
+	readonly extras?: readonly {
+		readonly name: string;
+		readonly title: string;
+		readonly count: number;
+	}[];
 	/** Left out where the design states none. `timeMs` adds the defaults. */
 	readonly times?: StatedTimes;
 	/** The design's file, which the commands in a result name. */

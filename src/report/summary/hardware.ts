@@ -1,5 +1,7 @@
 /** What has to be bought or rented for the design. Machines that are guests, and their virtual cables, are left out. */
-import {sum} from 'es-toolkit/math';
+import {formatLengthKm} from '../../core/quantity-text.ts';
+import {LIGHT_MS_PER_KM} from '../../model/network/delays/table.ts';
+import {range, sum} from 'es-toolkit/math';
 import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {type Price, sumsOf, sumUnpriced} from '../../core/money.ts';
@@ -37,6 +39,7 @@ const ITEMS = {
 	],
 	cable: ['Cable', 'Cable between sites'],
 	other: ['Site', 'Provider’s network', 'Other part'],
+	extra: ['Further part'],
 	quote: ['Whole quote'],
 } as const;
 
@@ -154,6 +157,7 @@ function piecesOf(network: Network): readonly Piece[] {
 		...failoverIpPieces(network),
 		...powerPieces(network),
 		...cables.toSorted(slowestFirst).map(cable => cablePiece(network, cable)),
+		...extraPieces(network),
 	];
 	return [...pieces, ...otherPricedPieces(network, new Set(pieces.flatMap(({places}) => places)))];
 }
@@ -224,12 +228,35 @@ function cablePiece(network: Network, cable: Cable): Piece {
 	const sites = new Set(
 		[cable.a, cable.b].flatMap(({device}) => deviceOf(network, device).site ?? []),
 	);
+	const isBetweenSites = sites.size > 1;
 	return {
 		...common,
+		specification: [common.specification, ...lengthTexts(network, cable, isBetweenSites)].join(
+			', ',
+		),
 		places: [`cables.${cable.id}`],
-		item: sites.size > 1 ? 'Cable between sites' : 'Cable',
+		item: isBetweenSites ? 'Cable between sites' : 'Cable',
 	};
 }
+
+/** The length decides the fibre and the optics, so a line between sites cannot be ordered without it. */
+function lengthTexts({delays}: Network, {id}: Cable, isBetweenSites: boolean): readonly string[] {
+	const lengthMs = delays.cables[id]?.lengthMs ?? null;
+	if (lengthMs === null) {
+		return isBetweenSites ? ['length not given'] : [];
+	}
+	return [formatLengthKm(lengthMs / LIGHT_MS_PER_KM)];
+}
+
+const extraPieces = ({extras = []}: Network): readonly Piece[] =>
+	extras.flatMap(({name, title, count}) =>
+		range(1, count + 1).map(number => ({
+			places: [`extras.${name}`],
+			name: count === 1 ? name : `${name}${number}`,
+			item: 'Further part',
+			specification: title,
+		})),
+	);
 
 /** The provider's price stands for its failover IPs. */
 const failoverIpPieces = (network: Network): readonly Piece[] =>

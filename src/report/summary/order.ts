@@ -17,7 +17,7 @@ import {type HardwareItem, isItem} from './hardware.ts';
 type OrderLine = {
 	readonly count: number;
 	readonly item: string;
-	/** The names of the parts. It is empty for cables. */
+	/** The names of the parts. It is empty for cables and extras. */
 	readonly names: string;
 	readonly detail: string;
 	/** One price for each of the order's `priceColumns`. */
@@ -60,7 +60,7 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 		lines: items.map(item => ({
 			count: item.names.length,
 			item: item.item,
-			names: isItem('cable', item.item) ? '' : namesText(item.names),
+			names: isItem('cable', item.item) || isItem('extra', item.item) ? '' : namesText(item.names),
 			detail: [
 				item.title,
 				item.specification,

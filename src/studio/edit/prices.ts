@@ -1,5 +1,5 @@
 /** Turns what was typed into a price field into an edit of all the equal parts that it stands for. */
-import {parsePrice, type Price, times, withUnpriced} from '../../core/money.ts';
+import {parsePrice, type Price, times, toAddedSincePriced} from '../../core/money.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {refuseEdit} from '../../model/edit/spec.ts';
 import type {StudioEdit} from './edit.types.ts';
@@ -59,6 +59,7 @@ export function priceEdit(
 		}
 		return [
 			...setAtFirst(paths, 'price', price && `${price.amount} ${price.currency}`),
+			...setAtFirst(paths, 'addedSincePriced', undefined),
 			...setAtFirst(rentable, 'monthlyPriceEur', rent?.amount),
 		];
 	});
@@ -94,7 +95,10 @@ export function changePriceEdit(
 				refuseEdit('What was removed cannot cost more than the whole part did.');
 			}
 			const path = place === 'quote.total' ? ['quote'] : place.split('.');
-			return {path: [...path, 'price'], value: withUnpriced(`${amount} ${price.currency}`, others)};
+			return [
+				{path: [...path, 'price'], value: `${amount} ${price.currency}`},
+				{path: [...path, 'addedSincePriced'], value: toAddedSincePriced(others)},
+			];
 		});
 	return {kind: 'set', settings};
 }

@@ -1,4 +1,5 @@
 /** Reads from the failures' outcomes whether a repair removes the harm that it is offered for. A better verdict does not show that. */
+import {difference} from 'es-toolkit/array';
 import {type Finding, rowsOfFinding} from '../../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import type {Row} from '../../../outcome/row.schema.ts';
@@ -59,6 +60,12 @@ export const removesHarm = (finding: Finding, before: Judgement, after: Judgemen
 			left.length === 0 || (left.length < harmed.length && losesStore(old) && !losesStore(row)),
 	);
 
+/** The guests that the users on their own side of a split still reach, where the requirements ask no more. */
+export const listStillReached = (row: Row): readonly string[] =>
+	idsOf(
+		listLost(row).filter(entry => briefCauseOf(entry, row) === 'other-side' && !isForbidden(entry)),
+	);
+
 type Judged = {readonly judgement: Judgement};
 
 /** Whether a `smaller` offer leaves a guest with the harm of one of these steps, and the `whole` offer does not. */
@@ -69,7 +76,7 @@ export function bringsHarmBack(
 	return steps.some(({finding, before}) => {
 		const listLeft = ({judgement}: Judged): readonly string[] =>
 			compareHarm(finding, before.judgement, judgement).flatMap(({row, left}) =>
-				left.map(guest => `${row.id} ${guest}`),
+				difference(left, listStillReached(row)).map(guest => `${row.id} ${guest}`),
 			);
 		const leftByWhole = new Set(listLeft(whole));
 		return listLeft(smaller).some(key => !leftByWhole.has(key));

@@ -10,7 +10,7 @@ import type {Finding} from '../../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import type {ChangedRow} from './harm.ts';
-import {keepsViolatingHarm} from './harm-left.ts';
+import {keepsViolatingHarm, listStillReached} from './harm-left.ts';
 import {countGuestsLost, countGuestsStopped} from './lost-guests.ts';
 import type {Variant} from '../search/search.ts';
 import {isOnlySite} from '../../../judge/impact/risk-state.ts';
@@ -97,7 +97,9 @@ export function describeStillLost(rows: readonly ChangedRow[], after: Judgement)
 		const rest = isDown && unreachable.most > 0 ? ` and ${unreachable.text} unreachable` : '';
 		const gain = group.every(gainsQuorum) ? 'quorum then holds, but ' : '';
 		const guests = `${text} ${oneOrMany(most, 'guest is', 'guests are')} still ${isDown ? 'down' : 'unreachable'}`;
-		return `If ${partsText(group, after.consequences)} fails, ${gain}${guests}${rest}.`;
+		const isSplit = group.every(row => listStillReached(row).length === countUnreachable(row));
+		const side = unreachable.most > 0 && isSplit ? ' from the other side of the split' : '';
+		return `If ${partsText(group, after.consequences)} fails, ${gain}${guests}${rest}${side}.`;
 	});
 	return sentences.join(' ') || null;
 }

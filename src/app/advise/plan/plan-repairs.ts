@@ -16,7 +16,7 @@ import {
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../../judge/scoring/next-steps.ts';
 import {isBadBuy} from '../search/benefit.ts';
-import {isFree, weightOfSet} from '../search/effort.ts';
+import {costTierOfSet, isFree, weightOfSet} from '../search/effort.ts';
 import {findRepair} from '../search/find-repair.ts';
 import {hasToSplit, findNeededSteps, withUnblockingSteps} from './needed-steps.ts';
 import {
@@ -32,7 +32,7 @@ import {
 import {addedTo, type RepairSearch, searchFrom, type Variant} from '../search/search.ts';
 import {findCorrectionSteps} from './correction-steps.ts';
 import {endOf, type ListBlockers, makeRepairStep, type RepairStep} from './repair-steps.ts';
-import {trimSteps, withFreeSubstitute} from '../search/trim.ts';
+import {trimSteps, withFreeSubstitute, withTrimmedParts} from '../search/trim.ts';
 import {isSevereRisk, isWorthMoney, smallStepTierFor} from '../search/worth-buying.ts';
 
 export type RepairPlan = {
@@ -76,7 +76,11 @@ export function planAfter(
 	const reservedPlaces = countReservedPlaces(judgement, unblocked.judgement);
 	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - reservedPlaces;
 	const further = searchFrom(unblocked, search);
-	const recommended = trimSteps(further, findRecommendedSteps(further, {countMax, mayBuy}));
+	const untrimmed = withTrimmedParts(search, needed);
+	const recommended = trimSteps(
+		further,
+		findRecommendedSteps(further, {countMax, mayBuy, untrimmed}),
+	);
 	return {needed, recommended, unblocked, final: endOf(further, recommended)};
 }
 
@@ -106,25 +110,41 @@ export function blockersBy(judgement: Judgement, forecast: Judgement): ListBlock
 				);
 }
 
+type Allowance = {
+	readonly countMax: number;
+	readonly mayBuy: boolean;
+	/** The design after the needed steps, with the parts that they can do without. */
+	readonly untrimmed: Variant | undefined;
+};
+
 /**
  * First corrects misconfigurations. Then it takes the repairs that are free or need small parts, the worst risk first. The last place goes to a purchase
- * that removes a risk to every guest or to data, if there is one. Without `mayBuy`, all steps are free.
+ * that removes a risk to every guest or to data, or one that was left when a needed step lost a part. Without `mayBuy`, all steps are free.
  */
 function findRecommendedSteps(
 	search: RepairSearch,
-	{countMax, mayBuy}: {readonly countMax: number; readonly mayBuy: boolean},
+	{countMax, mayBuy, untrimmed}: Allowance,
 ): readonly RepairStep[] {
 	const steps = [...findCorrectionSteps(search, countMax)];
 	const tried = new Set<string>();
 	const current = (): Variant => endOf(search, steps);
 	const countChanges = (): number => addedTo(search.base, current()).proposals.length;
+	const isLeftByTrimming = (risk: Finding): boolean =>
+		untrimmed !== undefined &&
+		risk.state === 'to-decide' &&
+		leavesNothing(risk, untrimmed.judgement);
+	const purchaseTierFor = (risk: Finding): number =>
+		Math.max(
+			COST_TIERS.feature,
+			untrimmed && isLeftByTrimming(risk) ? costTierOfSet(untrimmed) : 0,
+		);
 	const addStep = (isPurchase: boolean): boolean => {
 		const before = current();
 		for (const finding of listRisks(before.judgement).filter(
-			risk => !isPurchase || isSevereRisk(risk),
+			risk => !isPurchase || isSevereRisk(risk) || isLeftByTrimming(risk),
 		)) {
 			const key = `${finding.id} ${isPurchase}`;
-			const wanted = isPurchase ? COST_TIERS.feature : smallStepTierFor(finding, before);
+			const wanted = isPurchase ? purchaseTierFor(finding) : smallStepTierFor(finding, before);
 			const tierMax = mayBuy && isWorthMoney(finding, before) ? wanted : COST_TIERS.free;
 			const after = tried.has(key)
 				? undefined

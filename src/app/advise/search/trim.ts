@@ -2,7 +2,12 @@
  * The one pass that makes an offer no larger than its purpose: the needed steps, the recommended ones, a finding's own repair, or a suggestion of
  * `advise`. Repairs propose generously. This takes out each change and each optional part in turn, and the forecast says whether it is missed.
  */
-import {isHome, type Proposal} from '../../../judge/advice/_change.ts';
+import {
+	type AnyRepair,
+	type DesignAsWritten,
+	isHome,
+	type Proposal,
+} from '../../../judge/advice/_change.ts';
 import {deriveProposal} from '../../../judge/advice/_proposal.ts';
 import {purchaseWeightOf} from '../../../judge/advice/_purchase.ts';
 import {type Finding, listBlockers} from '../../../judge/scoring/findings/read.ts';
@@ -63,6 +68,20 @@ export function trimRepair(search: RepairSearch, finding: Finding, after: Varian
 	}
 	const pieces = trim({search, pieces: [piece], blockersOf: blockersByForecast});
 	return (pieces[0] === piece ? undefined : forecastOffer(search, pieces)) ?? after;
+}
+
+/** Returns the design that these steps would lead to with the parts that were trimmed, or `undefined` if they lost none. */
+export function withTrimmedParts(
+	search: RepairSearch,
+	steps: readonly RepairStep[],
+): Variant | undefined {
+	const changes = steps.flatMap(({proposals}) => proposals);
+	return changes.some(({trimmedFrom}) => trimmedFrom !== undefined)
+		? withChanges(search, [
+				...search.base.proposals,
+				...changes.map(change => change.trimmedFrom ?? change),
+			])
+		: undefined;
 }
 
 /** Returns `undefined` if the other changes do not fit without this one. */
@@ -144,11 +163,21 @@ function* listSavings(offer: Offer): Generator<Saving> {
 		const forms = change.listLeaner?.() ?? [];
 		const earlier = [...search.base.proposals, ...changes.slice(0, index)];
 		const design = forms.length === 0 ? undefined : applyChanges(search, earlier)?.design;
-		for (const form of forms) {
-			const leaner = design && deriveProposal(design, form);
-			if (leaner && purchaseWeightOf(leaner.purchase) < purchaseWeightOf(change.purchase)) {
-				yield {change, substitutes: [leaner]};
-			}
+		if (design !== undefined) {
+			yield* listLeanerSavings(design, change, forms);
+		}
+	}
+}
+
+function* listLeanerSavings(
+	design: DesignAsWritten,
+	change: Proposal,
+	forms: readonly AnyRepair[],
+): Generator<Saving> {
+	for (const form of forms) {
+		const leaner = deriveProposal(design, {...form, trimmedFrom: change.trimmedFrom ?? change});
+		if (leaner && purchaseWeightOf(leaner.purchase) < purchaseWeightOf(change.purchase)) {
+			yield {change, substitutes: [leaner]};
 		}
 	}
 }
@@ -161,14 +190,17 @@ const mayGo = (offer: Offer, change: Proposal, later: readonly Proposal[]): bool
 	change.correctsMisconfiguration !== true &&
 	(!isFree({proposals: [change]}) ||
 		(change.weakens !== null && isFree({proposals: later})) ||
-		offer.pieces.some(piece => piece.proposals.includes(change) && isForBlocker(offer, piece)));
+		isNeeded(offer, change));
+
+const isNeeded = (offer: Offer, change: Proposal): boolean =>
+	offer.pieces.some(piece => piece.proposals.includes(change) && isForBlocker(offer, piece));
 
 const isForBlocker = ({blockersOf}: Offer, {finding, before}: Piece): boolean =>
 	hasId(blockersOf(before), finding.id);
 
 /**
- * A whole change, or a part that protects something else, may go if the offer still does what it is for. Any other part goes only if no failure
- * costs more without it, and no finding returns.
+ * A whole change, any part of a change against a blocker, and a part that protects something else may go if the offer still does what it is for. Any
+ * other part goes only if no failure is worse without it, and no finding returns.
  */
 function isHarmless(offer: Offer, saving: Saving): boolean {
 	const {search, pieces} = offer;
@@ -187,7 +219,7 @@ function isHarmless(offer: Offer, saving: Saving): boolean {
 			: isGoneIn(piece, smaller) || !isGoneIn(piece, whole));
 	const [leaner] = substitutes;
 	return (
-		(leaner?.mustDoAsWell !== true && pieces.every(isServed)) ||
+		((leaner?.mustDoAsWell !== true || isNeeded(offer, change)) && pieces.every(isServed)) ||
 		(leaner !== undefined && isNoWorseIn(['failure', 'silent', 'finding'], whole, smaller))
 	);
 }

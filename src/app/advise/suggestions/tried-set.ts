@@ -88,8 +88,8 @@ function provenDrawbacks(candidate: Candidate, base: Candidate) {
 function repairTradeOff(candidate: Candidate, base: Candidate): TradeOff {
 	const found = tradeOffOf(tradeOffSideOf(base), tradeOffSideOf(candidate));
 	const purchase = sumPurchases(candidate.proposals.map(proposal => proposal.purchase));
-	// `unpriced` counts the parts of unknown price. The hardware list lacks sites and PDUs, and a purchase that changes no price counts as at least one.
-	const unlisted = (purchase.sites ?? 0) + (purchase.pdus ?? 0);
+	// `unpriced` counts the parts of unknown price. The hardware list lacks sites, and a purchase that changes no price counts as at least one.
+	const unlisted = purchase.sites ?? 0;
 	const isUncounted =
 		found.price.length === 0 && found.monthlyEur === 0 && shoppingList(purchase).length > 0;
 	return {...found, unpriced: Math.max(found.unpriced + unlisted, Number(isUncounted))};

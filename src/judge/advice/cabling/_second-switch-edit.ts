@@ -36,6 +36,8 @@ export type Plan = {
 	readonly lost: Set<string>;
 	/** The pairs of switches at different sites whose line is not laid again for the new switch. If they have several, one moves there. */
 	readonly sparedLines: readonly (readonly [string, string])[];
+	/** The switches whose lines to providers are not ordered again for the partner. */
+	readonly sparedUplinks: readonly string[];
 	/** Whether new switches stay independent. Bonds across two of them then run as active-backup, and RSTP breaks their loops. */
 	readonly avoidsMlag: boolean;
 	/** Finds a switch that is joined to this one, and that the bonds' second cables can go to. */
@@ -68,7 +70,9 @@ export function applyPlan(draft: DesignSpec, plan: Plan): void {
 		}
 	}
 	trunks.forEach(trunk => copyTrunk(draft, plan, trunk));
-	partners.forEach((partner, name) => copyUplinks(draft, name, partner));
+	[...partners]
+		.filter(([name]) => !plan.sparedUplinks.includes(name))
+		.forEach(([name, partner]) => copyUplinks(draft, name, partner));
 	addLegs(draft, [...legs.values()]);
 	// The title tells users who are at the old switch to connect to the new one too.
 	for (const guest of Object.values(draft.services ?? {})) {

@@ -24,6 +24,8 @@ export type NewPartnerSwitch = {
 	readonly join: keyof typeof JOINS;
 	/** Whether the old switch has trunks or uplinks, which the new one gets too. */
 	readonly hasUplinks: boolean;
+	/** Whether the old switch has lines to a provider that the new one does not get. */
+	readonly sparesUplinks: boolean;
 	readonly needsRstp: boolean;
 };
 
@@ -72,7 +74,7 @@ export function secondSwitchText(
 	);
 	return joinSentences(
 		newSwitches.length > 0 && describeNewSwitches(after, newSwitches),
-		...describeSparedLines(spec, sparedLines),
+		describeMovedLines(spec, sparedLines),
 		splitBonds.length > 0 && `Run ${portsText(network, splitBonds)} as active-backup.`,
 		moves.length > 0 && movesText(network, moves),
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
@@ -81,10 +83,11 @@ export function secondSwitchText(
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each of the two switches' : `a second port, on ${target}`}.`;
 		}),
 		describeRoute(spec, [
-			...newSwitches.map(({old}) => old),
+			...newSwitches.flatMap(({old, hasUplinks}) => (hasUplinks ? old : [])),
 			...added.map(({server, nic}) => `${server}.${nic}`),
 		]),
 		(hasUserCable || userSwitches.length > 0) && describeUsersUplink(userSwitches),
+		describeLinesLeftOut(spec, {newSwitches, sparedLines}),
 	);
 }
 
@@ -110,19 +113,30 @@ function describeUsersUplink(switches: readonly string[]): string {
 export const describeUsersLeft = (switches: readonly string[]): string =>
 	`Users who stay plugged into ${formatNamesBriefly(switches)} still lose every guest if ${oneOrMany(switches, 'it', 'their switch')} fails.`;
 
-function describeSparedLines(
+function describeMovedLines(
 	spec: DesignSpec,
 	pairs: SecondSwitchWork['sparedLines'],
-): readonly string[] {
+): string | false {
 	const moved = pairs.flatMap(pair => findMovableLine(spec, pair)?.name ?? []);
-	const leftOut = pairs
-		.filter(pair => findMovableLine(spec, pair) === undefined)
-		.map(formatNamesBriefly);
-	return [
+	return (
 		moved.length > 0 &&
-			`Move the present line ${formatNamesBriefly(moved)} over, instead of laying a new one.`,
-		leftOut.length > 0 && `But lay no second line between ${leftOut.join(', or between ')}.`,
-	].filter(sentence => sentence !== false);
+		`Move the present line ${formatNamesBriefly(moved)} over, instead of laying a new one.`
+	);
+}
+
+function describeLinesLeftOut(
+	spec: DesignSpec,
+	{newSwitches, sparedLines}: Pick<SecondSwitchWork, 'newSwitches' | 'sparedLines'>,
+): string | false {
+	const lines = [
+		...sparedLines
+			.filter(pair => findMovableLine(spec, pair) === undefined)
+			.map(pair => `between ${formatNamesBriefly(pair)}`),
+		...newSwitches.flatMap(({old, sparesUplinks}) =>
+			sparesUplinks ? `from ${old} to its provider` : [],
+		),
+	];
+	return lines.length > 0 && `This step needs no second line ${lines.join(', or ')}.`;
 }
 
 function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {

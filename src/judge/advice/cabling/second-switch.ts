@@ -16,7 +16,14 @@ import {portKey} from '../../../model/network/queries/lookup.ts';
 import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
 import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {ONE_NIC_CARRIES} from './_bond-modes.ts';
-import {nicsBeneath, isSwitch, leadsAt, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	findMovableLine,
+	nicsBeneath,
+	isSwitch,
+	leadsAt,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, listLostDevices, isCut, isDeviceLost} from '../_caused-losses.ts';
 import type {AnyRepair, RepairKind, DesignAsWritten} from '../_change.ts';
 import {multipathDisks, usesBonds} from '../storage/_disk-paths.ts';
@@ -61,6 +68,7 @@ function buildPlan(
 		legs: new Map(),
 		lost: new Set(),
 		sparedLines: [],
+		sparedUplinks: [],
 		avoidsMlag: false,
 		neighbourOf,
 	};
@@ -123,10 +131,10 @@ function buildRepair(design: DesignAsWritten, plan: Plan): AnyRepair | undefined
 		title: after => secondSwitchText(design, work, after),
 		...mlag,
 		weakens: joinSentences(...drawbacks) || null,
-		outsideDesign: {cables: routerCables},
+		extras: {'router-cable': routerCables},
 		listLeaner: () => [
 			...listPlansWithFewerBonds(design, plan).flatMap(lean => buildRepair(design, lean) ?? []),
-			...listPlansWithFewerLines(spec, plan)
+			...[...listPlansWithFewerSwitches(plan), ...listPlansWithFewerLines(spec, plan)]
 				.flatMap(lean => buildRepair(design, lean) ?? [])
 				.map((lean): AnyRepair => ({...lean, mustDoAsWell: true})),
 		],
@@ -153,15 +161,33 @@ function listPlansWithFewerBonds(design: DesignAsWritten, plan: Plan): readonly 
 		}));
 }
 
-/** Returns the variants of the plan that each lay one line less between sites. */
+/** Returns the variants of the plan that each buy one switch less, with the cables to it. */
+function listPlansWithFewerSwitches(plan: Plan): readonly Plan[] {
+	const {newSwitches, partners, legs} = plan;
+	return [...(newSwitches.size > 1 ? newSwitches.values() : [])].map(spared => ({
+		...plan,
+		newSwitches: new Map([...newSwitches].filter(([, name]) => name !== spared)),
+		partners: new Map([...partners].filter(([, name]) => name !== spared)),
+		legs: new Map([...legs].filter(([, {to}]) => to !== spared)),
+	}));
+}
+
+/** Returns the variants of the plan that each lay one line less between sites, or leave one switch's uplinks as they are. */
 function listPlansWithFewerLines(spec: DesignSpec, plan: Plan): readonly Plan[] {
 	const pairs = [...plan.newSwitches.keys()]
 		.flatMap(name => trunksAt(spec, name).map(({far}) => [name, far] as const))
 		.filter(pair => joinsSites(spec, pair) && !isSpared(plan, pair));
-	return uniqBy(pairs, pair => String(pair.toSorted())).map(pair => ({
-		...plan,
-		sparedLines: [...plan.sparedLines, pair],
-	}));
+	const withUplinks = [...plan.partners.keys()].filter(name => uplinksAt(spec, name).length > 0);
+	return [
+		...uniqBy(pairs, pair => String(pair.toSorted())).map(pair => ({
+			...plan,
+			sparedLines: [...plan.sparedLines, pair],
+		})),
+		...difference(withUplinks, plan.sparedUplinks).map(name => ({
+			...plan,
+			sparedUplinks: [...plan.sparedUplinks, name],
+		})),
+	];
 }
 
 function specifyNewSwitch(
@@ -171,12 +197,17 @@ function specifyNewSwitch(
 ): NewPartnerSwitch {
 	const {kind, spanningTree} = entryOf(spec.switches, old);
 	const isMlag = !plan.avoidsMlag && wantsMlag(spec, old);
-	const hasTrunks = trunksAt(spec, old).length > 0;
+	const hasTrunks = trunksAt(spec, old).some(
+		({far}) => !isSpared(plan, [old, far]) || findMovableLine(spec, [old, far]) !== undefined,
+	);
+	const uplinks = uplinksAt(spec, old);
+	const hasUplinks = uplinks.length > 0 && !plan.sparedUplinks.includes(old);
 	return {
 		old,
 		name,
 		join: isMlag ? 'mlag' : kind === 'unmanaged' ? 'cable' : 'lag',
-		hasUplinks: hasTrunks || uplinksAt(spec, old).length > 0,
+		hasUplinks: hasTrunks || hasUplinks,
+		sparesUplinks: uplinks.length > 0 && !hasUplinks,
 		needsRstp: hasTrunks && !isMlag && spanningTree !== 'rstp',
 	};
 }

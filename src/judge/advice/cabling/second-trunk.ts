@@ -1,3 +1,4 @@
+import {joinsSites} from '../../../model/edit/routes.ts';
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
@@ -7,9 +8,9 @@ import {copyOf, entryOf, freeName, lineNames} from '../../../model/edit/spec.ts'
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {enableSpanningTree, isSwitch, siteOf, switchIslands, trunksAt} from './_cabling.ts';
-import {type CausedLoss, isCut, isDeviceLost} from '../_caused-losses.ts';
+import {type CausedLoss, isCut, isDeviceLost, listLostDevices} from '../_caused-losses.ts';
 import {findUnusedTunnel} from '../../checks/_unused-tunnel.ts';
-import type {RepairKind} from '../_change.ts';
+import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 import {listWrittenBonds} from './_bond.ts';
 import {listEntries} from '../_sections.ts';
@@ -41,19 +42,29 @@ export const secondTrunk: RepairKind = ({spec, network}, {cause, losses}) => {
 	if (cause === 'cluster-forms' && findUnusedTunnel(network) !== null) {
 		return [];
 	}
-	let added: readonly AddedCable[] = [];
-	const change = (draft: DesignSpec): void => {
-		added = [
+	const ways: readonly LayCables[] = [
+		draft => [
 			...joinPartners(draft),
 			...losses.flatMap(loss => [
 				...doubleCables(draft, loss),
 				...doubleUplinks(draft, loss),
 				...bypassLostSwitches(draft, loss),
 			]),
-		];
-	};
+		],
+		draft => losses.flatMap(loss => doubleLinesAtPartners(draft, loss)),
+	];
+	return ways.flatMap(lay => buildRepair(spec, losses, lay));
+};
+
+type LayCables = (draft: DesignSpec) => readonly AddedCable[];
+
+function buildRepair(
+	spec: DesignSpec,
+	losses: readonly CausedLoss[],
+	lay: LayCables,
+): readonly Repair[] {
 	const after = copyOf(spec);
-	change(after);
+	const added = lay(after);
 	const replaced = Object.keys(spec.switches ?? {}).filter(
 		name => isUnmanaged(spec, name) && !isUnmanaged(after, name),
 	);
@@ -72,8 +83,10 @@ export const secondTrunk: RepairKind = ({spec, network}, {cause, losses}) => {
 		);
 	}
 	const id = `${REPAIRS.secondTrunk}:${added.map(({ends}) => ends.join('–')).join('+')}`;
-	return added.length === 0 ? [] : [{id, title: sentences.join(' '), change}];
-};
+	return added.length === 0
+		? []
+		: [{id, title: sentences.join(' '), change: draft => void lay(draft)}];
+}
 
 /** Joins switches that one bond is cabled to, and that are not connected to each other. */
 function joinPartners(draft: DesignSpec): readonly AddedCable[] {
@@ -127,6 +140,35 @@ function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[
 		Object.assign(addedCable, lag);
 		return [{kind: 'newLag', ends: [first, second]}];
 	});
+}
+
+/** Where a lost switch has the only line to another site, lays a second one from the other switch of its bonds. */
+function doubleLinesAtPartners(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[] {
+	const partnerOf = (name: string): string | undefined =>
+		listWrittenBonds(draft)
+			.flatMap(({farEnds}) => (farEnds.includes(name) ? farEnds : []))
+			.find(
+				end =>
+					end !== name &&
+					isSwitch(draft, end) &&
+					!isDeviceLost(loss, end) &&
+					!joinsSites(draft, [name, end]),
+			);
+	return listLostDevices(loss).flatMap(name =>
+		trunksAt(draft, name).flatMap(({far, cable}): AddedCable[] => {
+			const [from, to = far] = [partnerOf(name), partnerOf(far)];
+			const islandOf = switchIslands(
+				draft,
+				(_, {ends}) => !ends.some(end => isDeviceLost(loss, end)),
+			);
+			if (from === undefined || !joinsSites(draft, cable.ends) || islandOf(from) === islandOf(to)) {
+				return [];
+			}
+			addCableLike(draft, [from, to], cable);
+			enableSpanningTree(draft, from);
+			return [{kind: 'tree', ends: [from, to]}];
+		}),
+	);
 }
 
 function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly AddedCable[] {

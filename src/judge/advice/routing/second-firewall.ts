@@ -96,7 +96,7 @@ function secondGuest(
 			title:
 				`Run a second firewall guest on ${asName(host)}${needsLine ? ' with a line of its own' : ''}, which takes the gateway address over from ${asName(name)} ` +
 				`by ${needsUnicast ? 'unicast ' : ''}CARP or VRRP.${vpnNote(spec, machine)}`,
-			outsideDesign: {uplinks: needsLine ? uplinks.length : 0},
+			extras: {'firewall-line': needsLine ? uplinks.length : 0},
 			...(uplinks.length > 0 &&
 				!needsLine && {
 					weakens: `The line to the provider has to reach ${asName(host)} too, and give both firewalls an address.`,

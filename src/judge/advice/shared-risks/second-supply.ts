@@ -135,8 +135,8 @@ function rewire(design: DesignAsWritten, plan: Plan): Repair {
 		listLeaner: () =>
 			listLeanerPlans(design, plan).map(lean => ({...rewire(design, lean), mustDoAsWell: true})),
 		// A feed that is a shared risk appears in the design only if some device depends on it alone. Otherwise its purchase has to be stated here.
-		outsideDesign: {
-			powerFeeds: Number(isNew && spec.power?.[lost] === undefined && moved.length === 0),
+		extras: {
+			'power-feed': Number(isNew && spec.power?.[lost] === undefined && moved.length === 0),
 		},
 		change(draft) {
 			const feed = spec.power?.[lost];

@@ -9,7 +9,8 @@ import {siteOf} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
 import {formatNamesBriefly} from '../_repair.ts';
-import {workerNodes} from '../guests/_workers.ts';
+import {listNewOsdHosts} from './_osd-host.ts';
+import {joinSentences} from '../../checks/_sentences.ts';
 import {setKeys} from '../_sections.ts';
 
 const COPIES = 3;
@@ -100,26 +101,18 @@ function setRule({stack: {ceph}}: DesignSpec, size: number, domain: 'host' | 'si
 }
 
 /** Proposes a third OSD host, by adding disks to a node that has none or by adding a node. */
-function proposeThirdHost(
-	{spec, network}: DesignAsWritten,
-	{osdHosts, publicNetwork, clusterNetwork}: Ceph,
-): readonly Repair[] {
+function proposeThirdHost(design: DesignAsWritten, ceph: Ceph): readonly Repair[] {
+	const {osdHosts} = ceph;
 	const hosts: readonly string[] = osdHosts.map(({device}) => device);
 	const missing = COPIES - hosts.length;
-	const withoutOsds =
-		clusterNetwork.length > 0
-			? []
-			: publicNetwork
-					.map(({device}) => device)
-					.filter(id => workerNodes(network).includes(id) && !hosts.includes(id))
-					.slice(0, missing);
-	const template = findNodeToCopy(spec, hosts);
+	const withoutOsds = listNewOsdHosts(design, ceph).slice(0, missing);
+	const template = findNodeToCopy(design.spec, hosts);
 	const bought = missing - withoutOsds.length;
 	if (bought > 0 && template === undefined) {
 		return [];
 	}
 	const where = formatNamesBriefly([
-		...withoutOsds,
+		...withoutOsds.map(({host}) => host),
 		...(bought > 0
 			? [`${bought === 1 ? 'a new node' : `${bought} new nodes`} wired like ${template ?? ''}`]
 			: []),
@@ -128,10 +121,7 @@ function proposeThirdHost(
 		for (let added = 0; added < bought; added += 1) {
 			addServer(draft, template ?? '');
 		}
-		setKeys(
-			draft.stack.ceph?.osds,
-			Object.fromEntries(withoutOsds.map(host => [host, osdHosts[0]?.osds ?? 1])),
-		);
+		withoutOsds.forEach(added => added.change(draft));
 		setRule(draft, COPIES, 'host');
 	};
 	const title = `Put OSDs on ${where}, and let Ceph keep three copies (size 3, min_size 2).`;
@@ -139,7 +129,13 @@ function proposeThirdHost(
 		hosts.length === 1 && bought === 0 ? osdHosts.filter(({osds}) => osds >= COPIES) : [];
 	const moving =
 		only === undefined
-			? ''
-			: ` Disks that you move there from ${formatNamesBriefly([only.device])} will do, if the data still fits.`;
-	return [{id: 'ceph-rule:third-host', title: title + moving, change}];
+			? null
+			: `Disks that you move there from ${formatNamesBriefly([only.device])} will do, if the data still fits.`;
+	return [
+		{
+			id: 'ceph-rule:third-host',
+			title: joinSentences(title, ...withoutOsds.map(({joinText}) => joinText), moving),
+			change,
+		},
+	];
 }

@@ -141,7 +141,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repai
 		title:
 			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
 			`${over === undefined ? '' : ` over ${interfaceNames(over)}`}, and restrict it to the nodes that have its disk.`,
-		outsideDesign: {pools: difference([...hosts], owners).length},
+		extras: {'zfs-disks': difference([...hosts], owners).length},
 		weakens: `A failover loses what was written since the last replication, which runs every 15 minutes. ${DATA_MOVES}`,
 		change(draft) {
 			for (const [{name, server, highlyAvailable}, group] of groups) {

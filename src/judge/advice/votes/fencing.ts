@@ -241,7 +241,7 @@ function reachableDevice(
 const switchedPdus = (): Repair => ({
 	id: 'fencing:pdu',
 	title: 'Fence through switched PDUs on a feed of their own: a BMC loses power with its server.',
-	outsideDesign: {pdus: 2},
+	extras: {pdu: 2},
 	change: ({stack}) => setKeys(stack.fencing, {independentPower: true}),
 });
 
@@ -256,8 +256,7 @@ function managementSwitch({spec, network}: DesignAsWritten): Repair {
 		id: 'fencing:own-switch',
 		title: `Fence through the BMCs, on a management switch of their own that every node is cabled to, ${name}${place}.`,
 		suffices: 'small-switch',
-		// The cables of the BMCs.
-		outsideDesign: {cables: members.length},
+		extras: {'bmc-cable': members.length},
 		change(draft) {
 			(draft.switches ??= {})[name] = {site};
 			addNetwork(draft, {servers: members, nic: 'mgmt', to: () => name});

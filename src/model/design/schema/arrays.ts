@@ -8,6 +8,7 @@ import {
 	listOf,
 	over,
 	purchasePrice,
+	addedSincePriced,
 	siteName,
 	size,
 	text,
@@ -79,6 +80,7 @@ export const arraySchema = section(
 		mirror: mirrorSchema,
 		power: exercised(suppliesSchema),
 		price: purchasePrice,
+		addedSincePriced,
 		reliability: reliabilitySchema,
 	},
 );

@@ -5,9 +5,10 @@ import {choice, price} from '../../../core/fields.ts';
 import {PROFILES} from '../presets/profiles.ts';
 import {FAILURE_CLASSES, PURPOSES, SURVIVALS} from '../presets/purposes.ts';
 import {arraySchema} from './arrays.ts';
-import {deviceName, duration, text, thingName, address} from './fields.ts';
+import {addedSincePriced, deviceName, duration, text, thingName, address} from './fields.ts';
 import {
 	cableSchema,
+	extraSchema,
 	providerSchema,
 	serverSchema,
 	sharedRiskSchema,
@@ -127,10 +128,10 @@ export const designSchema = section(
 		),
 		quote: asDescription(
 			section(
-				'A vendor’s quote with one total. In reports, it replaces the sum of the parts’ prices. ' +
-					'An edit by Ringproof adds what it lacks, as to any `price`. Update it when you change parts by hand.',
+				'A vendor’s quote with one total. In reports, it replaces the sum of the parts’ prices. Update it when you change parts by hand.',
 				{
 					price: required(price('What all parts together cost, such as `73900 EUR`.')),
+					addedSincePriced,
 				},
 			),
 		),
@@ -165,6 +166,7 @@ export const designSchema = section(
 		sharedRisks: z
 			.record(thingName, sharedRiskSchema)
 			.describe('Further components that fail together.'),
+		extras: asDescription(z.record(thingName, extraSchema).describe('Further parts to buy.')),
 		reliability: withoutWork(reliabilityDefaultsSchema),
 		times: withoutWork(timesSchema),
 		stack: required(stackSchema),

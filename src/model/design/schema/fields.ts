@@ -61,10 +61,21 @@ export const monthlyPrice = notJudged(
 
 /** The `price` of a part. `compilePrices` finds it in every section of the design. */
 export const purchasePrice = asDescription(
-	price(
-		'What it costs to buy, such as `4200 EUR`. Write `0 EUR` for what you already own. ' +
-			'An edit by Ringproof adds what the amount lacks, as in `4200 EUR + 64 GiB of memory`, until you write the new price.',
-	),
+	price('What it costs to buy, such as `4200 EUR`. Write `0 EUR` for what you already own.'),
+);
+
+export const addedSincePriced = asDescription(
+	z
+		.record(
+			z
+				.string()
+				.regex(/^[A-Za-z]+(?: [A-Za-z]+){0,9}$/, {error: 'a kind of part, such as `NIC port`'}),
+			z.int({error: 'a whole number'}).describe('How many were added, or removed if negative.'),
+		)
+		.describe(
+			'What the price does not include, such as `{NIC port: 1, GiB of memory: 64}`. ' +
+				'Ringproof’s edits write it, and the total is then incomplete. Delete it when you write the new price.',
+		),
 );
 
 /** A name that exists only in the design, such as that of a site, provider, cable or overlay. */

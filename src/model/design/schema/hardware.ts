@@ -15,6 +15,7 @@ import {
 	mtuBytes,
 	portVlansSchema,
 	purchasePrice,
+	addedSincePriced,
 	rate,
 	ratio,
 	reference,
@@ -205,6 +206,7 @@ export const serverSchema = section('A node, or another server that runs daemons
 	power: exercised(suppliesSchema),
 	reliability: reliabilitySchema,
 	price: purchasePrice,
+	addedSincePriced,
 	monthlyPriceEur: monthlyPrice,
 });
 
@@ -292,6 +294,15 @@ export const sharedRiskSchema = section(
 		),
 		cables: exercised(z.array(thingName).max(100).describe('Cables and uplinks.')),
 		reliability: reliabilitySchema,
+		price: purchasePrice,
+	},
+);
+
+export const extraSchema = section(
+	'A part to buy that no other section can show. It is listed in the order, and not judged.',
+	{
+		title: required(text('What it is, such as `Switched PDU`.')),
+		count: wholeNumber('How many. Default: 1.', {min: 1, max: 500}),
 		price: purchasePrice,
 	},
 );

@@ -6,6 +6,7 @@ import {
 	duration,
 	mtuBytes,
 	purchasePrice,
+	addedSincePriced,
 	siteName,
 	text,
 	thingName,
@@ -90,4 +91,5 @@ export const switchSchema = section('A layer-2 switch.', {
 	power: exercised(suppliesSchema),
 	reliability: reliabilitySchema,
 	price: purchasePrice,
+	addedSincePriced,
 });

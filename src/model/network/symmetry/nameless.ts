@@ -111,6 +111,7 @@ type IgnoredKey =
 	| 'requirements'
 	| 'prices'
 	| 'lineRentsEur'
+	| 'extras'
 	| 'times';
 
 type NamelessForm = Record<

@@ -1,6 +1,6 @@
 /** The list of parts to buy, with one price field for each group of equal parts. */
 import {joined} from '../../../core/text.ts';
-import {priceText, sumUnpriced, withUnpriced} from '../../../core/money.ts';
+import {priceText, sumUnpriced} from '../../../core/money.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {orderOf} from '../../../report/summary/order.ts';
 import {equalPieces, hardwareOf, priceOfPiece} from '../../../report/summary/hardware.ts';
@@ -60,8 +60,8 @@ export function Prices({spec, network}: DrawnDesign) {
 										toEdit={text => changePriceEdit(prices, {pieces, unit}, {text, currency})}
 									/>
 									<p class="hint">
-										Changed since this price, in all:{withUnpriced('', {[unit]: count})}. What you
-										enter here goes into the price above.
+										Changed since this price, in all: {count < 0 ? '-' : '+'} {Math.abs(count)}{' '}
+										{unit}. What you enter here goes into the price above.
 									</p>
 								</div>
 							))}

@@ -79,7 +79,10 @@ function marksQuote({step: {parts = []}, change, before}: Edit): boolean {
 		/^(servers|smallMachines|switches|smallSwitches|firewalls|arrays|cables|nics|hbas|osds|pdus|pools|memoryGiB|diskGiB)$/;
 	const quoted = {...copyOf(before), quote: {price: '1000 EUR'}};
 	change?.(quoted);
-	return !parts.some(({kind}) => owned.test(kind)) || quoted.quote.price.includes(' + ');
+	return (
+		!parts.some(({kind}) => owned.test(kind)) ||
+		(quoted.quote.price === '1000 EUR' && 'addedSincePriced' in quoted.quote)
+	);
 }
 
 /** Returns the sign of the change of each figure that both designs state. */

@@ -80,7 +80,7 @@ const deviceIn = ({servers, switches}: DesignSpec, name: string) =>
 	servers[name] ?? switches?.[name];
 
 /** The repaired design without one node's new memory or disks, without a line between sites, or with one supply on any feed in place of two. */
-function listSmaller(old: DesignSpec, repaired: DesignSpec): readonly Smaller[] {
+export function listSmaller(old: DesignSpec, repaired: DesignSpec): readonly Smaller[] {
 	// Ceph's hosts are kept equal, since it spreads the data by their size.
 	const keys = old.stack.ceph === undefined ? (['memory', 'disk'] as const) : (['memory'] as const);
 	const capacity = Object.entries(old.servers).flatMap(([name, {resources}]) =>
