@@ -1,5 +1,5 @@
 /** What a timeline has at a terminal and as a picture: its axis, and the times beside each lane. */
-import {sumBy} from 'es-toolkit/math';
+import {range, sumBy} from 'es-toolkit/math';
 import {maxOf} from '../../core/lists.ts';
 import {testTimeText} from '../../engines/readings/faults/fault-words.ts';
 import {briefTime} from '../../judge/scoring/test-view/wording.ts';
@@ -14,11 +14,10 @@ const TICKS_MAX = 4;
 /** The length of the axis if everything begins at once, and nothing ends. */
 const UNCHANGING_MS = 60_000;
 
+export type TimeAxis = {readonly beginMs: number; readonly endMs: number; readonly stepMs: number};
+
 /** The axis ends soon after the last change. */
-export function axisOf(lanes: readonly TimelineLane[]): {
-	readonly endMs: number;
-	readonly stepMs: number;
-} {
+export function axisOf(lanes: readonly TimelineLane[]): TimeAxis {
 	const changesMs = lanes.flatMap(({spans}) =>
 		spans.flatMap(({fromMs, toMs, atMostMs}) => [fromMs, atMostMs ?? toMs ?? 0]),
 	);
@@ -27,13 +26,19 @@ export function axisOf(lanes: readonly TimelineLane[]): {
 	const hasOpen = lanes.some(({spans}) =>
 		spans.some(({fromMs, toMs}) => toMs === null && fromMs > 0.85 * lastMs),
 	);
-	const endMs = hasOpen ? lastMs / 0.85 : lastMs;
-	const hoursMs = 3_600_000 * Math.ceil(endMs / TICKS_MAX / 3_600_000);
-	return {endMs, stepMs: STEPS_MS.find(stepMs => endMs <= (TICKS_MAX + 0.25) * stepMs) ?? hoursMs};
+	return axisBetween(0, hasOpen ? lastMs / 0.85 : lastMs);
 }
 
-export const listTicksMs = ({endMs, stepMs}: ReturnType<typeof axisOf>): readonly number[] =>
-	Array.from({length: Math.floor(endMs / stepMs) + 1}, (_, index) => index * stepMs);
+/** It begins at the last tick that is no later than `fromMs`. */
+export function axisBetween(fromMs: number, endMs: number): TimeAxis {
+	const lengthMs = endMs - fromMs;
+	const hoursMs = 3_600_000 * Math.ceil(lengthMs / TICKS_MAX / 3_600_000);
+	const stepMs = STEPS_MS.find(step => lengthMs <= (TICKS_MAX + 0.25) * step) ?? hoursMs;
+	return {beginMs: stepMs * Math.floor(fromMs / stepMs), endMs, stepMs};
+}
+
+export const listTicksMs = ({beginMs, endMs, stepMs}: TimeAxis): readonly number[] =>
+	range(beginMs, endMs + 1, stepMs);
 
 /** Such as `1:10 to 2:10`, `from 0:07`, `up to 42 s`, or the total of several spans. */
 export function describeTimes({spans}: TimelineLane): string {

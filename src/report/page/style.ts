@@ -3,6 +3,7 @@
  * something: the verdict, quorum, faults, limits. Every colour has a pattern, a word or a mark beside it. On a narrow
  * screen, a drawing that scrolls sideways has a shadow at the edge where it goes on.
  */
+import {LANES_STYLE} from '../lanes/style.ts';
 import {COLOURS} from './colours.ts';
 import {PRINT_STYLE} from './print-style.ts';
 import {LATENCY_STYLE} from '../drawing/latency-style.ts';
@@ -153,7 +154,6 @@ svg text { font-size: 11.5px; fill: var(--ink); unicode-bidi: plaintext; }
 	.phase-name { fill: var(--soft); letter-spacing: .02em; }
 	.fault { fill: var(--fault); } .inside { fill: var(--on-fault); }
 	.quorate { fill: var(--quorate); } .frozen { fill: var(--p1); } .counting { fill: var(--line); } .some-down { fill: var(--p2); } .twice { fill: var(--fail); }
-	.waits { fill: var(--risk); }
 	.down { fill: transparent; stroke: var(--faint); stroke-dasharray: 3 3; }
 	.command { fill: var(--paper); stroke: var(--tone); stroke-width: 1.4; path { fill: none; } }
 	.band-text { font-weight: 600; text-anchor: middle; pointer-events: none; }
@@ -162,6 +162,7 @@ svg text { font-size: 11.5px; fill: var(--ink); unicode-bidi: plaintext; }
 	.cursor { stroke: var(--ink); stroke-width: 1.6; }
 }
 .hatch-ground { fill: var(--hatch-a); } .hatch-line { fill: var(--hatch-b); } .stripe { fill: var(--stripe); }
+${LANES_STYLE}
 ${LATENCY_STYLE}
 ${PICTURE_STYLE}
 .topology {

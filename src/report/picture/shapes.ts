@@ -17,7 +17,7 @@ import type {
 import {ICON, LETTER_SIZE, lettersWidth, NAME_CHARACTER_WIDTH, usersWidth} from './units.ts';
 
 export type Shape = {
-	readonly tag: 'rect' | 'text' | 'polyline' | 'circle' | 'ellipse' | 'line' | 'path' | 'g';
+	readonly tag: 'rect' | 'text' | 'polyline' | 'circle' | 'ellipse' | 'line' | 'path' | 'g' | 'svg';
 	readonly attributes: Readonly<Record<string, string | number>>;
 	readonly text?: string;
 	readonly children?: readonly Shape[];
