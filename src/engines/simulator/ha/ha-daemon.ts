@@ -1,4 +1,5 @@
 /** pve-ha-lrm, pve-ha-crm and watchdog-mux of one host, which start and end together. */
+import {quantised} from '../clock.ts';
 import {
 	type Agent,
 	agentRound,
@@ -207,7 +208,8 @@ function createGuard(world: World, watchdog: Watchdog, due: () => void): Guard {
 		if (isOver) {
 			return;
 		}
-		if (resetDueMs(watchdog) <= world.nowMs) {
+		// The check comes at the nearest time that the clock can hold, which may be just before the deadline.
+		if (quantised(resetDueMs(watchdog)) <= world.nowMs) {
 			isOver = true;
 			due();
 		} else {
