@@ -84,3 +84,28 @@ test('advice names the ping that it takes out, and keeps it in the file', async 
 	t.is(specOf(text).pings, undefined);
 	t.regex(text, /^#> .*mean: 3ms[^]*on a Sunday/m);
 });
+
+test('the comments on a range outlast a rename and the removal of its first part', t => {
+	const own = `schemaVersion: 2
+name: four
+servers:
+  # Bought in 2021.
+  pve1..4: # One model.
+    # One port is enough.
+    interfaces: {eth0: {address: 10.0.0.$n/24}} # The LAN.
+switches: {sw: {}}
+cables:
+  pve1..4-sw: {ends: [pve$n.eth0, sw]} # Blue, 3 m.
+stack: {preset: proxmox-ve-9}
+`;
+	const {text} = after(
+		own,
+		{kind: 'rename', what: 'device', from: 'pve2', to: 'bob'},
+		{kind: 'remove-device', id: 'pve1'},
+	);
+	t.deepEqual(Object.keys(specOf(text).servers), ['bob', 'pve3', 'pve4']);
+	for (const comment of own.match(/# .*/g) ?? []) {
+		t.true(text.includes(comment), `${comment} is missing from\n${text}`);
+	}
+	t.regex(text, /bob-sw: .* # Blue, 3 m\./);
+});

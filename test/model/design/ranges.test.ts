@@ -120,7 +120,8 @@ for (const [title, edit, parts] of EDITS) {
 		const longForm = specOf(COMPANY);
 		edit(longForm);
 		t.deepEqual(networkOf(edited), networkOf(stringify(longForm)));
-		t.deepEqual(edited.match(/#.*/g), COMPANY.match(/#.*/g));
+		// Each part of a range that is split keeps its comments.
+		t.deepEqual([...new Set(edited.match(/#.*/g))], [...new Set(COMPANY.match(/#.*/g))]);
 		t.deepEqual(
 			parts.filter(part => !edited.includes(part)),
 			[],

@@ -27,8 +27,14 @@ export type CollectionLayout = Span & {
 	readonly hasLastComma: boolean;
 };
 
-/** An entry of the new text. `before` is the one whose place, lead and tail it takes. */
-export type NewEntry = {readonly before: YamlEntry | undefined; readonly body: string};
+/** An entry of the new text. `before` is the one whose place, lead and tail it takes. One without may bring a `tail`. */
+export type NewEntry = {
+	readonly before: YamlEntry | undefined;
+	readonly body: string;
+	readonly tail?: string;
+};
+
+const newTailOf = (entry: NewEntry | undefined): string => entry?.before?.tail ?? entry?.tail ?? '';
 
 /** Returns where a node's own text is, without its anchor. A block ends with its last line, whose comment belongs to its last entry. */
 export function spanOf(text: string, node: unknown): Span {
@@ -107,12 +113,12 @@ export function joinEntries(layout: CollectionLayout, entries: readonly NewEntry
 	}
 	const orphans = orphanedComments(old, entries);
 	const leadAt = (index: number, lead: string): string =>
-		belowComments(lead, entries[index - 1]?.before?.tail ?? '', spot);
+		belowComments(lead, newTailOf(entries[index - 1]), spot);
 	const pieces = entries.map(({before, body}, index) => {
 		const isLast = index === entries.length - 1;
 		const comma = spot.kind !== 'block' && (!isLast || layout.hasLastComma) ? ',' : '';
 		const lead = ((before && orphans.get(before)) ?? '') + leadOf(layout, entries, index);
-		return leadAt(index, lead) + body + comma + (before?.tail ?? '');
+		return leadAt(index, lead) + body + comma + newTailOf(entries[index]);
 	});
 	const closing = (orphans.get(undefined) ?? '') + layout.closing;
 	return spot.kind === 'block'

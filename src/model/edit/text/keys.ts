@@ -13,7 +13,12 @@ export function yamlKeyOf({item}: YamlEntry): string {
 
 export const isMerge = (entry: YamlEntry): boolean => yamlKeyOf(entry) === MERGE;
 
-export type PlacedKey = {readonly key: string; readonly before: YamlEntry | undefined};
+export type PlacedKey = {
+	readonly key: string;
+	readonly before: YamlEntry | undefined;
+	/** The range that it was split from, if an earlier key has taken that one's place. */
+	readonly splitFrom?: YamlEntry | undefined;
+};
 
 /**
  * An entry that is split, joined or renamed hands its place and its comments to its first successor, and so does a merge that is
@@ -37,10 +42,24 @@ export function placedKeys(
 	const isFree = (entry: YamlEntry | undefined): boolean =>
 		entry !== undefined && merged === null && !kept.has(entry) && unused.has(entry);
 	const merges = entries.filter(isMerge);
+	const renamed = findRenamed(byName, keys);
 	return keys.map((key, index) => {
 		const before = entryOf(key) ?? [entries[index], ...merges].find(isFree);
-		return {key, before: before !== undefined && unused.delete(before) ? before : undefined};
+		return before !== undefined && unused.delete(before)
+			? {key, before}
+			: {key, before: undefined, splitFrom: before ?? renamed.get(key)};
 	});
+}
+
+/** A new name that stands where an old one has gone is that one's, renamed. Returns the old one's entry for each. */
+function findRenamed(byName: ReadonlyMap<string, YamlEntry>, keys: readonly string[]) {
+	const [old, names] = [[...byName], keys.flatMap(key => namesInRangeKey(key))];
+	const kept = new Set(names);
+	return new Map(
+		(old.length === names.length ? old : []).flatMap(([name, entry], index) =>
+			kept.has(name) ? [] : [[names[index], entry] as const],
+		),
+	);
 }
 
 /** A merge fits if it gives the mapping no key too many. */

@@ -134,16 +134,20 @@ function mappingEntries(
 	const merges = keptMerges(writer, layout, value);
 	// Anchors count from where they stand, so the entries are patched in the order of the new text.
 	const entries = inWrittenOrder(placedKeys(written, value, merges?.value ?? null), written).map(
-		({key, before}) => ({
-			before,
-			body: bodyOf(
-				writer,
-				{key, before},
-				{old: before && old[yamlKeyOf(before)], value: value[key], spot},
-			),
-		}),
+		({key, before, splitFrom}) => {
+			// Each part of a range keeps its comments, so that they outlast the removal of any one.
+			const model = before ?? (hasCommentsToCopy(writer, splitFrom) ? splitFrom : undefined);
+			const change = {old: model && old[yamlKeyOf(model)], value: value[key], spot};
+			return {before, body: bodyOf(writer, {key, before: model}, change), tail: model?.tail ?? ''};
+		},
 	);
 	return inWrittenOrder([...(merges?.entries ?? []), ...entries], written);
+}
+
+/** An anchor must not be written twice. */
+function hasCommentsToCopy({text}: Writer, entry: YamlEntry | undefined): boolean {
+	const written = entry === undefined ? '' : text.slice(entry.start, entry.end) + entry.tail;
+	return /\s#/.test(written) && !/(?:^|\s)&\w/.test(written);
 }
 
 /** Returns the merges and what they stand for in the new text, or `null` if there is none or they no longer fit. */
