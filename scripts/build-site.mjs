@@ -7,6 +7,7 @@ import {build} from 'esbuild';
 import {loadNetwork} from '../build/src/app/design/load-network.js';
 import {COLOURS} from '../build/src/report/page/colours.js';
 import {LATENCY_STYLE} from '../build/src/report/drawing/latency-style.js';
+import {LANES_STYLE} from '../build/src/report/lanes/style.js';
 import {PICTURE_STYLE} from '../build/src/report/picture/style.js';
 import {licenceTexts, notePackages} from './release/contents.mjs';
 import {writeDocs} from './site/docs.mjs';
@@ -67,7 +68,7 @@ const sheets = [
 const style = (await Promise.all(sheets.map(name => readFile(join(PAGE, name), 'utf8')))).join('');
 await writeFile(
 	join(folder, 'style.css'),
-	`${COLOURS}\n${PICTURE_STYLE}\n${LATENCY_STYLE}\n${style}`,
+	`${COLOURS}\n${PICTURE_STYLE}\n${LATENCY_STYLE}\n${LANES_STYLE}\n${style}`,
 );
 await copyFile(join(PAGE, 'index.html'), join(folder, 'index.html'));
 const logo = await readFile(join(PAGE, 'logo.svg'), 'utf8');

@@ -25,6 +25,7 @@ export async function writeExamples(root, folder) {
 			examples.push({...entry, group, verdict, missesTwoMs});
 		}
 	}
+	examples.push((await copy('src/studio/designs/split-brain.yaml')).entry);
 	for (const file of await readdir(join(root, 'topology'))) {
 		if (file.endsWith('.yaml')) {
 			examples.push((await copy(join('topology', file))).entry);

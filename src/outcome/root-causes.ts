@@ -133,11 +133,15 @@ export function briefCauseOf({state, cause}: Disruption, {outcome}: WithOutcome)
 	return finer ?? (isOfQuorum ? 'no-quorum' : rootOf(cause));
 }
 
+/** Whether a guest's network is split, and users on the guest's own side would still reach it. */
+export const isOneSideOnly = (cause: Cause): boolean =>
+	cause.kind === 'network-split' && cause.hasSwitch;
+
 function whyUnreachable(cause: Cause, isAddressLost: boolean): BriefCause {
 	if (cause.extent === 'users-down') {
 		return 'own-users';
 	}
-	if (cause.kind === 'network-split' && cause.hasSwitch) {
+	if (isOneSideOnly(cause)) {
 		return 'other-side';
 	}
 	const needsAddress = cause.kind === 'no-gateway' || cause.kind === 'gateway-cut-off';

@@ -5,7 +5,7 @@ import type {Effect} from '../engines/interface/effect.types.ts';
 import {effectiveCable, touchedCables, type WireState} from '../engines/interface/effective.ts';
 import type {HistoryEvent} from '../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../engines/interface/run.types.ts';
-import {runTimeline} from '../engines/interface/timeline.ts';
+import {inTimeOrder, runTimeline} from '../engines/interface/timeline.ts';
 import type {Cable, Network} from '../model/network/network.types.ts';
 import type {Disruption} from '../outcome/outcome.types.ts';
 
@@ -103,6 +103,13 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 			faults: [...faults.values()].map(({title}) => title),
 		}),
 	};
+}
+
+/** The moment after the last event of a run. */
+export function lastMomentOf(network: Network, run: ScenarioRun, atMs: number): Moment {
+	const follower = followRun(network, {events: []});
+	inTimeOrder(run.events).forEach(follower.see);
+	return follower.moment(atMs);
 }
 
 /** Follows the nodes' corosync links. A node's view stays the same object until it changes, so that it is drawn only once. */

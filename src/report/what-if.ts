@@ -8,11 +8,11 @@ import {HARM_MS} from '../engines/readings/thresholds.ts';
 import {nodesText} from '../engines/readings/words.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {memberIds} from '../model/network/queries/lookup.ts';
-import {about, isLasting, idsOf, durationMs} from '../outcome/disruptions.ts';
+import {about, isLasting, idsOf, inState, durationMs} from '../outcome/disruptions.ts';
 import type {Disruption} from '../outcome/outcome.types.ts';
 import {longestPassingMs} from '../outcome/rows.ts';
 import {isNoticed, keepWorst, worstFirst, isSplitBrain} from '../outcome/severity.ts';
-import {listLanes} from '../outcome/words/lanes.ts';
+import {labelLane, listLanes} from '../outcome/words/lanes.ts';
 import {facts, table, list, aside} from './document/blocks.ts';
 import {blockLines} from './document/terminal.ts';
 import {describeDisruption, type Group} from '../outcome/words/disruption.ts';
@@ -34,7 +34,7 @@ import {listLines, TABLE_COLUMNS} from '../outcome/words/table/lines.ts';
 import {describeGuestsOf} from './what-if-guests.ts';
 import {titleWithSettings} from './words.ts';
 import {EVIDENCE_TAGS} from '../outcome/words/evidence.ts';
-import type {WhatIfRuns} from './what-if.types.ts';
+import type {WhatIfFindings, WhatIfLine, WhatIfRuns} from './what-if.types.ts';
 import {rootOf} from '../outcome/causes.ts';
 
 export function whatIfText(
@@ -43,28 +43,40 @@ export function whatIfText(
 	{verbose, ...options}: ScreenOptions & {readonly verbose: boolean},
 ): string {
 	const screen = screenOf(options);
-	const outcomes = [answer, ...answer.otherSeeds].map(({outcome}) => outcome);
-	const describeLasting = (entries: Group): string =>
-		answer.isRebuilding && entries.every(({cause}) => rootOf(cause) === 'copies')
-			? 'Ceph has rebuilt its copies'
-			: 'somebody acts';
-	const asked = {...answer, network, verbose, outcomes, describeLasting};
-	const lines = [
-		{label: 'Round trip', text: describeRoundTrips(network, answer.outcome.roundTrips ?? [])},
-		{label: 'Quorum', text: describeQuorum(asked)},
-		{label: 'Split brain', text: describeSplitBrain(asked)},
-		{label: 'Guests', text: describeGuestsOf(asked)},
-	];
-	const isUnknown = lines.some(({text}) => /\bunknown\b/.test(text));
-	const why = {label: 'Why', text: isUnknown && !verbose ? (answer.limits[0] ?? '') : ''};
 	const {lanes = listLanes(network, answer.outcome.disruptions), simulatedLanes = []} = answer;
+	const lines = listWhatIfLines(network, answer).filter(({label}) => !verbose || label !== 'Why');
+	const asked = {...askedOf(network, answer), verbose};
 	return blocksText([
 		headingLines(answer, screen, verbose),
-		...blockLines([facts([...lines, why])], screen),
+		...blockLines([facts(lines)], screen),
 		laneLines([{lanes}, {heading: 'In the simulator', lanes: simulatedLanes}], screen),
 		...(verbose ? detailLines(answer, asked, screen) : []),
 	]);
 }
+
+/** The four lines, and a fifth if one of them is unknown. The studio shows them too. */
+export function listWhatIfLines(network: Network, answer: WhatIfFindings): readonly WhatIfLine[] {
+	const asked = askedOf(network, answer);
+	const lines = [
+		{label: 'Round trip', text: describeRoundTrips(network, answer.outcome.roundTrips ?? [])},
+		{label: 'Quorum', text: describeOpenQuorum(asked) ?? describeQuorum(asked)},
+		{label: 'Split brain', text: describeSplitBrain(asked)},
+		{label: 'Guests', text: describeGuestsOf(asked)},
+	] as const;
+	const [why] = lines.some(({text}) => /\bunknown\b/.test(text)) ? answer.limits : [];
+	return why === undefined ? lines : [...lines, {label: 'Why', text: why}];
+}
+
+const askedOf = (network: Network, answer: WhatIfFindings) => ({
+	...answer,
+	network,
+	verbose: false,
+	outcomes: [answer, ...answer.otherSeeds].map(({outcome}) => outcome),
+	describeLasting: (entries: Group): string =>
+		answer.isRebuilding && entries.every(({cause}) => rootOf(cause) === 'copies')
+			? 'Ceph has rebuilt its copies'
+			: 'somebody acts',
+});
 
 function headingLines(
 	{faults, design, evidence, simulatedLanes}: WhatIfRuns,
@@ -107,6 +119,15 @@ const secondsText = (ms: number): string =>
 /** What a run may not have seen is no all-clear. */
 const unlessUnseen = (text: string, isUnseen: boolean): string =>
 	isUnseen ? `unknown (here: ${text})` : text;
+
+/** While the cluster is still reacting, nobody knows how a stall or a loss of quorum ends. */
+function describeOpenQuorum({outcome, isCutShort}: Asked): string | undefined {
+	const open = isCutShort === true ? about(outcome.disruptions, 'quorum').filter(isLasting) : [];
+	const [entry] = [...inState(open, 'without-quorum'), ...open];
+	return entry === undefined || open.some(isSplitBrain)
+		? undefined
+		: `${entry.state === 'stalled' ? 'stalled' : 'lost'} since ${testTimeText(entry.fromMs)}`;
+}
 
 function describeQuorum(asked: Asked): string {
 	const {network, outcomes} = asked;
@@ -163,10 +184,17 @@ function describeSplitBrain(asked: Asked): string {
 	if (found === undefined) {
 		return unlessUnseen('none', isHidden(asked, 'quorum'));
 	}
-	const texts = [...groupBy(found.toSorted(worstFirst), ({state}) => state).values()].map(
-		([worst]) =>
-			worst.subject === 'guest' ? 'guests run twice' : describeDisruption(asked.network, worst),
-	);
+	const kinds = [...groupBy(found.toSorted(worstFirst), ({state}) => state).values()];
+	// The line has no room for the reasons of more than two.
+	const texts = kinds.map(group => {
+		const [worst] = group;
+		if (worst.subject === 'guest') {
+			return 'guests run twice';
+		}
+		return kinds.length > 2 && worst.subject !== 'cluster'
+			? labelLane(asked.network, group)
+			: describeDisruption(asked.network, worst);
+	});
 	const starts = all.map(entries => minOf(entries.map(({fromMs}) => fromMs)));
 	return `from ${momentsText(starts)}${inSome(all.length, asked)}: ${texts.join('; ')}`;
 }

@@ -25,3 +25,14 @@ export type WhatIfRuns = WithOutcome &
 		/** What the engine cannot see of these faults, and other reasons for doubt. */
 		readonly limits: readonly string[];
 	};
+
+/** What the four lines and the timeline are made of. */
+export type WhatIfFindings = Omit<WhatIfRuns, 'design' | 'faults' | 'stops'> & {
+	/** Whether the cluster is still reacting, so that what has not ended may yet. */
+	readonly isCutShort?: boolean;
+};
+
+export type WhatIfLine = {
+	readonly label: 'Round trip' | 'Quorum' | 'Split brain' | 'Guests' | 'Why';
+	readonly text: string;
+};

@@ -8,7 +8,6 @@ import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {ringproof, ringproofHere} from '../_support/cli.ts';
 import {CLUSTER, UNTIL_REPAIR} from '../../src/outcome/disruptions.ts';
-import {describeDisruptions} from '../../src/studio/story/disruptions.ts';
 
 const DESIGN = 'topology/openvpn-two-node.yaml';
 const network = loadNetwork(readFileSync(DESIGN, 'utf8'), DESIGN);
@@ -75,12 +74,12 @@ test('space breaks the chosen thing, a second time mends it, and the nodes’ vi
 test('the screen says what is disrupted', async t => {
 	const {shown} = await watched(1, {});
 	const [first] = shown;
-	const harms = describeDisruptions(network, [
+	const disruptions = [
 		{...CLUSTER, ...UNTIL_REPAIR, state: 'split-brain', cause: {kind: 'two-quorums'}},
-	]);
+	] as const;
 	t.notRegex(textOf(first), /Split brain/);
 	t.regex(
-		textOf(first && {...first, scene: {...first.scene, harms}}),
+		textOf(first && {...first, scene: {...first.scene, disruptions}}),
 		/Split brain: two partitions/,
 	);
 });

@@ -36,11 +36,12 @@ test.serial(
 		await page.getByRole('heading', {name: 'What the real daemons do'}).waitFor({timeout: 200_000});
 		await sees('node pve2: quorate, 2 of 2 members');
 		await page.getByRole('button', {name: 'cable pve2-switch1: works'}).press('Enter');
+		await page.getByRole('button', {name: 'Cut', exact: true}).press('Enter');
 		await sees('cable pve2-switch1: cut');
 		await sees('node pve2: no quorum, 1 of 2 members');
 		await sees('node pve1: quorate, 1 of 2 members');
 		const events = page.locator('.story ol');
-		await events.getByText(/^pve2 is alone/).waitFor();
+		await events.getByText(/^pve2 has no quorum/).waitFor();
 		const ended = once(child, 'close');
 		child.kill('SIGINT');
 		const [code] = (await ended) as [number];

@@ -23,7 +23,8 @@ import {faultsSpanOf} from '../../src/outcome/history/read.ts';
 import type {Disruption, Subject} from '../../src/outcome/outcome.types.ts';
 import {STATES} from '../../src/outcome/states.ts';
 import {summarise} from '../../src/outcome/summary.ts';
-import {sceneAt} from '../../src/studio/play/scene.ts';
+import {readSoFar} from '../../src/outcome/history/so-far.ts';
+import {sceneOf} from '../../src/studio/play/scene.ts';
 import {haGuest, smallCluster, TWO_NODE} from '../_support/small-clusters.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import type {Downtime} from '../../src/outcome/history/downtimes.ts';
@@ -96,7 +97,10 @@ async function ask(design: Design, faults: readonly WhatIfFault[]): Promise<View
 		harm: harm
 			.flatMap(({entries = []}) => entries.flatMap(partsOf))
 			.filter(entry => entry.fromMs < toMs || entry.state === 'diverged'),
-		picture: sceneAt(network, beforeRepair, toMs - 1).disruptions,
+		picture: sceneOf(
+			network,
+			readSoFar(network, {history: beforeRepair, atMs: toMs - 1, evidence: run.evidence}),
+		).disruptions,
 		endMs: toMs - fromMs - 1,
 	};
 }

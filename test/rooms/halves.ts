@@ -26,6 +26,7 @@ export const SIDE = [
 	'long/explore-overruled',
 	'studio',
 	'live/studio',
+	'long/studio-replay',
 
 	// The packages, and what they need of a host
 	'machine',

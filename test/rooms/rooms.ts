@@ -184,6 +184,8 @@ export const ROOMS = {
 		'operations/acceptance/page',
 		'studio/guest-list',
 		'studio/small-things',
+		'studio/four-faults',
+		'studio/own-file',
 	],
 	processes: [
 		'app/browser',

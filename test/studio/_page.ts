@@ -6,6 +6,16 @@ import type {Locator, Page} from 'playwright-core';
 export const button = (page: Page, name: string | RegExp): Locator =>
 	page.getByRole('button', {name, exact: true}).first();
 
+/** Selects a part of the picture by keyboard, and presses one of its faults. */
+export async function breakPart(page: Page, part: string | RegExp, way: string): Promise<void> {
+	await button(page, part).press('Enter');
+	await button(page, way).click();
+}
+
+/** One of the four lines above the picture. */
+export const line = (page: Page, label: string): Locator =>
+	page.locator('.situation dl > div').filter({has: page.getByText(label, {exact: true})});
+
 export const showTab = (page: Page, name: string): Promise<void> =>
 	page.getByRole('tab', {name}).click();
 
@@ -68,7 +78,7 @@ export async function watchFor(page: Page, pattern: RegExp): Promise<() => Promi
 	const watch = await page.evaluateHandle<{wasShown: boolean}>(`{
 		const watch = {wasShown: false};
 		const observer = new MutationObserver(() => {
-			const labels = [...document.querySelectorAll('[aria-label]')].map(one => one.getAttribute('aria-label'));
+			const labels = [...document.querySelectorAll('[aria-label]')].map(one => one.getAttribute('aria-label') + (one.getAttribute('aria-description') ?? ''));
 			if ([...labels, document.body.textContent].some(text => ${String(pattern)}.test(text))) {
 				watch.wasShown = true;
 				observer.disconnect();

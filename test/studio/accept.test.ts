@@ -5,7 +5,7 @@ import type {Browser, Page} from 'playwright-core';
 import {startBrowser} from '../_support/browser.ts';
 import {shippedText} from '../_support/networks.ts';
 import {type Site, startSite, visit} from '../_support/site.ts';
-import {button, chooseFiles, showTab} from './_page.ts';
+import {button, chooseFiles, designOf, showTab} from './_page.ts';
 
 let browser: Browser;
 let site: Site;
@@ -83,3 +83,23 @@ test.serial('a tolerated miss of 2 ms is accepted by its limit (long)', async t 
 	t.is(titles.filter(title => title.includes('not below 2 ms')).length, 1);
 	t.deepEqual(incidents, []);
 });
+
+test.serial(
+	'the button that chooses a profile says so, and the risk is then accepted once (long)',
+	async t => {
+		t.timeout(300_000);
+		const {page, incidents} = await visit(t, browser, {...site, bypassCSP: true});
+		const far = TOLERATED.replace('1.5ms', '4ms').replace(', profile: pve-current', '');
+		await chooseFiles(page, {name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from(far)});
+		await page.getByRole('heading', {name: 'Two halls'}).waitFor();
+		await showTab(page, 'Findings');
+		const choose = button(page, 'Use the limits of pve-current');
+		await choose.click();
+		await choose.waitFor({state: 'detached'});
+		const chosen = await designOf(page);
+		t.regex(chosen, /profile: pve-current/);
+		const titles = await acceptAll(page, chosen);
+		t.deepEqual(titles, [...new Set(titles)]);
+		t.deepEqual(incidents, []);
+	},
+);

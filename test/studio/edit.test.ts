@@ -267,6 +267,19 @@ test('a word of three letters is no currency', t => {
 	t.like(price('500 chf'), {settings: [{value: '500 CHF'}]});
 });
 
+test('a dollar sign means the design’s dollar, or else that of the US', t => {
+	for (const [text, currency, value] of [
+		['$9800', 'EUR', '9800 USD'],
+		['9,800 $', 'EUR', '9800 USD'],
+		['$ 9800', 'CAD', '9800 CAD'],
+		['US$9800', 'CAD', '9800 USD'],
+	] as const) {
+		t.like(priceEdit(specOf(START), [{places: ['servers.node1']}], {text, currency}), {
+			settings: [{value}],
+		});
+	}
+});
+
 test('a part of the page that cannot be fetched is reported in the page’s own words', t => {
 	t.is(
 		formatErrorForPage(new TypeError('Failed to fetch dynamically imported module: part-A.js')),

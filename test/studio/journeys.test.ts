@@ -5,7 +5,7 @@ import {specOf} from '../../src/model/design/load-design.ts';
 import {startBrowser, violations} from '../_support/browser.ts';
 import {shippedText} from '../_support/networks.ts';
 import {arrive, type Site, startSite, visit} from '../_support/site.ts';
-import {button, designOf, downloaded, enter, flaws, showTab} from './_page.ts';
+import {button, designOf, downloaded, enter, flaws, line, showTab} from './_page.ts';
 
 const viewport = {width: 1366, height: 768};
 
@@ -223,10 +223,13 @@ test.serial('a company with an array, a firewall and two UPSs (long)', async t =
 	await button(page, /^node node1: quorate/).waitFor();
 	const firewall = button(page, /^\w+ fw1:/);
 	await firewall.click();
-	await page.locator('.situation').getByText('All 30 guests are unreachable').waitFor();
+	await button(page, 'No power').click();
+	await line(page, 'Guests').getByText('all 30 guests are unreachable').waitFor();
+	await button(page, 'Deselect fw1').click();
 	const {width = 0, height = 0} = (await firewall.boundingBox()) ?? {};
 	await firewall.click({position: {x: width - 8, y: height - 8}});
-	await page.getByText('All 30 guests are reachable again.').waitFor();
+	await button(page, 'No power').click();
+	await page.getByText(/^30 guests were unreachable for/).waitFor();
 	t.deepEqual(incidents, []);
 });
 

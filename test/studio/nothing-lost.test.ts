@@ -244,7 +244,7 @@ test.serial('a link holds every click, however late, and Events has every line (
 	const {page, incidents} = await arrive(t, browser, {address});
 	await button(page, 'cable node3-switch1: cut').waitFor();
 	await button(page, /^Show \d+ earlier events/).click();
-	t.is(await page.locator('.story li.broken').count(), 161);
+	t.is(await page.locator('.story li.fault').count(), 161);
 
 	await button(page, 'Share').click();
 	await page.getByRole('button', {name: 'Copy link', disabled: false}).waitFor();

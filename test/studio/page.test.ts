@@ -1,5 +1,6 @@
 /** The studio as a visitor has it before them: in Chromium, by mouse and keyboard, on a phone, in the dark. */
 import {readFileSync} from 'node:fs';
+import {readFile} from 'node:fs/promises';
 import {deflateRawSync} from 'node:zlib';
 import test from 'ava';
 import type {Browser, Page} from 'playwright-core';
@@ -7,7 +8,17 @@ import {specOf} from '../../src/model/design/load-design.ts';
 import {startStudio} from '../../src/studio/server/server.ts';
 import {COLOUR_RULES, startBrowser, violations} from '../_support/browser.ts';
 import {arrive, type Site, startSite, visit} from '../_support/site.ts';
-import {button, chooseFiles, designOf, enter, flaws, showTab, watchFor} from './_page.ts';
+import {lanOf} from './_lan.ts';
+import {
+	breakPart,
+	button,
+	chooseFiles,
+	designOf,
+	enter,
+	flaws,
+	showTab,
+	watchFor,
+} from './_page.ts';
 
 let browser: Browser;
 let site: Site;
@@ -101,11 +112,13 @@ test.serial(
 	async t => {
 		const {page, incidents} = await visit(t, browser, site);
 		await sees(page, 'node node3: quorate, 3 of 3 members');
-		const sawCountdown = await watchFor(page, /in \d+ s its watchdog resets it/);
+		const sawCountdown = await watchFor(page, /its watchdog resets it in \d+ s/);
 		const sawReset = await watchFor(page, /node node3: restarting after a reset by its watchdog/);
+		await press(page, 'cable node3-switch1');
+		await button(page, 'Cut').waitFor();
 		const nextFrame = await page.evaluate(`new Promise(resolve => {
 			const cable = document.querySelector('[aria-label="cable node3-switch1: works"]');
-			cable.dispatchEvent(new MouseEvent('click', {bubbles: true}));
+			document.querySelector('.ways button').click();
 			requestAnimationFrame(() => resolve(cable.getAttribute('aria-label')));
 		})`);
 		t.is(nextFrame, 'cable node3-switch1: cut', 'the next frame shows what was clicked');
@@ -118,10 +131,10 @@ test.serial(
 
 		await page.getByLabel('Look back').press('Home');
 		await sees(page, 'node node3: quorate, 3 of 3 members');
-		await press(page, /^switch switch1/);
+		await breakPart(page, /^switch switch1/, 'No power');
 		await press(page, 'Resume');
 		await sees(page, 'node node1: no quorum, 1 of 3 members');
-		t.is(await page.getByText('Cut node3-switch1').count(), 0, 'the cut never happened');
+		t.is(await page.getByText('node3-switch1 is cut').count(), 0, 'the cut never happened');
 		t.deepEqual(incidents, []);
 	},
 );
@@ -163,10 +176,11 @@ test.serial(
 
 		await button(page, 'Break').click();
 		await sees(page, 'node node3: quorate');
+		await press(page, 'cable node3-switch1');
+		await button(page, 'Cut').waitFor();
 		// Nothing has answered the first click when the second comes.
 		await page.evaluate(`
-			document.querySelector('[aria-label="cable node3-switch1: works"]')
-				.dispatchEvent(new MouseEvent('click', {bubbles: true}));
+			document.querySelector('.ways button').click();
 			[...document.querySelectorAll('nav button')].at(-1).click();
 		`);
 		await button(page, 'Copy link').click();
@@ -180,7 +194,7 @@ test.serial(
 test.serial('a link copied from `ringproof studio` lacks its secret, and opens (long)', async t => {
 	const studio = await startStudio({
 		readPage: async name => Buffer.from(await (await fetch(site.address + name)).arrayBuffer()),
-		design: readFileSync('topology/gallery/two-nodes-and-a-pi.yaml', 'utf8'),
+		readDesign: () => readFile('topology/gallery/two-nodes-and-a-pi.yaml', 'utf8'),
 		port: 0,
 		startLab: () => Promise.reject(new Error('No lab here')),
 	});
@@ -250,7 +264,7 @@ test.serial(
 	async t => {
 		const viewport = {width: 390, height: 800};
 		const {page} = await visit(t, browser, {...site, viewport, bypassCSP: true});
-		await press(page, /^cable node3-switch1/);
+		await breakPart(page, /^cable node3-switch1/, 'Cut');
 		await sees(page, 'node node3: no quorum, 1 of 3 members');
 		await press(page, 'Pause');
 		t.deepEqual(await violations(page), []);
@@ -328,7 +342,7 @@ test.serial(
 		})`);
 			return ((await busyS()) - before) / frames;
 		};
-		await press(page, /^cable node3-switch1/);
+		await breakPart(page, /^cable node3-switch1/, 'Cut');
 		const ofThree = await costOfFrame();
 		await chooseFiles(page, {
 			name: 'lan.yaml',
@@ -336,7 +350,7 @@ test.serial(
 			buffer: Buffer.from(lanOf(32)),
 		});
 		await sees(page, 'node n32: quorate');
-		await press(page, 'cable n32-sw: works');
+		await breakPart(page, 'cable n32-sw: works', 'Cut');
 		const ofMany = await costOfFrame();
 		t.log(
 			`main thread a frame: ${(ofThree * 1000).toFixed(2)} ms and ${(ofMany * 1000).toFixed(2)} ms`,
@@ -345,27 +359,6 @@ test.serial(
 		t.deepEqual(incidents, []);
 	},
 );
-
-/** Servers on one switch, each with a guest. */
-function lanOf(count: number): string {
-	const mapNames = (write: (name: string, number: number) => readonly [string, object]): object =>
-		Object.fromEntries(
-			Array.from({length: count}, (_, index) => write(`n${String(index + 1)}`, index + 1)),
-		);
-	return JSON.stringify({
-		schemaVersion: 1,
-		name: 'lan',
-		title: 'A large cluster',
-		switches: {sw: {}},
-		servers: mapNames((name, number) => [
-			name,
-			{interfaces: {eth0: {address: `10.0.0.${String(number)}/24`}}},
-		]),
-		cables: mapNames(name => [`${name}-sw`, {ends: [`${name}.eth0`, 'sw']}]),
-		services: mapNames((name, number) => [`vm${String(number)}`, {server: name}]),
-		stack: {preset: 'proxmox-ve-9'},
-	});
-}
 
 test.serial(
 	'what a stranger wrote into a link is text, or refused with a sentence (long)',

@@ -1,6 +1,7 @@
 /** The cluster beneath the page: what is clicked twice happens twice the same, and is described in sentences. */
 import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
+import {sum} from 'es-toolkit/math';
 import {init} from '../../src/app/init/init.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
@@ -13,25 +14,14 @@ import {
 } from '../../src/studio/play/failure-modes.ts';
 import {clicksOfScenario} from '../../scripts/site/incident-clicks.ts';
 import {plannedClick} from '../../src/studio/play/planned-click.ts';
-import {type Play, openPlay, repeatPlay} from '../../src/studio/play/play.ts';
+import {openPlay, repeatPlay} from '../../src/studio/play/play.ts';
 import {openRun} from '../../src/studio/play/run.ts';
-import {sceneAt} from '../../src/studio/play/scene.ts';
+import {lineOf, viewOf} from './_play.ts';
 import {tokenRounds} from '../../src/studio/play/token-way.ts';
 import {describeCableState, deviceCard} from '../../src/studio/story/card.ts';
-import {foldLines} from '../../src/studio/story/fold-lines.ts';
-import {describeScene} from '../../src/studio/story/headline.ts';
-import {createStory} from '../../src/studio/story/narrator.ts';
-import {CEPH_CLUSTER} from '../_support/chaos.ts';
-import {networkOf} from '../_support/networks.ts';
-import type {Network} from '../../src/model/network/network.types.ts';
 
 const FILE = 'src/studio/designs/three-servers.yaml';
 const network = loadNetwork(readFileSync(FILE, 'utf8'), FILE);
-
-function storyOf(design: Network, play: Play) {
-	const events = play.eventsFrom(0);
-	return createStory(design)(events, sceneAt(design, events, play.nowMs()));
-}
 
 const CUT = {fault: 'cable-cut', target: 'cable:node3-switch1', id: 'b1'};
 
@@ -58,14 +48,14 @@ test('the guests of a node that is frozen, or cut off from Ceph, are stalled', a
 		const play = await openPlay({network, seed: 1});
 		await play.act(step);
 		await play.pass(afterMs);
-		const nowMs = play.nowMs();
-		const scene = sceneAt(network, play.eventsFrom(0), nowMs);
+		const view = viewOf(network, play);
+		const {scene} = view;
 		const stalled = scene.guests.filter(({at, state}) => at === 'node3' && state === 'paused');
 		t.deepEqual(
 			stalled.map(({name}) => name),
 			['shop', 'files'],
 		);
-		t.regex(describeScene(network, {scene, nowMs, resetsDueMs: new Map()}).text, words);
+		t.regex(lineOf(view, 'Guests').text, words);
 	}
 });
 
@@ -90,43 +80,28 @@ test('a page that was open for long still gives a link that opens', t => {
 	});
 });
 
-test('the story tells of a second link only if that still works', async t => {
-	const twoLinks = networkOf(CEPH_CLUSTER);
-	const tellsOfSpare = async (...cables: readonly string[]): Promise<boolean> => {
-		const play = await openPlay({network: twoLinks, seed: 1});
-		for (const id of cables) {
-			await play.act({fault: 'cable-cut', target: `cable:${id}`, id});
-		}
-		await play.pass(15_000);
-		return storyOf(twoLinks, play).some(({source}) => source === 'links');
-	};
-	t.true(await tellsOfSpare('ring1'));
-	t.false(await tellsOfSpare('ring1', 'storage1'));
-});
-
 test('a server that is cut off is reset, and its guests run elsewhere; the story says so in this order', async t => {
 	const play = await openPlay({network, seed: 1});
 	await play.act(CUT);
 	await play.pass(180_000);
-	const events = play.eventsFrom(0);
-	const story = storyOf(network, play);
+	const {story, scene} = viewOf(network, play);
 	const places = [
-		/^Cut node3-switch1/,
+		/^node3-switch1 is cut/,
 		/token/,
-		/^node3 is alone: 1 of 3 votes/,
-		/^node3 is reset by watchdog/,
-		/^shop is running again, on node[12], after/,
-	].map(words => story.findIndex(({text}) => words.test(text)));
+		/^node3 has no quorum/,
+		/^node3 is reset. A watchdog/,
+		/^files, shop were down for .*Restarted on node[12]/,
+	].map(words => story.findIndex(({title, text}) => words.test(`${title}. ${text}`)));
 	t.deepEqual(
 		places,
 		places.toSorted((a, b) => a - b),
 	);
-	t.false(places.includes(-1), story.map(({text}) => text).join('\n'));
-	const {guests} = sceneAt(network, events, play.nowMs());
+	t.false(places.includes(-1), story.map(({title}) => title).join('\n'));
+	const {guests} = scene;
 	t.false(guests.some(({at, state}) => state === 'down' || at === 'node3'));
 });
 
-test('the failover of many guests is one sentence', async t => {
+test('the failover of many guests is one sentence for each round of the HA manager', async t => {
 	const many = loadNetwork(
 		init({network: 'redundant', storage: 'ceph', purpose: 'company-ha', guests: 30}).text,
 		'many.yaml',
@@ -134,25 +109,25 @@ test('the failover of many guests is one sentence', async t => {
 	const play = await openPlay({network: many, seed: 1});
 	await play.act({fault: 'node-kill', target: 'node:node3', id: 'b1'});
 	await play.pass(240_000);
-	const story = foldLines(storyOf(many, play));
-	t.deepEqual(
-		story.filter(({source}) => source === 'ha').map(({text}) => text),
-		['10 guests are running again.'],
+	const story = viewOf(many, play).story;
+	const counts = story.flatMap(({source, title}) =>
+		source === 'ha' ? Number.parseInt(title) : [],
 	);
+	t.is(sum(counts), 10);
+	t.true(counts.length <= 2);
 });
 
 test('the token waits in front of a cut, and goes round among those who are left', async t => {
 	const play = await openPlay({network, seed: 1});
 	await play.act(CUT);
 	await play.pass(100);
-	const events = play.eventsFrom(0);
-	const before = tokenRounds(network, sceneAt(network, events, play.nowMs()));
+	const before = tokenRounds(network, viewOf(network, play).scene);
 	t.deepEqual(
 		before.map(hops => hops.map(({cables}) => cables !== null)),
 		[[true, false, false]],
 	);
 	await play.pass(20_000);
-	const after = tokenRounds(network, sceneAt(network, play.eventsFrom(0), play.nowMs()));
+	const after = tokenRounds(network, viewOf(network, play).scene);
 	t.deepEqual(
 		after.map(hops => hops.map(({from}) => from)),
 		[['node1', 'node2']] as unknown,
@@ -181,10 +156,15 @@ test('what an incident does comes at its time, also for who went back; calm hour
 });
 
 test('everything that the page offers to break can be broken, in every shipped design (long)', t => {
-	for (const name of readdirSync('topology').filter(file => file.endsWith('.yaml'))) {
+	for (const name of readdirSync('topology', {recursive: true, encoding: 'utf8'}).filter(file =>
+		file.endsWith('.yaml'),
+	)) {
 		const design = loadNetwork(readFileSync(`topology/${name}`, 'utf8'), name);
 		const cables = design.cables.map(({id}) => ({kind: 'cable', id}) as const);
-		const ways = [...design.devices, ...cables].flatMap(thing => listFailureModes(design, thing));
+		const tunnels = design.overlays.map(({id}) => ({kind: 'tunnel', id}) as const);
+		const ways = [...design.devices, ...cables, ...tunnels].flatMap(thing =>
+			listFailureModes(design, thing),
+		);
 		const failures = judge({network: design, runs: []}).consequences;
 		const harms = [
 			...[...ways, ...listSharedFailureModes(design)].flatMap(way => way.harms),
@@ -214,7 +194,7 @@ test('a QDevice that one room has lost says so, and then that it votes for the o
 	}
 	const cardsAfter = async (ms: number) => {
 		await play.pass(ms);
-		const scene = sceneAt(rooms, play.eventsFrom(0), play.nowMs());
+		const scene = viewOf(rooms, play).scene;
 		return rooms.devices
 			.filter(({id}) => id === 'arbiter')
 			.map(device => deviceCard(rooms, device, {scene, resetsDueMs: new Map(), nowMs: 0}));
@@ -239,8 +219,7 @@ for (const [title, switchWord, cableWord] of [
 			await play.act({...harm, id: 'b1'});
 		}
 		await play.pass(1000);
-		const events = play.eventsFrom(0);
-		const now = {scene: sceneAt(pair, events, play.nowMs()), resetsDueMs: new Map(), nowMs: 0};
+		const now = {scene: viewOf(pair, play).scene, resetsDueMs: new Map(), nowMs: 0};
 		t.deepEqual(
 			pair.devices
 				.filter(({id}) => id === 'pi' || id === 'switch1')

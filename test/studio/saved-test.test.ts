@@ -13,7 +13,11 @@ const kill = (node: string, atMs: number): Click => ({
 });
 
 const outcomeOf = async (...clicks: readonly Click[]) =>
-	(await prove(design, {scenario: savedTest(design.network, clicks)})).result.outcome;
+	(
+		await prove(design, {
+			scenario: savedTest(design.network, {clicks, atMs: clicks.at(-1)?.atMs ?? 0}),
+		})
+	).result.outcome;
 
 test('saved clicks are a test: it passes where the cluster copes, and fails on an outage', async t => {
 	t.is(await outcomeOf(kill('node1', 90_000)), 'passed');

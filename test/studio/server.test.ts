@@ -13,7 +13,7 @@ async function started(t: ExecutionContext, startLab = noLab): Promise<Studio> {
 			: Promise.reject(new Error(name));
 	const studio = await startStudio({
 		readPage,
-		design: 'name: mine',
+		readDesign: () => Promise.resolve('name: mine'),
 		port: 0,
 		startLab,
 	});
@@ -98,7 +98,7 @@ test('the page learns why there is no lab', async t => {
 test('a port that is in use is no bug of Ringproof', async t => {
 	const options = {
 		readPage: () => Promise.resolve(new Uint8Array()),
-		design: null,
+		readDesign: () => Promise.resolve(null),
 		startLab: () => Promise.resolve(),
 	};
 	const first = await startStudio({...options, port: 0});

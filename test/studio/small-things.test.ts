@@ -9,7 +9,17 @@ import {startBrowser, violations} from '../_support/browser.ts';
 import {withKeys} from '../_support/key-edits.ts';
 import {shippedText} from '../_support/networks.ts';
 import {arrive, type Site, startSite, visit} from '../_support/site.ts';
-import {button, chooseFiles, designOf, enter, flaws, fragmentOf, showTab} from './_page.ts';
+import {
+	breakPart,
+	button,
+	chooseFiles,
+	designOf,
+	enter,
+	flaws,
+	fragmentOf,
+	line,
+	showTab,
+} from './_page.ts';
 
 let browser: Browser;
 let site: Site;
@@ -38,38 +48,41 @@ test.serial('a click repairs what an outage example broke (long)', async t => {
 	const {page, incidents} = await arrive(t, browser, site);
 	await button(page, 'Open a file or another example').click();
 	await button(page, /^A NIC fails, and both nodes stop/).click();
-	await button(page, /node2-vrack: (?:cut|no link)$/).press('Enter');
+	await button(page, /node2-vrack: (?:cut|no link)$/).waitFor();
+	await button(page, /^End the fault/).click();
 	await button(page, /node2-vrack: works$/).waitFor();
 	t.deepEqual(incidents, []);
 });
 
 test.serial(
-	'a click repairs a cable that a partition has cut, and a split brain has no green line (long)',
+	'a click ends the partition of an outage example, and its split brain (long)',
 	async t => {
 		const {page} = await arrive(t, browser, site);
 		await button(page, 'Open a file or another example').click();
 		await button(page, /^Two nodes lose contact/).click();
-		await page
-			.locator('.story li.bad')
-			.getByText(/^Split brain/)
-			.waitFor();
-		t.deepEqual(await page.locator('.story li.good').allInnerTexts(), []);
-		await button(page, /^cable .*: (?:cut|no link)$/).press('Enter');
-		await page.locator('.story li.repaired').waitFor();
+		await line(page, 'Split brain').getByText('two partitions have quorum').waitFor();
+		await button(page, /^End the fault/).click();
+		await page.locator('.story li.end').getByText('corosync had two quorums').waitFor();
+		await line(page, 'Split brain').getByText('none').waitFor();
+		t.is(await page.locator('.story li.repair').count(), 1);
 	},
 );
 
-test.serial('a click during a pause shows at once, and a second one repairs (long)', async t => {
-	const {page, incidents} = await visit(t, browser, site);
-	await button(page, /^node node3: quorate/).waitFor();
-	await button(page, 'Pause').click();
-	await button(page, /^node node3/).press('Enter');
-	await page.locator('.story li.broken').waitFor();
-	await page.locator('.situation:not(.good)').waitFor();
-	await button(page, /^node node3: no power/).press('Enter');
-	await page.locator('.story li.repaired').waitFor();
-	t.deepEqual(incidents, []);
-});
+test.serial(
+	'a fault during a pause shows at once, and a second click undoes it (long)',
+	async t => {
+		const {page, incidents} = await visit(t, browser, site);
+		await button(page, /^node node3: quorate/).waitFor();
+		await button(page, 'Pause').click();
+		await breakPart(page, /^node node3/, 'No power');
+		await page.locator('.story li.fault').waitFor();
+		await line(page, 'Guests').getByText('files and shop are down').waitFor();
+		await button(page, 'No power').click();
+		await page.locator('.story li.fault').waitFor({state: 'detached'});
+		await button(page, /^node node3: quorate/).waitFor();
+		t.deepEqual(incidents, []);
+	},
+);
 
 test.serial(
 	'a price stays in its field after a change of the part, and can be edited (long)',
@@ -119,14 +132,14 @@ test.serial('added NIC ports have a price field, which completes the total (long
 	t.deepEqual([await flaws(page), incidents], [[], []]);
 });
 
-test.serial('Gluster’s split brain is in the headline before any repair (long)', async t => {
+test.serial('Gluster’s split brain is in the four lines before any repair (long)', async t => {
 	const page = await playLink(t, {
 		design: shippedText('dedibox-gluster'),
 		clicks: [{atMs: 0, step: {fault: 'switch-down', target: 'switch:rpn', id: 'b1'}}],
 		atMs: 30_000,
 	});
-	await page.locator('.situation.bad').getByText('Split brain: the storage').waitFor();
-	t.deepEqual(await page.locator('.story li.good').allInnerTexts(), []);
+	await page.locator('.situation .harm').getByText('diverge').first().waitFor();
+	t.notRegex(await line(page, 'Split brain').innerText(), /none/);
 });
 
 test.serial('a later failure leaves the earlier events as they were (long)', async t => {
@@ -139,12 +152,12 @@ test.serial('a later failure leaves the earlier events as they were (long)', asy
 		atMs: 400_000,
 	});
 	const events = page.locator('.story li');
-	await page.locator('.story li.repaired').waitFor();
-	await page.locator('.situation.good').waitFor();
+	await page.locator('.story li.repair').waitFor();
+	await line(page, 'Guests').getByText('keep running').waitFor();
 	const before = await events.allInnerTexts();
 	t.true(before.some(text => text.includes('are down')));
-	await button(page, /^switch switch1/).press('Enter');
-	await events.getByText('No node has quorum').waitFor();
+	await breakPart(page, /^switch switch1/, 'No power');
+	await events.getByText('3 nodes have no quorum').first().waitFor();
 	await page.locator('.situation').getByText(/down/).waitFor();
 	const after = await events.allInnerTexts();
 	t.deepEqual(
@@ -154,14 +167,14 @@ test.serial('a later failure leaves the earlier events as they were (long)', asy
 });
 
 test.serial(
-	'the headline says that a node is off, and a shutdown is no loss of power (long)',
+	'the timeline says that a node is off, and a shutdown is no loss of power (long)',
 	async t => {
 		const page = await playLink(t, {
 			design: THREE,
 			clicks: [{atMs: 0, step: {fault: 'node-stop', target: 'node:node1', id: 'b1'}}],
 			atMs: 300_000,
 		});
-		await page.locator('.situation').getByText('node1 is off.').waitFor();
+		await page.locator('.lanes').getByText('node1 is shut down').waitFor();
 		t.is(await button(page, /^node node1: shut down/).count(), 1);
 	},
 );
@@ -181,11 +194,11 @@ test.serial('a guest’s address stays with the hoster of its own node (long)', 
 		clicks: [{atMs: 0, step: {fault: 'node-kill', target: 'node:node2', id: 'b1'}}],
 		atMs: 400_000,
 	});
-	const line = page.locator('.story li').getByText('keeps routing the address').first();
-	t.regex(await line.innerText(), /ovh\w* keeps routing/i);
+	const event = page.locator('.story li').getByText('keeps routing the address').first();
+	t.regex(await event.innerText(), /ovh\w* keeps routing/i);
 });
 
-test.serial('after Enter on a row of the table, the headline has the focus (long)', async t => {
+test.serial('after Enter on a row of the table, the four lines have the focus (long)', async t => {
 	const {page, incidents} = await visit(t, browser, site);
 	await showTab(page, 'Findings');
 	await page.locator('.matrix button:enabled').first().press('Enter');
@@ -221,7 +234,7 @@ test.serial(
 );
 
 test.serial(
-	'on a phone the whole headline shows, the picture and the slider keep their place, and a key moves by a second (long)',
+	'on a phone all four lines show, the picture and the slider keep their place, and a key moves by a second (long)',
 	async t => {
 		const viewport = {width: 390, height: 800};
 		const {page} = await visit(t, browser, {
@@ -235,7 +248,8 @@ test.serial(
 		const pictureTop = "document.querySelector('.picture').getBoundingClientRect().top + scrollY";
 		const [calm, running] = [await page.evaluate(pictureTop), await slider.boundingBox()];
 		await button(page, /^switch switch1/).click();
-		await headline.getByText(/No node has quorum/).waitFor();
+		await button(page, 'No power').click();
+		await line(page, 'Quorum').getByText(/^lost/).waitFor();
 		t.is(await page.evaluate(pictureTop), calm);
 		const {y = 0, height = Infinity} = (await headline.boundingBox()) ?? {};
 		t.true(y + height <= viewport.height + 1);

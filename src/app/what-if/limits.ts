@@ -44,7 +44,7 @@ import type {Runs} from '../../outcome/history/asked.ts';
 export function findLimits(
 	network: Network,
 	runs: Runs,
-	{outcome, row}: ReturnType<typeof judgeAskedFaults>,
+	{outcome, row, goesOn = false}: ReturnType<typeof judgeAskedFaults> & {readonly goesOn?: boolean},
 ): {readonly limits: readonly string[]; readonly unseen: readonly BlindSpot[]} {
 	const [run] = runs;
 	const stall = stallOf(network, run);
@@ -52,7 +52,7 @@ export function findLimits(
 	const doubts = [
 		...(fact ? [describeDoubt(fact, {network, run}).join(' ')] : []),
 		...describeUnclear(row),
-		...describeChance(network, run),
+		...describeChance(network, run, goesOn),
 	];
 	const engine = run.evidence === 'measured' ? 'lab' : 'simulator';
 	const mayHideQuorum =
@@ -186,7 +186,7 @@ const isBriefDelay = (effects: readonly Effect[]): boolean =>
 	);
 
 /** A cluster that loses packets at random can look settled, and fall apart a minute later. */
-function describeChance(network: Network, run: ScenarioRun): readonly string[] {
+function describeChance(network: Network, run: ScenarioRun, goesOn: boolean): readonly string[] {
 	const {faults, repairMs} = runTimeline(network, run);
 	const isRandom = (effect: Effect): boolean => {
 		const {
@@ -200,9 +200,6 @@ function describeChance(network: Network, run: ScenarioRun): readonly string[] {
 		);
 	};
 	const isSampled = faults.some(({effects, toMs}) => toMs >= repairMs && effects.some(isRandom));
-	return isSampled
-		? [
-				'Packets are lost at random, so a quiet moment proves little. Give that fault a time, such as `for=30min`.',
-			]
-		: [];
+	const advice = goesOn ? '' : ' Give that fault a time, such as `for=30min`.';
+	return isSampled ? [`Packets are lost at random, so a quiet moment proves little.${advice}`] : [];
 }

@@ -1,4 +1,5 @@
 /** What `studio` does with its flags. */
+import {readInput} from '../../core/files/read.ts';
 import {once} from 'node:events';
 import {spawn} from 'node:child_process';
 import {requireAble} from '../../app/unsupported-features.ts';
@@ -25,10 +26,12 @@ export async function openStudio(
 ): Promise<number> {
 	const readPage = (name: string): Promise<Uint8Array> => ownBytes(`build/site/${name}`);
 	await providePage(terminal);
-	const design = file === undefined ? null : (await readDesign(file)).text;
+	// A mistake in the file ends the command. One that is made later opens in the page's editor.
+	await (file === undefined ? null : readDesign(file));
+	const readText = async () => (file === undefined ? null : readInput(file, 'design'));
 	return interruptible(terminal, async guard => {
 		const startOn = (wanted: number): Promise<Studio> =>
-			startStudio({readPage, design, port: wanted, startLab});
+			startStudio({readPage, readDesign: readText, port: wanted, startLab});
 		const studio = await (port === undefined
 			? startOn(USUAL_PORT).catch(() => startOn(0))
 			: startOn(port));

@@ -1,4 +1,6 @@
 /** Follows a lab until the user quits: reads keys, starts and ends faults, and shows each node's view. */
+import {readSoFar} from '../../outcome/history/so-far.ts';
+import {watchRest} from '../../engines/scenario/rest.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -6,7 +8,7 @@ import {createLab, type ScenarioLab} from '../../engines/scenario/lab.ts';
 import {patienceFor} from '../../engines/scenario/patience.ts';
 import type {Watched} from './view.ts';
 import {type WatchedPart, listWatchedParts} from './watched-parts.ts';
-import {nextReadingMs, type Scene, sceneAt} from '../../studio/play/scene.ts';
+import {nextReadingMs, type Scene, sceneOf} from '../../studio/play/scene.ts';
 
 export type Key = 'up' | 'down' | 'toggle' | 'heal' | 'quit';
 
@@ -48,7 +50,10 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 			return;
 		}
 		if (read === undefined || news.length > 0 || nowMs >= read.dueMs) {
-			const scene = sceneAt(network, history, nowMs);
+			const scene = sceneOf(
+				network,
+				readSoFar(network, {history, atMs: nowMs, evidence: engine.evidence}),
+			);
 			read = {scene, dueMs: nextReadingMs(scene, history.at(-1)?.atMs ?? 0)};
 		}
 		const {scene} = read;
@@ -58,6 +63,7 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 		await engine.startCluster(lab.members);
 		await lab.waitForHealthy(patienceFor(network).formLimitMs);
 	}
+	const lookAtRest = watchRestIfShown(lab, options);
 	for (const part of options.broken) {
 		await toggle(lab, part, broken);
 	}
@@ -81,10 +87,15 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 		refresh();
 		// The simulator's clock advances in fixed steps, so a remainder below one step would never pass.
 		await lab.pass(Math.ceil(Math.min(STEP_MS, endMs - engine.nowMs())));
+		await lookAtRest();
 		await pace(STEP_MS);
 	}
 	refresh();
 }
+
+/** Only the screen needs to know, and the notes would otherwise be printed as events. */
+const watchRestIfShown = (lab: ScenarioLab, {show}: WatchLabOptions) =>
+	show === undefined ? () => Promise.resolve() : watchRest(lab);
 
 async function toggle(lab: ScenarioLab, part: WatchedPart, broken: Set<string>): Promise<void> {
 	if (broken.delete(part.id)) {

@@ -1,4 +1,6 @@
 /** The screen of `watch` as lines: what each node believes, what is disrupted, which links are down, what can be broken, what happened last. */
+import {isSplitBrain} from '../../outcome/severity.ts';
+import {describeGroup, groupAlike, isRestarted} from '../../outcome/words/disruption.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import {Chalk, type ChalkInstance} from 'chalk';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
@@ -37,8 +39,8 @@ const HARMS_MAX = 4;
 export function watchLines(watched: Watched, {columns, rows, colour}: Size): readonly string[] {
 	const paint = new Chalk({level: colour ? 1 : 0});
 	const {network, scene, nowMs, parts, history} = watched;
-	const harms = scene.harms.slice(0, HARMS_MAX);
-	const nodes = [...nodeLines(watched, paint), ...harms.map(({text}): Line => [text, paint.red])];
+	const harms = describeHarms(watched).slice(0, HARMS_MAX);
+	const nodes = [...nodeLines(watched, paint), ...harms.map((text): Line => [text, paint.red])];
 	const room = Math.max(2, rows - FIXED_ROWS);
 	const partRows = Math.min(parts.length, Math.max(2, room - nodes.length - EVENTS_MIN));
 	const eventRows = Math.max(0, room - nodes.length - partRows);
@@ -64,6 +66,22 @@ export function watchLines(watched: Watched, {columns, rows, colour}: Size): rea
 }
 
 type Line = readonly [text: string, style?: ChalkInstance];
+
+/** The nodes' own lines say who has quorum. Nobody knows yet how long anything lasts. */
+function describeHarms({network, scene}: Watched): readonly string[] {
+	const harms = scene.disruptions
+		.filter(
+			entry => isSplitBrain(entry) || (entry.subject !== 'node' && entry.subject !== 'cluster'),
+		)
+		.map(({atMostMs: _, ...entry}) => ({
+			...entry,
+			toMs: null,
+			...(isRestarted(entry) && {cause: {kind: 'restarted'} as const}),
+		}));
+	return groupAlike(network, harms).map(
+		group => (isSplitBrain(group[0]) ? 'Split brain: ' : '') + describeGroup(network, group),
+	);
+}
 
 function nodeLines({network, scene}: Watched, paint: ChalkInstance): readonly Line[] {
 	const isSplit = hasState(scene.disruptions, 'cluster', 'split-brain');

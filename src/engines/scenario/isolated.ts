@@ -2,7 +2,6 @@
  * Runs each scenario on a simulator of its own. A run then depends on the design, its plan and the seed alone: any thread may
  * take it, and `--scenario` repeats it.
  */
-import {createPrng} from '../../core/prng.ts';
 import type {Engine} from '../interface/engine.types.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -15,7 +14,7 @@ import {
 	openSession,
 	runOne,
 } from './runner.ts';
-import {WARM_UP_MS} from './warm-up.ts';
+import {restBeforeStepsMs} from './warm-up.ts';
 
 export type ScenarioJob = {
 	readonly kind: 'scenario';
@@ -26,9 +25,6 @@ export type ScenarioJob = {
 };
 
 export type RunJob = (job: ScenarioJob) => Promise<ScenarioRun>;
-
-/** The length of the HA manager's round. The seed decides where in it the first fault happens. */
-const ROUND_MS = 10_000;
 
 /**
  * The JOIN messages after which a ramp without expectations is stopped. It looks for the value at which the cluster breaks,
@@ -63,8 +59,7 @@ export function createJobRunner(
 	const neverForms = new Set<number>();
 	return async ({plan, seed, showsStart}) => {
 		const engine = await engineWith(seed);
-		const restMs = WARM_UP_MS + Math.floor(ROUND_MS * createPrng(seed, 'first fault').next());
-		const session = openSession(engine, network, restMs);
+		const session = openSession(engine, network, restBeforeStepsMs(seed));
 		if (plan.refusal === null) {
 			await engine.up();
 		}

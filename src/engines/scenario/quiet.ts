@@ -197,7 +197,7 @@ function hasJustMoved({history, nowMs}: Engine): boolean {
 const MEMBERSHIPS_MAX = 12;
 
 /** Whether the cluster has kept re-forming for as long as a whole failover takes. */
-function isFlapping({history, nowMs}: Engine, fromMs: number): boolean {
+export function isFlapping({history, nowMs}: Engine, fromMs: number): boolean {
 	if (nowMs() < fromMs) {
 		return false;
 	}

@@ -1,4 +1,5 @@
 /** Lets new corosync links age before a fault hits them, so that a test has the same result however long its lab has been running. */
+import {createPrng} from '../../core/prng.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ScenarioLab} from './lab.ts';
 
@@ -20,3 +21,10 @@ export async function warmUp({engine, network, pass}: ScenarioLab): Promise<void
 		await pass(leftMs);
 	}
 }
+
+/** The length of the HA manager's round. The seed decides where in it the first fault happens. */
+const ROUND_MS = 10_000;
+
+/** How long a simulated cluster runs between its forming and the first step. */
+export const restBeforeStepsMs = (seed: number): number =>
+	WARM_UP_MS + Math.floor(ROUND_MS * createPrng(seed, 'first fault').next());

@@ -1,4 +1,6 @@
 /** Reads the round trips of a run for its outcome: how long they were, and between which nodes they exceeded the design's limit. */
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {hasKind} from '../../core/of-kind.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {PathPair} from '../../engines/readings/measurements/forecast-round-trips.ts';
 import type {Reading} from './reading.ts';
@@ -18,11 +20,9 @@ import {situationAfter} from '../../engines/readings/situation.ts';
 
 /** Times count from the beginning of the reading. There is no entry for a time in which no two nodes reach each other. */
 export function readRoundTrips({network, run, within}: Reading): readonly RoundTrips[] {
-	const limitsMs = idleLimitsOf(network.requirements).map(({value}) => value);
-	const limitMs = limitsMs.length === 0 ? TARGET_RTT_MS : minOf(limitsMs);
 	const entries = listPathStates(network, run).flatMap(({evidence, lacksQueues, ...state}) =>
 		clip([state], within).flatMap(span => {
-			const figures = summarize(listRelevant(network, state.pairs), limitMs);
+			const figures = summarize(network, state.pairs);
 			return figures === undefined
 				? []
 				: {
@@ -37,7 +37,24 @@ export function readRoundTrips({network, run, within}: Reading): readonly RoundT
 	return joinAlike(entries);
 }
 
-function summarize(pairs: readonly PathPair[], limitMs: number) {
+/** The round trips under the faults that are in force at the end of a run, however briefly they have been. */
+export function readLastRoundTrips(network: Network, run: ScenarioRun): readonly RoundTrips[] {
+	const now = situationAfter(network, run.events);
+	const figures = summarize(network, forecastRoundTrips(network, now));
+	const evidence = run.evidence === 'measured' ? 'static' : run.evidence;
+	const queues = hasKind(now.broken.effects, 'load') && {lacksQueues: true as const};
+	return figures === undefined ? [] : [{fromMs: 0, toMs: null, evidence, ...figures, ...queues}];
+}
+
+/** The design's limit for a round trip between two nodes. */
+export function roundTripLimitMs({requirements}: Network): number {
+	const limitsMs = idleLimitsOf(requirements).map(({value}) => value);
+	return limitsMs.length === 0 ? TARGET_RTT_MS : minOf(limitsMs);
+}
+
+function summarize(network: Network, all: readonly PathPair[]) {
+	const limitMs = roundTripLimitMs(network);
+	const pairs = listRelevant(network, all);
 	const slowest = maxBy(pairs, ({p99Ms}) => p99Ms ?? 0);
 	if (slowest === undefined) {
 		return undefined;

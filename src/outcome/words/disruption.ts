@@ -2,6 +2,7 @@
  * Puts disruptions into English: who, in which state, for how long, and why. Reasons, what-ifs, tests, stories and the studio all take their words
  * from here. A whole clause is in the present tense, whether it was forecast or seen in a run, so that it can follow "If pve1 fails,".
  */
+import {isOneSideOnly} from '../root-causes.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {listed, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
@@ -57,6 +58,9 @@ export function describeState(network: Network, entry: Disruption): string {
 	}
 	if (cause.kind === 'node-frozen') {
 		return STATE_WORDS.frozen;
+	}
+	if (isOneSideOnly(cause)) {
+		return `${word} from the other side`;
 	}
 	return cause.extent === 'some-users' ? `${word} to some users` : word;
 }

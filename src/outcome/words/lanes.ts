@@ -1,4 +1,5 @@
 /** The lanes of a timeline: one for each fault, and then one for each state of like subjects. All are of one run of one engine. */
+import {isOneSideOnly} from '../root-causes.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {minOf, maxOf} from '../../core/lists.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
@@ -65,7 +66,10 @@ export function listLanes(
 	disruptions: readonly Disruption[],
 	{faults = [], showsStalls = false}: Shown = {},
 ): readonly TimelineLane[] {
-	const entries = withoutOutdone(disruptions.filter(entry => isShown(entry, showsStalls)));
+	const entries = withoutOutdone(
+		disruptions.filter(entry => isShown(entry, showsStalls)),
+		true,
+	);
 	const apart = groupSubjects(network, entries, true);
 	const room = LANES_MAX - Math.min(faults.length, FAULT_LANES_MIN);
 	const all = apart.length > room ? groupSubjects(network, entries, false) : apart;
@@ -73,6 +77,28 @@ export function listLanes(
 	const lanes = all.filter(group => kept.includes(group)).map(group => toLane(network, group));
 	return lanes.length === 0 ? [] : [...foldFaults(faults, LANES_MAX - lanes.length), ...lanes];
 }
+
+/** Beyond this many lanes, subjects in one state share a lane whatever their times. */
+const LANES_APART_MAX = 12;
+
+/** The lanes of a run that goes on. None is left out, and a later fault takes none away. */
+export function listLanesSoFar(
+	network: Network,
+	disruptions: readonly Disruption[],
+	faults: readonly TimelineLane[],
+): readonly TimelineLane[] {
+	const entries = listEntriesSoFar(disruptions);
+	const apart = groupSubjects(network, entries, true);
+	const groups = apart.length > LANES_APART_MAX ? groupSubjects(network, entries, false) : apart;
+	return [...faults, ...groups.map(group => toLane(network, group))];
+}
+
+/** What those lanes are made of, with one subject in each entry. */
+export const listEntriesSoFar = (disruptions: readonly Disruption[]): readonly Disruption[] =>
+	withoutOutdone(
+		disruptions.filter(entry => isShown(entry, entry.subject === 'cluster')),
+		false,
+	);
 
 function foldFaults(faults: readonly TimelineLane[], room: number): readonly TimelineLane[] {
 	if (faults.length <= room) {
@@ -97,8 +123,14 @@ function isShown(entry: Disruption, showsStalls: boolean): boolean {
 
 const isLesser = ({state}: Disruption): boolean => state === 'paused' || state === 'unreachable';
 
-/** Gives each entry one subject. A guest is down from when its users lost it, and has no other lane meanwhile, or if it is lost for good. */
-function withoutOutdone(disruptions: readonly Disruption[]): readonly Disruption[] {
+/**
+ * Gives each entry one subject. A guest is down from when its users lost it, and has no other lane
+ * meanwhile, or if a run that `isOver` has lost it for good.
+ */
+function withoutOutdone(
+	disruptions: readonly Disruption[],
+	isOver: boolean,
+): readonly Disruption[] {
 	const all = disruptions.flatMap(entry => entry.ids.map(id => ({...entry, ids: [id]})));
 	return [...groupBy(all, ({subject, ids}) => `${subject} ${ids.join()}`).values()].flatMap(own => {
 		const stops = inState(own, 'down', 'read-only');
@@ -107,7 +139,7 @@ function withoutOutdone(disruptions: readonly Disruption[]): readonly Disruption
 			spanOf(entry).toMs >= stop.fromMs - 1000 &&
 			spanOf(entry).toMs <= spanOf(stop).toMs;
 		const isOutdone = (entry: Disruption): boolean =>
-			stops.some(stop => leadsInto(entry, stop) || (isLesser(entry) && isLasting(stop)));
+			stops.some(stop => leadsInto(entry, stop) || (isOver && isLesser(entry) && isLasting(stop)));
 		return own
 			.filter(entry => !isOutdone(entry))
 			.map(entry => {
@@ -122,19 +154,21 @@ const ALIKE_MS = 30_000;
 
 const ORDER: readonly Subject[] = ['cluster', 'node', 'store', 'address', 'guest'];
 
+/** Entries with the same key can share a lane. */
+export function laneKeyOf(network: Network, entry: Disruption): string {
+	const isStore = entry.subject === 'store' && entry.state !== 'diverged';
+	return [entry.subject, ...(isStore ? entry.ids : describeVerb(network, [entry]))].join();
+}
+
 /** Groups the entries by their state, and with `byTimes` also by when each subject was in it. */
 function groupSubjects(
 	network: Network,
 	entries: readonly Disruption[],
 	byTimes: boolean,
 ): readonly Group[] {
-	const stateOf = (entry: Disruption): string =>
-		entry.subject === 'store' && entry.state !== 'diverged'
-			? entry.ids.join()
-			: describeVerb(network, [entry], 1);
-	const groups = [
-		...groupBy(entries, entry => `${entry.subject} ${stateOf(entry)}`).values(),
-	].flatMap(alike => (byTimes ? splitByTimes(alike) : [alike]));
+	const groups = [...groupBy(entries, entry => laneKeyOf(network, entry)).values()].flatMap(alike =>
+		byTimes ? splitByTimes(alike) : [alike],
+	);
 	const beginMs = (group: Group): number => minOf(group.map(({fromMs}) => fromMs));
 	const endMs = (group: Group): number => maxOf(group.map(({toMs}) => toMs ?? Number.MAX_VALUE));
 	return groups.sort(
@@ -180,12 +214,19 @@ function joinSpans(spans: TimelineLane['spans']): TimelineLane['spans'] {
 }
 
 function toLane(network: Network, group: Group): TimelineLane {
-	const ids = idsOf(group);
 	return {
-		label: `${nameBriefly(group[0].subject, ids)} ${describeVerb(network, group, ids.length)}`,
+		label: labelLane(network, group),
 		kind: group.every(({state}) => state === 'paused' || state === 'stalled') ? 'wait' : 'loss',
 		spans: joinSpans(group),
 	};
+}
+
+/** Such as `vm1, vm4 are down`, or `vm1, vm4 were down`. */
+export function labelLane(network: Network, group: Group, tense: Tense = 'present'): string {
+	const ids = idsOf(group);
+	const [verb, rest] = describeVerb(network, group);
+	const [one, many] = VERB_FORMS[verb][tense];
+	return `${nameBriefly(group[0].subject, ids)} ${oneOrMany(ids, one, many)} ${rest}`.trimEnd();
 }
 
 const NAMES_LENGTH_MAX = 14;
@@ -207,26 +248,55 @@ function nameBriefly(subject: Subject, ids: readonly string[]): string {
 export const nameStore = (store: string): string =>
 	store === 'ceph' ? storeText(store) : store.slice(store.indexOf(':') + 1);
 
-const VERBS: Partial<Record<Disruption['state'], readonly [one: string, many: string]>> = {
-	'without-quorum': ['has no quorum', 'have no quorum'],
-	overfilled: ['lacks memory', 'lack memory'],
-	stalled: ['stalls', 'stall'],
-	'split-brain': ['has two quorums', 'have two quorums'],
-	failed: ['fails writes', 'fail writes'],
-	diverged: ['diverges', 'diverge'],
-	unheld: ['has no holder', 'have no holder'],
-	'runs-twice': ['runs twice', 'run twice'],
+type Tense = 'present' | 'past';
+
+const regular = (one: string, many: string, past: string) =>
+	({present: [one, many], past: [past, past]}) as const;
+
+/** Each has the form for one subject, and that for many. */
+const VERB_FORMS = {
+	be: {present: ['is', 'are'], past: ['was', 'were']},
+	have: regular('has', 'have', 'had'),
+	lack: regular('lacks', 'lack', 'lacked'),
+	lose: regular('loses', 'lose', 'lost'),
+	stall: regular('stalls', 'stall', 'stalled'),
+	'stall or fail': regular('stalls or fails', 'stall or fail', 'stalled or failed'),
+	fail: regular('fails', 'fail', 'failed'),
+	diverge: regular('diverges', 'diverge', 'diverged'),
+	run: regular('runs', 'run', 'ran'),
+	wait: regular('waits', 'wait', 'waited'),
+} as const;
+
+type Predicate = readonly [verb: keyof typeof VERB_FORMS, rest: string];
+
+const PREDICATES: Partial<Record<Disruption['state'], Predicate>> = {
+	'without-quorum': ['have', 'no quorum'],
+	overfilled: ['lack', 'memory'],
+	stalled: ['stall', ''],
+	'split-brain': ['have', 'two quorums'],
+	failed: ['fail', 'writes'],
+	diverged: ['diverge', ''],
+	unheld: ['have', 'no holder'],
+	'runs-twice': ['run', 'twice'],
 };
 
-function describeVerb(network: Network, group: Group, count: number): string {
+function describeVerb(network: Network, group: Group): Predicate {
 	const [{state, cause, ids}] = group;
 	if (group.some(entry => entry.state !== state)) {
-		return 'stalls or fails';
+		return ['stall or fail', ''];
 	}
 	if (state === 'paused' && cause.kind !== 'node-frozen') {
-		const store = nameStore(guestNamed(network, ids[0] ?? '')?.storage ?? '');
-		return `${oneOrMany(count, 'waits', 'wait')} for ${store}`;
+		return ['wait', `for ${nameStore(guestNamed(network, ids[0] ?? '')?.storage ?? '')}`];
 	}
-	const word = STATE_WORDS[state === 'paused' ? 'frozen' : state];
-	return oneOrMany(count, ...(VERBS[state] ?? [`is ${word}`, `are ${word}`]));
+	if (state === 'unreachable') {
+		return describeUnreachable(cause);
+	}
+	return PREDICATES[state] ?? ['be', STATE_WORDS[state === 'paused' ? 'frozen' : state]];
+}
+
+function describeUnreachable(cause: Disruption['cause']): Predicate {
+	if (isOneSideOnly(cause)) {
+		return ['lose', 'the other side'];
+	}
+	return cause.extent === 'some-users' ? ['lose', 'some users'] : ['be', STATE_WORDS.unreachable];
 }

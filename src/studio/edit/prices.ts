@@ -103,9 +103,15 @@ export function changePriceEdit(
 	return {kind: 'set', settings};
 }
 
+/** `$` means the design's currency if that is one of these, and else the US dollar. */
+const DOLLARS: ReadonlySet<string> = new Set(['AUD', 'CAD', 'HKD', 'MXN', 'NZD', 'SGD', 'TWD']);
+
 /** Reads one price, and gives a bare number the currency. `9.800` is refused with its own hint, since its dot could mean either. */
 function readAmount(text: string, currency: string) {
-	const written = /^[\d\s.,'’]+$/.test(text) ? `${text} ${currency}` : text;
+	const dollar = DOLLARS.has(currency) ? currency : 'USD';
+	const written = /^[\d\s.,'’]+$/.test(text)
+		? `${text} ${currency}`
+		: text.replace(/^\$|(?<=[\d\s])\$$/, dollar);
 	const [, thousands, afterDot] = /^\D*(\d{1,3})\.(\d{3})\D*$/.exec(text) ?? [];
 	const price = parsePrice(written) ?? parsePrice(written.toUpperCase());
 	// Any word of three letters has the form of a currency, also `net`.

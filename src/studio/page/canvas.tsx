@@ -1,4 +1,5 @@
 /** The picture, with its toolbar above and the time controls below. */
+import {Breaking} from './tools/breaking.tsx';
 import {isDirect, linesAt, writtenNodes} from '../../model/edit/spec.ts';
 import {Controls} from './controls.tsx';
 import {chosen} from './visitor-actions.ts';
@@ -7,8 +8,8 @@ import {ClusterPicture} from './picture/picture.tsx';
 import {EditButton} from './properties/fields.tsx';
 import {Message} from './message.tsx';
 import {setMode} from './simulation.ts';
-import {SituationLine} from './situation.tsx';
-import {mode, stage} from './store.ts';
+import {Situation} from './situation.tsx';
+import {isStacked, mode, stage} from './store.ts';
 import {lazy} from './lazy.tsx';
 import {askedCable} from './work/cabling.ts';
 import {draft} from './work/history.ts';
@@ -34,7 +35,7 @@ export function Canvas() {
 	return (
 		<section class={`canvas ${mode.value}`} aria-label="The cluster">
 			<div class="toolbar">
-				<div class="joined" role="group" aria-label="What a click does">
+				<div class="joined" role="group" aria-label="What a part offers">
 					{MODES.map(({id, title}) => (
 						<Button
 							key={id}
@@ -49,7 +50,7 @@ export function Canvas() {
 						</Button>
 					))}
 				</div>
-				{isBuilding ? <Palette /> : <SituationLine />}
+				{isBuilding ? <Palette /> : <Situation />}
 			</div>
 			<ClusterPicture />
 			{isBuilding ? (
@@ -57,7 +58,10 @@ export function Canvas() {
 					Click a part to change it. Drag from a device’s dot to another device to add a cable.
 				</p>
 			) : (
-				<Controls />
+				<>
+					{isStacked.value && stage.value !== null && <Breaking network={stage.value.network} />}
+					<Controls />
+				</>
 			)}
 			<Message />
 			{askedCable.value !== null && stage.value !== null && (

@@ -1,7 +1,7 @@
 /** The introduction that is shown until there is a story. It says what the picture shows and what to try first. */
 import {failureKind, nameInId} from '../../model/network/failure-ids.ts';
 import {listStepsOfFailure} from '../play/failure-modes.ts';
-import {injectFault} from './visitor-actions.ts';
+import {changeFaults} from './visitor-actions.ts';
 import {latestForecast, stage} from './store.ts';
 import {assessment} from './verdict/judging.ts';
 import {Button} from './button.tsx';
@@ -22,7 +22,7 @@ export function Invitation() {
 					load and failures, and <em>Findings</em> gives the reasons.
 				</p>
 			)}
-			<p>Click a cable, a node or a switch to break it, and again to repair it.</p>
+			<p>Click a node, a switch, a cable or a tunnel, and choose how it fails.</p>
 			{network.cluster !== null && (
 				<p>
 					The moving dot is corosync’s token. Nodes that reach more than half of the votes are{' '}
@@ -33,7 +33,7 @@ export function Invitation() {
 			<ul>
 				{listSuggestions().map(({id, title}) => (
 					<li key={id}>
-						<Button onClick={() => listStepsOfFailure(network, id).forEach(injectFault)}>
+						<Button onClick={() => changeFaults({begun: listStepsOfFailure(network, id)})}>
 							{title}
 						</Button>
 					</li>

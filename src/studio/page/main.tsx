@@ -8,6 +8,7 @@ import {takeWhatIsDropped} from './openers.ts';
 import {complain, editsWaiting, mode} from './store.ts';
 import {recheckStorage, saveState} from './work/history.ts';
 import {keepMode, refusedWorks} from './work/saved.ts';
+import {keepShownRun} from './work/shown-run.ts';
 import {openLink, start} from './work/start.ts';
 
 const root = document.getElementById('app') ?? bug('The page has no place to draw in');
@@ -18,6 +19,7 @@ addEventListener('unhandledrejection', ({reason}) => complain(formatErrorForPage
 addEventListener('storage', recheckStorage);
 // A page that Back returns to has heard nothing of the other tabs.
 addEventListener('pageshow', ({persisted}) => persisted && recheckStorage());
+addEventListener('pagehide', keepShownRun);
 addEventListener('hashchange', () => void openLink(location.hash));
 addEventListener('beforeunload', event => {
 	if (refusedWorks.value.length > 0 || saveState.value === 'deleted' || editsWaiting.value > 0) {

@@ -27,6 +27,21 @@ export async function openFromGallery(name: string): Promise<void> {
 	}
 }
 
+/** Plays a pair of nodes that lose each other, after a look at the healthy cluster. */
+export async function playSplitBrain(): Promise<void> {
+	const text = await exampleText('split-brain');
+	if (text !== null) {
+		const step = {
+			fault: 'partition',
+			target: ['node:db1', 'node:db2'],
+			by: 'firewall',
+			id: 'split',
+		};
+		openExample(text, {clicks: [{atMs: 20_000, step}], atMs: 0, isPaused: false});
+		setMode('break');
+	}
+}
+
 export async function playIncident(incident: Incident): Promise<void> {
 	const text = await fetched(`incidents/${encodeURIComponent(incident.id)}.json`);
 	if (text !== null) {

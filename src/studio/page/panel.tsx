@@ -1,17 +1,20 @@
 /** Beside the picture: events or properties, the guests, the YAML, or the findings. */
 import {h} from 'preact';
-import {chosen} from './visitor-actions.ts';
+import {selectedIn} from './visitor-actions.ts';
 import {lazy} from './lazy.tsx';
 import {Notice} from './notice.tsx';
 import {showTab} from './show-tab.ts';
-import {mode, problems, stage, type DrawnDesign, tab} from './store.ts';
-import {StoryPanel} from './story.tsx';
+import {isReplay, isStacked, mode, problems, stage, type DrawnDesign, tab} from './store.ts';
+import {Invitation} from './invitation.tsx';
+import {lab} from './live.ts';
+import {present} from './record.ts';
 import {Breaking, Together} from './tools/breaking.tsx';
 import {assessment} from './verdict/judging.ts';
 import {openings} from './work/history.ts';
 import {Yaml} from './yaml/yaml.tsx';
 import {Button} from './button.tsx';
 
+const Story = lazy(async () => (await import('./story.tsx')).Story);
 const Guests = lazy(async () => (await import('./properties/guest-panel.tsx')).Guests);
 const Prices = lazy(async () => (await import('./properties/prices.tsx')).Prices);
 const Properties = lazy(async () => (await import('./properties/properties.tsx')).Properties);
@@ -68,8 +71,7 @@ const SHEETS = {mode: ModeSheet, guests: Guests, prices: Prices, findings: Findi
 
 function ModeSheet(drawn: DrawnDesign) {
 	const {network} = drawn;
-	const parts = chosen.value?.kind === 'cable' ? network.cables : network.devices;
-	const thing = parts.some(({id}) => id === chosen.value?.id) ? chosen.value : null;
+	const thing = selectedIn(network);
 	return mode.value === 'build' ? (
 		<>
 			{thing === null && <Notice />}
@@ -78,9 +80,20 @@ function ModeSheet(drawn: DrawnDesign) {
 	) : (
 		<>
 			<Notice />
-			{thing !== null && <Breaking thing={thing} network={network} />}
+			{!isStacked.value && <Breaking network={network} />}
 			<StoryPanel />
 			<Together network={network} />
 		</>
+	);
+}
+
+function StoryPanel() {
+	const isLive = lab.value === 'running';
+	const hasLanes = (present.value?.view.lanes.length ?? 0) > 0;
+	return (
+		<section class="story" aria-labelledby="story-title">
+			<h2 id="story-title">{isLive ? 'What the real daemons do' : 'What happens'}</h2>
+			{hasLanes ? <Story /> : !isLive && !isReplay.value && <Invitation />}
+		</section>
 	);
 }

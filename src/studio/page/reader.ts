@@ -1,19 +1,19 @@
 /** The worker that reads a growing history. Each reading takes all of it, which is too much for a frame of the page. */
 import type {ReaderReply, ReaderRequest} from '../play/messages.types.ts';
-import {nextReadingMs, sceneAt} from '../play/scene.ts';
-import {createStory} from '../story/narrator.ts';
+import {nextReadingMs} from '../play/scene.ts';
+import {viewAt} from '../play/view.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 
-function follow({network, epoch}: ReaderRequest & {readonly kind: 'begin'}) {
+function follow({network, epoch, evidence}: ReaderRequest & {readonly kind: 'begin'}) {
 	const events: HistoryEvent[] = [];
-	const tell = createStory(network);
+	const read = (atMs: number) => viewAt(network, {history: events, atMs, evidence});
 	let [dueMs, clicksRead] = [0, 0];
 	return (request: Exclude<ReaderRequest, {kind: 'begin'}>): void => {
 		if (request.kind === 'look-back') {
 			answerSoon('past', () => ({
 				kind: 'past',
 				epoch,
-				scene: sceneAt(network, events, request.atMs),
+				view: read(request.atMs),
 			}));
 			return;
 		}
@@ -22,9 +22,9 @@ function follow({network, epoch}: ReaderRequest & {readonly kind: 'begin'}) {
 		dueMs = request.events.length > 0 || clicks !== clicksRead ? 0 : dueMs;
 		if (nowMs >= dueMs) {
 			answerSoon('present', () => {
-				const scene = sceneAt(network, events, nowMs);
-				[dueMs, clicksRead] = [nextReadingMs(scene, events.at(-1)?.atMs ?? 0), clicks];
-				return {kind: 'present', epoch, scene, clicks, lines: tell(events, scene)};
+				const view = read(nowMs);
+				[dueMs, clicksRead] = [nextReadingMs(view.scene, events.at(-1)?.atMs ?? 0), clicks];
+				return {kind: 'present', epoch, view, clicks};
 			});
 		}
 	};

@@ -19,15 +19,15 @@ export function setMode(mode: 'break' | 'build'): void {
 	keepPace();
 }
 
-/** Breaks or repairs a part. If an earlier moment is shown, the simulation continues from that moment. */
-export function sendStep(step: Click['step']): void {
+/** Breaks and repairs parts at one moment. If an earlier one is shown, the simulation continues from there. */
+export function sendSteps(steps: readonly Click['step'][]): void {
 	returnToPast();
 	store.message.value = null;
-	store.sent.value = [...store.sent.value, step];
+	store.sent.value = [...store.sent.value, ...steps];
 	if (lab.value === 'running') {
-		actInLab(step);
+		steps.forEach(actInLab);
 	} else {
-		sendToWorker({kind: 'act', step});
+		sendToWorker({kind: 'act', steps});
 	}
 }
 
@@ -143,7 +143,7 @@ function hear(reply: WorkerReply): void {
 function begin(clicks: readonly Click[]): void {
 	const network = store.stage.value?.network;
 	if (network !== undefined) {
-		record.begin(network);
+		record.begin(network, lab.value === 'off' && !store.isReplay.value ? 'simulated' : 'measured');
 	}
 	store.isBusy.value = false;
 	store.pastMs.value = null;

@@ -1,17 +1,30 @@
-import {describeScene} from '../story/headline.ts';
-import {isBusy, resetsDueMs, scene, shownSecond, stage} from './store.ts';
+import {Prose} from './prose.tsx';
+import {lab} from './live.ts';
+import {isBusy, isReplay, pastMs, view} from './store.ts';
 
-/** What is going on, in a sentence. It takes the focus when a row of the table is played. */
-export function SituationLine() {
-	const [now, network] = [scene.value, stage.value?.network];
-	const nowMs = shownSecond.value * 1000;
-	const {tone, text} =
-		network === undefined || now === null || isBusy.value
-			? {tone: 'wait', text: 'The cluster is starting …'}
-			: describeScene(network, {scene: now, resetsDueMs: resetsDueMs.value, nowMs});
+/** The what-if's four lines for the faults in force. They take the focus when a row of the table is played. */
+export function Situation() {
+	const lines = isBusy.value ? undefined : view.value?.lines;
+	const source = isReplay.value ? 'from logs' : lab.value === 'running' ? 'live lab' : 'simulated';
 	return (
-		<p class={`situation ${tone}`} tabindex={-1}>
-			{text}
-		</p>
+		<section class="situation" aria-label="What the faults do" tabindex={-1}>
+			<p class="hint">
+				{pastMs.value === null ? 'Now' : 'Looking back'}, {source}
+			</p>
+			{lines === undefined ? (
+				<p>The cluster is starting …</p>
+			) : (
+				<dl>
+					{lines.map(({label, text, isHarm}) => (
+						<div key={label} class={isHarm ? 'harm' : ''}>
+							<dt>{label}</dt>{' '}
+							<dd>
+								<Prose text={text} />
+							</dd>
+						</div>
+					))}
+				</dl>
+			)}
+		</section>
 	);
 }

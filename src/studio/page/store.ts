@@ -31,6 +31,8 @@ export const showsWelcome = signal(false);
 export const opened = signal<Opened | null>(null);
 /** The space that the picture has on the screen. */
 export const room = signal<Room>({width: innerWidth, height: Infinity});
+/** Whether the panel stands beneath the picture, on a page that scrolls. */
+export const isStacked = computed(() => room.value.height === Infinity);
 /** Whether the picture leaves out power feeds and other shared risks. */
 export const hidesRisks = signal(false);
 export const stage = computed<DrawnDesign | null>(() => {
@@ -52,7 +54,7 @@ export const editsWaiting = signal(0);
 /** The number of fields that show something else than the design has, because it is being typed or was refused. */
 export const unsettledFields = signal(0);
 
-/** What a click in the picture does: it breaks and repairs, or it selects what is to be changed. */
+/** What a selected part offers: its faults, or its properties. */
 export const mode = signal<'break' | 'build'>('break');
 /** The panel's open tab. `mode` shows the events while breaking, and the properties while building. */
 export const tab = signal<'mode' | 'guests' | 'prices' | 'yaml' | 'findings'>('mode');
@@ -90,9 +92,11 @@ export const allClicks = signal<readonly Click[]>([]);
 export const sent = signal<readonly Click['step'][]>([]);
 
 export const shownMs = computed(() => pastMs.value ?? nowMs.value);
-const recordedScene = computed<Scene | null>(
-	() => (pastMs.value === null ? null : record.past.value) ?? record.present.value?.scene ?? null,
+/** The view of the shown moment. */
+export const view = computed(
+	() => (pastMs.value === null ? null : record.past.value) ?? record.present.value?.view ?? null,
 );
+const recordedScene = computed(() => view.value?.scene ?? null);
 const countdowns = computed(() =>
 	record.countdowns.value.findLast(({atMs}) => atMs <= shownMs.value),
 );
@@ -100,20 +104,29 @@ const countdowns = computed(() =>
 export const resetsDueMs = computed(() => new Map(countdowns.value?.resetsDueMs));
 /** The shown time in whole seconds, so that an otherwise still picture is redrawn only once for each. */
 export const shownSecond = computed(() => Math.floor(shownMs.value / 1000));
-export const lines = computed(() => untilShown(record.present.value?.lines ?? []));
 /** How many clicks the scene knows of. The picture anticipates the others. */
 const clicksRead = computed(() => record.present.value?.clicks ?? Infinity);
 const clicks = computed(() => untilShown(allClicks.value.slice(0, clicksRead.value)));
-const inForce = computed<readonly ClickedFault[]>(() => stepsInForce(clicks.value));
-/** What is broken, oldest first; some faults end by themselves. */
+const inForce = computed<readonly ClickedFault[]>(() =>
+	stepsInForce(clicks.value.map(({step}) => step)),
+);
+/** The steps that the scene does not know of yet. While the past is shown, the later clicks are not among them. */
+const unread = computed(() => [
+	...untilShown(allClicks.value.slice(clicksRead.value)).map(({step}) => step),
+	...sent.value,
+]);
+/** What is broken or about to be, oldest first. Some faults end by themselves. */
 export const activeFaultSteps = computed<readonly ClickedFault[]>(() =>
-	inForce.value.filter(({id}) => recordedScene.value?.faults.has(id) ?? false),
+	stepsInForce([
+		...inForce.value.filter(({id}) => recordedScene.value?.faults.has(id) ?? false),
+		...unread.value,
+	]),
 );
 export const scene = computed<Scene | null>(() =>
 	recordedScene.value === null || stage.value === null
 		? null
 		: anticipate(stage.value.network, recordedScene.value, {
-				sent: [...allClicks.value.slice(clicksRead.value).map(({step}) => step), ...sent.value],
+				sent: unread.value,
 				inForce: inForce.value,
 			}),
 );

@@ -1,55 +1,51 @@
-/** What happened, in sentences, the newest first; each names the rule behind it. */
+/** The timeline, and its events in sentences, the newest first. Each names the rule behind it. */
 import {useState} from 'preact/hooks';
 import {counted} from '../../core/text.ts';
-import {foldLines} from '../story/fold-lines.ts';
-import {findUpstreamSource} from '../story/sources.ts';
-import type {StoryLine} from '../story/line.types.ts';
-import {stopwatchText} from '../../core/units.ts';
-import {Invitation} from './invitation.tsx';
-import {lab} from './live.ts';
+import {testTimeText} from '../../engines/readings/faults/fault-words.ts';
+import type {StoryEvent} from '../story/events.ts';
+import {sourceOf} from '../story/sources.ts';
 import {Prose} from './prose.tsx';
-import {lines} from './store.ts';
+import {view} from './store.ts';
+import {Timeline} from './timeline.tsx';
 import {Button} from './button.tsx';
 
-/** Earlier lines are drawn only when asked for, since the list is redrawn with each new one. */
+/** Earlier events are drawn only when asked for, since the list is redrawn with each new one. */
 const SHOWN_AT_FIRST = 60;
 /** No tick: that is kept for a failure that is survived. */
-const MARKS = {broken: '✕', repaired: '↺', bad: '▼', good: '▲', plain: '·'} as const;
+const MARKS = {fault: '✕', repair: '↺', begin: '▼', end: '▲'} as const;
 
-export function StoryPanel() {
+export function Story() {
 	const [showsAll, setShowsAll] = useState(false);
-	const folded = foldLines(lines.value);
-	const hidden = showsAll ? 0 : Math.max(0, folded.length - SHOWN_AT_FIRST);
-	const isLive = lab.value === 'running';
+	const story = view.value?.story ?? [];
+	const hidden = showsAll ? 0 : Math.max(0, story.length - SHOWN_AT_FIRST);
 	return (
-		<section class="story" aria-labelledby="story-title">
-			<h2 id="story-title">{isLive ? 'What the real daemons do' : 'What happens'}</h2>
-			{folded.length === 0 && !isLive && <Invitation />}
+		<>
+			<Timeline />
 			<ol reversed aria-live="polite" aria-relevant="additions">
-				{folded
+				{story
 					.slice(hidden)
 					.reverse()
-					.map(line => (
-						<Sentence key={line.key} line={line} />
+					.map(event => (
+						<Sentence key={`${event.atMs} ${event.kind} ${event.title}`} event={event} />
 					))}
 			</ol>
 			{hidden > 0 && (
 				<Button onClick={() => setShowsAll(true)}>Show {counted(hidden, 'earlier event')}</Button>
 			)}
-		</section>
+		</>
 	);
 }
 
-function Sentence({line: {tone, text, atMs, source}}: {readonly line: StoryLine}) {
-	const readOn = source === null ? null : findUpstreamSource(source);
+function Sentence({event: {kind, title, text, atMs, source}}: {readonly event: StoryEvent}) {
+	const readOn = source === null ? null : sourceOf(source);
 	return (
-		<li class={tone}>
+		<li class={kind}>
 			<span class="mark" aria-hidden="true">
-				{MARKS[tone]}
+				{MARKS[kind]}
 			</span>
-			<time>{stopwatchText(atMs)}</time>
+			<time>{testTimeText(atMs)}</time>
 			<p>
-				<Prose text={text} />
+				<strong>{title}.</strong> <Prose text={text} />
 				{readOn !== null && (
 					<>
 						{' '}

@@ -1,16 +1,12 @@
 /** The visitor's actions on the running cluster: selecting, breaking and repairing its parts. */
+import type {Network} from '../../model/network/network.types.ts';
 import {signal} from '@preact/signals';
 import {compact} from 'es-toolkit/array';
 import type {ClickedFault} from '../play/clicks.ts';
-import {
-	type HarmfulStep,
-	defaultFaultOf,
-	type ClickablePart,
-	type FailureMode,
-	hitsSamePart,
-} from '../play/failure-modes.ts';
-import {sendStep, setMode, startAfresh} from './simulation.ts';
-import {allClicks, activeFaultSteps, mode, scene, stage, tab} from './store.ts';
+import type {HarmfulStep, ClickablePart, FailureMode} from '../play/failure-modes.ts';
+import {sendSteps, setMode, startAfresh} from './simulation.ts';
+import {activeFaultSteps, tab} from './store.ts';
+import {newId} from './work/saved.ts';
 
 /** A selected part. If it was renamed, `firstId` is the id that it had when it was selected. */
 export type Selection = ClickablePart & {readonly firstId?: string};
@@ -18,39 +14,20 @@ export type Selection = ClickablePart & {readonly firstId?: string};
 /** What was clicked last; the panel beside the picture is about it. */
 export const chosen = signal<Selection | null>(null);
 
-/** Whether a part is selected. This applies only in build mode, since a click in break mode selects nothing. */
 export function isSelected({kind, id}: ClickablePart): boolean {
-	return mode.value === 'build' && chosen.value?.kind === kind && chosen.value.id === id;
+	return chosen.value?.kind === kind && chosen.value.id === id;
 }
 
-export function press(part: ClickablePart): void {
+/** The selected part, unless an edit has removed it. */
+export function selectedIn({cables, overlays, devices}: Network): Selection | null {
+	const part = chosen.value;
+	const parts = part?.kind === 'cable' ? cables : part?.kind === 'tunnel' ? overlays : devices;
+	return parts.some(({id}) => id === part?.id) ? part : null;
+}
+
+export function select(part: ClickablePart): void {
 	chosen.value = part;
 	tab.value = 'mode';
-	if (mode.value === 'break') {
-		toggle(part);
-	}
-}
-
-/** Breaks a part, or repairs it if it has any fault. */
-function toggle(part: ClickablePart): void {
-	const network = stage.value?.network;
-	if (network === undefined) {
-		return;
-	}
-	const plain = defaultFaultOf(network, part);
-	const index = network.cables.findIndex(({id}) => part.kind === 'cable' && id === part.id);
-	// A partition names nodes, but is drawn as the cables that it cuts.
-	const isCut = scene.value?.moment.cables[index] === 'down';
-	const own = activeFaultSteps.value.filter(step => hitsSamePart(step, plain));
-	const partFaults =
-		own.length === 0 && isCut
-			? activeFaultSteps.value.filter(({fault}) => fault === 'partition')
-			: own;
-	if (partFaults.length === 0) {
-		injectFault(plain);
-	} else {
-		partFaults.forEach(healFault);
-	}
 }
 
 export function isInForce({harms}: FailureMode): boolean {
@@ -60,9 +37,9 @@ export function isInForce({harms}: FailureMode): boolean {
 export function toggleFailureMode(failureMode: FailureMode): void {
 	const steps = failureMode.harms.map(stepOf);
 	if (isInForce(failureMode)) {
-		compact(steps).forEach(healFault);
+		changeFaults({ended: compact(steps)});
 	} else {
-		failureMode.harms.filter((_, index) => steps[index] === undefined).forEach(injectFault);
+		changeFaults({begun: failureMode.harms.filter((_, index) => steps[index] === undefined)});
 	}
 }
 
@@ -70,9 +47,9 @@ export function toggleFailureMode(failureMode: FailureMode): void {
 export function playAlone(harms: readonly HarmfulStep[]): void {
 	startAfresh();
 	setMode('break');
-	harms.forEach(injectFault);
+	changeFaults({begun: harms});
 	scrollTo({top: 0});
-	// The row that had the focus is gone, so the headline takes it once it is drawn.
+	// The row that had the focus is gone, so the four lines take it once they are drawn.
 	requestAnimationFrame(() => document.querySelector<HTMLElement>('.situation')?.focus());
 }
 
@@ -82,13 +59,12 @@ function stepOf(wanted: HarmfulStep): ClickedFault | undefined {
 	);
 }
 
-let lastFaultNumber = 0;
+type Change = {readonly ended?: readonly ClickedFault[]; readonly begun?: readonly HarmfulStep[]};
 
-export function injectFault(wanted: HarmfulStep): void {
-	lastFaultNumber = Math.max(lastFaultNumber, allClicks.value.length) + 1;
-	sendStep({...wanted, id: `b${lastFaultNumber}`});
-}
-
-export function healFault({id}: ClickedFault): void {
-	sendStep({heal: id});
+/** Ends some faults and begins others at one moment. Their ids are random, since a link brings faults of its own. */
+export function changeFaults({ended = [], begun = []}: Change): void {
+	sendSteps([
+		...ended.map(({id}) => ({heal: id})),
+		...begun.map(step => ({...step, id: `b${newId()}`})),
+	]);
 }

@@ -71,10 +71,29 @@ async function handleRunRequest(
 		return;
 	}
 	if (request.kind === 'act') {
-		say({kind: 'clicked', click: await run.act(request.step)});
-		say(run.news());
+		await act(shown, run, request.steps);
 	} else {
 		begin(shown, await run.back(request.atMs));
+	}
+}
+
+async function act(shown: Stage, first: Run, steps: readonly Click['step'][]): Promise<void> {
+	const known = first.clicks().length;
+	let run = first;
+	try {
+		for (const step of steps) {
+			run = await run.act(step);
+		}
+	} finally {
+		if (run === first) {
+			run
+				.clicks()
+				.slice(known)
+				.forEach(click => say({kind: 'clicked', click}));
+			say(run.news());
+		} else {
+			begin(shown, run);
+		}
 	}
 }
 
@@ -107,8 +126,8 @@ async function take({files}: Request & {readonly kind: 'take'}): Promise<void> {
 	const logs = await playLogs(files);
 	if (logs !== null) {
 		stage = show(logs.design, 'own');
-		begin(stage, logs.run);
 		say({kind: 'explained', ...logs.outage});
+		begin(stage, logs.run);
 		return;
 	}
 	const {takeFiles} = await import('../play/take.ts');

@@ -16,10 +16,10 @@ export function isHeal(step: ClickedFault | HealStep): step is HealStep {
 /** `atMs` counts from the moment at which the visitor first saw the cluster. */
 export type Click = {readonly atMs: number; readonly step: ClickedFault | HealStep};
 
-/** The steps in force after these clicks, oldest first. */
-export function stepsInForce(clicks: readonly Click[]): readonly ClickedFault[] {
+/** The steps in force after these, oldest first. */
+export function stepsInForce(steps: readonly Click['step'][]): readonly ClickedFault[] {
 	const active = new Map<string, ClickedFault>();
-	for (const {step} of clicks) {
+	for (const step of steps) {
 		if (isHeal(step)) {
 			active.delete(step.heal);
 		} else {
@@ -27,4 +27,17 @@ export function stepsInForce(clicks: readonly Click[]): readonly ClickedFault[] 
 		}
 	}
 	return [...active.values()];
+}
+
+/** Leaves out the faults that were repaired at the very moment at which they began. Those have never happened. */
+export function withoutUndone(clicks: readonly Click[]): readonly Click[] {
+	const idOf = ({step}: Click): string => (isHeal(step) ? step.heal : step.id);
+	const isUndone = (click: Click): boolean =>
+		clicks.some(
+			other =>
+				other.atMs === click.atMs &&
+				idOf(other) === idOf(click) &&
+				isHeal(other.step) !== isHeal(click.step),
+		);
+	return clicks.filter(click => !isUndone(click));
 }

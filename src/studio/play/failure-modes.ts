@@ -1,12 +1,13 @@
 /** Every way in which something on the page can be broken, as the steps that a scenario would take. */
-import {difference} from 'es-toolkit/array';
+import {difference, uniq} from 'es-toolkit/array';
 import {clusterDaemons, isHaManaged} from '../../engines/interface/cluster-daemons.ts';
 import {workloadDaemons} from '../../engines/interface/workload-daemons.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {hasDaemon} from '../../model/overlays/index.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
+import {nodesOf} from '../../model/workload/participants.ts';
+import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {findCombination} from '../../outcome/catalogue/combine.ts';
 import type {FaultStep} from '../../outcome/catalogue/failure.types.ts';
 import {findFailure, tableFailuresOf} from '../../outcome/catalogue/failures.ts';
@@ -23,53 +24,33 @@ export type HarmfulStep = {
 /** One way to fail. It has several simultaneous steps if different kinds of parts fail together. */
 export type FailureMode = {readonly title: string; readonly harms: readonly HarmfulStep[]};
 
-export type ClickablePart = {readonly kind: Device['kind'] | 'cable'; readonly id: string};
+export type ClickablePart = {
+	readonly kind: Device['kind'] | 'cable' | 'tunnel';
+	readonly id: string;
+};
 
 const written = ({fault, target, params}: FaultStep): HarmfulStep => ({fault, target, ...params});
 
 const cut = (cable: string): HarmfulStep => written(unplugStep(cable));
 
-/** Returns the fault that a click on the part causes. */
-export function defaultFaultOf(network: Network, {kind, id}: ClickablePart): HarmfulStep {
-	if (kind === 'cable') {
-		return cut(id);
-	}
+/** Returns the plainest fault of a device. */
+function outageOf(network: Network, id: string): HarmfulStep {
 	const device = network.devices.find(candidate => candidate.id === id);
 	return device === undefined || device.kind === 'server'
 		? {fault: 'node-kill', target: `node:${id}`}
 		: written(failureStep(device));
 }
 
-/** Whether a step breaks the part that a click does. An outage example may name several parts at once, and a cable as an uplink. */
-export const hitsSamePart = (step: HarmfulStep, click: HarmfulStep): boolean =>
-	partsOf(step).some(part => partsOf(click).includes(part));
-
-const partsOf = ({target}: HarmfulStep): readonly string[] =>
-	[target].flat().map(selector => selector.replace(/^uplink:/, 'cable:'));
-
-/** Lists all failure modes of a part, starting with that of a plain click. */
+/** Lists all failure modes of a part, starting with the plainest. */
 export function listFailureModes(network: Network, part: ClickablePart): readonly FailureMode[] {
-	const plain = defaultFaultOf(network, part);
+	const plain = outageOf(network, part.id);
 	switch (part.kind) {
 		case 'cable':
-			return cableWays(network, part.id, plain);
+			return cableWays(network, part.id);
+		case 'tunnel':
+			return tunnelWays(network, part.id);
 		case 'server':
-			return [
-				{title: 'No power', harms: [plain]},
-				// Only a BMC tells a crash from a power loss.
-				...(network.cluster?.fencing?.devices.some(
-					({member, sharesPower}) => member === part.id && sharesPower,
-				) === true
-					? [{title: 'Crashed', harms: [{...plain, fault: 'node-crash'}]}]
-					: []),
-				{title: 'Shut down cleanly', harms: [{...plain, fault: 'node-stop'}]},
-				{title: 'Frozen', harms: [{...plain, fault: 'node-freeze'}]},
-				...(network.devices.some(({id}) => id === part.id && isHaManaged(network, id))
-					? [{title: 'In maintenance', harms: [{...plain, fault: 'node-maintenance'}]}]
-					: []),
-				...daemonWays(network, part.id),
-				...nicHarms(network, part.id),
-			];
+			return serverWays(network, part.id, plain);
 		case 'switch':
 		case 'router':
 			return [
@@ -88,13 +69,35 @@ export function listFailureModes(network: Network, part: ClickablePart): readonl
 	}
 }
 
-function cableWays({cables}: Network, id: string, plain: HarmfulStep): readonly FailureMode[] {
+function serverWays(network: Network, node: string, plain: HarmfulStep): readonly FailureMode[] {
+	return [
+		{title: 'No power', harms: [plain]},
+		...(isOneOfSeveralNodes(network, node)
+			? [{title: 'Cut off from the others', harms: [{...plain, fault: 'partition'}]}]
+			: []),
+		// Only a BMC tells a crash from a power loss.
+		...(network.cluster?.fencing?.devices.some(
+			({member, sharesPower}) => member === node && sharesPower,
+		) === true
+			? [{title: 'Crashed', harms: [{...plain, fault: 'node-crash'}]}]
+			: []),
+		{title: 'Shut down cleanly', harms: [{...plain, fault: 'node-stop'}]},
+		{title: 'Frozen', harms: [{...plain, fault: 'node-freeze'}]},
+		...(network.devices.some(({id}) => id === node && isHaManaged(network, id))
+			? [{title: 'In maintenance', harms: [{...plain, fault: 'node-maintenance'}]}]
+			: []),
+		...daemonWays(network, node),
+		...nicHarms(network, node),
+	];
+}
+
+function cableWays({cables}: Network, id: string): readonly FailureMode[] {
 	const cable = cables.find(candidate => candidate.id === id);
 	const target = `cable:${id}`;
 	return cable === undefined
 		? []
 		: [
-				{title: 'Cut', harms: [plain]},
+				{title: 'Cut', harms: [cut(id)]},
 				{
 					title: `Nothing gets to ${cable.b.device}`,
 					harms: [{fault: 'cable-cut', target, direction: 'aToB'}],
@@ -105,6 +108,33 @@ function cableWays({cables}: Network, id: string, plain: HarmfulStep): readonly 
 				},
 				{title: 'Blocks multicast', harms: [{fault: 'multicast-block', target}]},
 			];
+}
+
+const isOneOfSeveralNodes = (network: Network, id: string): boolean =>
+	nodesOf(network).length > 1 && nodesOf(network).some(node => node === id);
+
+/** A larger mesh offers no route of a single pair. */
+const ROUTES_MAX = 6;
+
+function tunnelWays({overlays}: Network, id: string): readonly FailureMode[] {
+	const target = `overlay:${id}`;
+	return overlays
+		.filter(overlay => overlay.id === id)
+		.flatMap(overlay => [
+			{
+				title: 'Down',
+				harms: [
+					hasDaemon(overlay)
+						? {fault: 'daemon-kill', target, daemon: 'overlay'}
+						: {fault: 'interface-down', target},
+				],
+			},
+			...(overlay.tunnels.length > ROUTES_MAX ? [] : overlay.tunnels).map(({a, b}) => ({
+				title: `No route ${a}–${b}`,
+				harms: [{fault: 'route-loss', target: [`node:${a}`, `node:${b}`]}],
+			})),
+			{title: 'Blocks multicast', harms: [{fault: 'multicast-block', target}]},
+		]);
 }
 
 function daemonWays(network: Network, id: string): readonly FailureMode[] {
@@ -138,9 +168,16 @@ function nicHarms({devices}: Network, id: string): readonly FailureMode[] {
 
 /** Lists the failures of sites and shared risks. */
 export function listSharedFailureModes(network: Network): readonly FailureMode[] {
-	return tableFailuresOf(network)
-		.filter(({kind}) => kind === 'site' || kind === 'shared-risk')
-		.map(({title, steps}) => ({title, harms: steps.map(written)}));
+	const sites = uniq(nodesOf(network).flatMap(node => deviceOf(network, node).site ?? []));
+	return [
+		...tableFailuresOf(network)
+			.filter(({kind}) => kind === 'site' || kind === 'shared-risk')
+			.map(({title, steps}) => ({title, harms: steps.map(written)})),
+		...(sites.length > 1 ? sites : []).map(site => ({
+			title: `${site} is cut off`,
+			harms: [{fault: 'partition', target: `site:${site}`}],
+		})),
+	];
 }
 
 /** Returns the steps that play a row of the failure table, or none if the page cannot play it. */

@@ -9,6 +9,8 @@ import {ICON, NAME_CHARACTER_WIDTH} from '../../report/picture/units.ts';
 export const GUEST_HEIGHT = 24;
 /** Where the guests begin, below the name and the state. */
 export const GUESTS_TOP = 52;
+/** The foot of a box, which names the floating addresses that its server holds. */
+export const ADDRESS_HEIGHT = 22;
 /** The most rows of guests in a box. If a server has more guests than fit, they are counted. */
 const ROWS_MAX = 3;
 
@@ -116,12 +118,15 @@ function optionsOf(network: Network, {rows}: Seats, widthPx: number): PictureOpt
 		width: widthPx,
 		boxWidth: hasSmallBoxes(network, widthPx) ? smallBoxWidth(network) : BOX_WIDTH.large,
 		boxHeight: (device: Device) =>
-			device.kind === 'server' && runsGuests(network, device) && rows > 0
+			(device.kind === 'server' && runsGuests(network, device) && rows > 0
 				? GUESTS_TOP + rows * GUEST_HEIGHT + 4
-				: 49,
+				: 49) + (mayHoldAddress(network, device) ? ADDRESS_HEIGHT : 0),
 		labelOf: cable => (widthPx <= NARROW_PX_MAX ? '' : delayText(cable)),
 	};
 }
 
 const runsGuests = ({workload}: Network, {id, role}: Server): boolean =>
 	role === 'member' || workload.services.some(({group}) => group.includes(id));
+
+const mayHoldAddress = ({workload}: Network, {id}: Device): boolean =>
+	workload.addresses.some(({holders}) => holders.some(({device}) => device === id));

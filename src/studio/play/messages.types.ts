@@ -12,8 +12,8 @@ import type {Answers} from '../../model/draft/answers.types.ts';
 import type {StudioEdit} from '../edit/edit.types.ts';
 import type {ResultForPage} from './assessment.ts';
 import type {Click} from './clicks.ts';
-import type {StoryLine} from '../story/line.types.ts';
-import type {Scene} from './scene.ts';
+import type {Evidence} from '../../engines/interface/engine.types.ts';
+import type {MomentView} from './view.ts';
 
 /**
  * Where a text comes from, which decides its place in the history. `example` and `own` begin another design, of which an example
@@ -38,7 +38,8 @@ export type Request =
 	| {readonly kind: 'edit'; readonly edit: StudioEdit}
 	/** Puts a ping's output into the open design. The note of its answer is HTML if it was taken. */
 	| {readonly kind: 'ping'; readonly ping: Placing & {readonly output: string}}
-	| {readonly kind: 'act'; readonly step: Click['step']}
+	/** Takes these steps at one moment. */
+	| {readonly kind: 'act'; readonly steps: readonly Click['step'][]}
 	/** Sets the simulated seconds per real second, where 0 pauses. A cluster that is not watched is not started. */
 	| {readonly kind: 'pace'; readonly factor: number; readonly isWatched: boolean}
 	/** Goes back, and forgets what was clicked later. */
@@ -97,7 +98,12 @@ export type WorkerReply =
 
 /** What the page tells the worker that reads a history. Each reply has the `epoch` of the history that it is about. */
 export type ReaderRequest =
-	| {readonly kind: 'begin'; readonly epoch: number; readonly network: Network}
+	| {
+			readonly kind: 'begin';
+			readonly epoch: number;
+			readonly network: Network;
+			readonly evidence: Evidence;
+	  }
 	| {
 			readonly kind: 'add';
 			readonly events: readonly HistoryEvent[];
@@ -107,8 +113,8 @@ export type ReaderRequest =
 	  }
 	| {readonly kind: 'look-back'; readonly atMs: number};
 
-export type ReaderReply = {readonly epoch: number; readonly scene: Scene} & (
-	| {readonly kind: 'present'; readonly lines: readonly StoryLine[]; readonly clicks: number}
+export type ReaderReply = {readonly epoch: number; readonly view: MomentView} & (
+	| {readonly kind: 'present'; readonly clicks: number}
 	| {readonly kind: 'past'}
 );
 

@@ -4,7 +4,8 @@ import type {Click} from './clicks.ts';
 /** The longest pause that a link replays. The visitor waits a few seconds for that. */
 export const PAUSE_MS_MAX = 2 * 3_600_000;
 
-type Past = {readonly clicks: readonly Click[]; readonly atMs: number};
+/** What was clicked, and a moment of that run. */
+export type Past = {readonly clicks: readonly Click[]; readonly atMs: number};
 
 /** Keeps every click. Nothing happens before the first, so a long history begins there. */
 export function withShortPauses({clicks, atMs}: Past): Past {

@@ -1,9 +1,12 @@
 /** Runs a cluster on an engine from its first formation on, and applies the visitor's clicks to it. */
+import {restBeforeStepsMs} from '../../engines/scenario/warm-up.ts';
+import {roundedToUs} from '../../core/units.ts';
+import {watchRest} from '../../engines/scenario/rest.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {createLab, runsHaManager} from '../../engines/scenario/lab.ts';
+import {createLab} from '../../engines/scenario/lab.ts';
 import {patienceFor} from '../../engines/scenario/patience.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {type Click, isHeal} from './clicks.ts';
@@ -26,16 +29,22 @@ export type Play = {
 export type PlayedEngine = Engine & {readonly resetsDueMs?: () => ReadonlyMap<DeviceId, number>};
 
 /** Returns when the cluster has formed and its guests run, or when it has had time enough for that. */
-export async function playOn(engine: PlayedEngine, network: Network): Promise<Play> {
+export async function playOn(engine: PlayedEngine, network: Network, restMs = 0): Promise<Play> {
 	const lab = createLab(engine, network);
 	await engine.up();
+	// Only within a scenario does the simulator record which ports of bonds and spanning trees forward.
+	engine.record({kind: 'scenario', scenario: 'studio', state: 'begin'});
 	if (lab.members.length > 0) {
 		await engine.startCluster(lab.members);
 	}
-	const movesGuests = runsHaManager(engine, lab.members);
-	await lab.waitForHealthy(patienceFor(network, {movesGuests}).formLimitMs);
+	const {formLimitMs, everyVoteLimitMs} = patienceFor(network, lab);
+	// The clock starts where that of a test does, so that an exported test takes the same course.
+	if (lab.hasState && (await lab.waitForHealthy(formLimitMs)) === 'met') {
+		await lab.waitForEveryVote(everyVoteLimitMs);
+		await lab.pass(restMs);
+	}
 	const [beganAtMs, formedCount] = [engine.nowMs(), engine.history().length];
-	const nowMs = (): number => engine.nowMs() - beganAtMs;
+	const nowMs = (): number => roundedToUs(engine.nowMs() - beganAtMs);
 	const eventsFrom = (seq: number): readonly HistoryEvent[] =>
 		engine
 			.history()
@@ -43,8 +52,12 @@ export async function playOn(engine: PlayedEngine, network: Network): Promise<Pl
 			.map((event, index) => ({
 				...event,
 				// The formation ends before a click at the time 0.
-				atMs: event.atMs - beganAtMs - (seq + index < formedCount ? 1 : 0),
+				atMs:
+					seq + index < formedCount
+						? event.atMs - beganAtMs - 1
+						: Math.max(0, roundedToUs(event.atMs - beganAtMs)),
 			}));
+	const lookAtRest = watchRest(lab);
 	const countdowns: Countdowns[] = [];
 	let reported = '';
 	const lookAtWatchdogs = (): void => {
@@ -59,9 +72,15 @@ export async function playOn(engine: PlayedEngine, network: Network): Promise<Pl
 	return {
 		nowMs,
 		pass: async durationMs => {
-			for (let leftMs = durationMs; leftMs > 0; leftMs -= WATCHDOG_POLL_MS) {
-				await lab.pass(Math.min(leftMs, WATCHDOG_POLL_MS));
+			const untilMs = roundedToUs(nowMs() + durationMs);
+			while (nowMs() < untilMs) {
+				// Looking at whole seconds gives the same history, whatever the steps in which time passes.
+				const lookMs = WATCHDOG_POLL_MS * (Math.floor(nowMs() / WATCHDOG_POLL_MS) + 1);
+				await lab.pass(Math.max(0, beganAtMs + Math.min(untilMs, lookMs) - engine.nowMs()));
 				lookAtWatchdogs();
+				if (nowMs() >= lookMs) {
+					await lookAtRest();
+				}
 			}
 		},
 		act: async step => {
@@ -90,7 +109,11 @@ export async function playOn(engine: PlayedEngine, network: Network): Promise<Pl
 export type PlayOptions = {readonly network: Network; readonly seed: number};
 
 export function openPlay({network, seed}: PlayOptions): Promise<Play> {
-	return playOn(createSimulator({network, seed, onProgress: () => undefined}), network);
+	return playOn(
+		createSimulator({network, seed, onProgress: () => undefined}),
+		network,
+		restBeforeStepsMs(seed),
+	);
 }
 
 export type Replay = {

@@ -1,6 +1,6 @@
 /** One cluster on the page: what was clicked so far, and what an incident that is played will still do to it. */
 import type {Network} from '../../model/network/network.types.ts';
-import type {Click} from './clicks.ts';
+import {type Click, withoutUndone} from './clicks.ts';
 import type {WorkerReply} from './messages.types.ts';
 import {repeatPlay, type Replay} from './play.ts';
 
@@ -8,7 +8,8 @@ export type Run = {
 	readonly nowMs: () => number;
 	/** Returns the clicks, in the order of their times. */
 	readonly clicks: () => readonly Click[];
-	readonly act: (step: Click['step']) => Promise<Click>;
+	/** Returns the same run, or a new one if the step undoes a fault for which no time has passed. */
+	readonly act: (step: Click['step']) => Promise<Run>;
 	/** Lets time pass, for as long as `goesOn`, and plays what is due meanwhile. */
 	readonly passUntil: (untilMs: number, goesOn: () => boolean) => Promise<readonly Click[]>;
 	/** What happened since the last call. */
@@ -32,8 +33,9 @@ export type Opening = Pick<Replay, 'goesOn'> & {
 };
 
 export function openRun({network, clicks, atMs, goesOn}: Opening): Promise<Run> {
-	const past = clicks.filter(click => click.atMs <= atMs);
-	return runOf(network, {past, script: clicks.filter(click => click.atMs > atMs), atMs, goesOn});
+	const made = withoutUndone(clicks);
+	const past = made.filter(click => click.atMs <= atMs);
+	return runOf(network, {past, script: made.filter(click => click.atMs > atMs), atMs, goesOn});
 }
 
 type Course = Pick<Replay, 'goesOn'> & {
@@ -53,15 +55,28 @@ async function runOf(network: Network, {past, script, atMs, ...replay}: Course):
 		return click;
 	};
 	let seen = 0;
-	return {
+	const run: Run = {
 		nowMs: play.nowMs,
 		clicks: () => clicks,
-		act,
-		passUntil: async (untilMs, goesOn) => {
+		act: async step => {
+			const kept = withoutUndone([...clicks, {atMs: play.nowMs(), step}]);
+			if (kept.length < clicks.length) {
+				return runOf(network, {past: kept, script, atMs: play.nowMs()});
+			}
+			await act(step);
+			return run;
+		},
+		passUntil: async (wantedMs, goesOn) => {
+			// A test's steps have whole milliseconds, so clicks do too.
+			const untilMs = Math.ceil(wantedMs);
 			const played: Click[] = [];
 			while (play.nowMs() < untilMs && goesOn()) {
 				const [next] = due;
-				const pieceMs = Math.min(untilMs, next?.atMs ?? Infinity, play.nowMs() + PIECE_MS);
+				const pieceMs = Math.min(
+					untilMs,
+					next?.atMs ?? Infinity,
+					Math.floor(play.nowMs()) + PIECE_MS,
+				);
 				await play.pass(Math.max(0, pieceMs - play.nowMs()));
 				if (next !== undefined && next.atMs <= play.nowMs() + SAME_MOMENT_MS) {
 					due.shift();
@@ -82,4 +97,5 @@ async function runOf(network: Network, {past, script, atMs, ...replay}: Course):
 				atMs: earlierMs,
 			}),
 	};
+	return run;
 }

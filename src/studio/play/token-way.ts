@@ -1,13 +1,11 @@
 /** The way of corosync's token from server to server, as the network carries it now. */
 import type {DeviceId} from '../../core/ids.ts';
-import type {Cable, Network} from '../../model/network/network.types.ts';
-import type {Path, PathStep} from '../../model/network/queries/path.types.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {type CableStep, cableStepsOf} from './tunnel-cables.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
-import type {CableDirection, Removal} from '../../model/network/queries/removal.ts';
+import type {Removal} from '../../model/network/queries/removal.ts';
 import type {Scene} from './scene.ts';
 import {removalAt} from './removal-at.ts';
-
-export type CableStep = {readonly cable: Cable['id']; readonly direction: CableDirection};
 
 export type TokenHop = {
 	readonly from: DeviceId;
@@ -43,13 +41,8 @@ function cablesBetween(
 		const address = addresses.find(({device}) => device === to)?.address;
 		const path = address === undefined ? null : pathTo(network, {from, address}, gone);
 		if (path !== null) {
-			return stepsOf(path);
+			return cableStepsOf(path);
 		}
 	}
 	return null;
-}
-
-/** A tunnel's packets travel over cables, too. */
-function stepsOf({steps}: Path): readonly CableStep[] {
-	return steps.flatMap((step: PathStep) => (step.kind === 'cable' ? [step] : stepsOf(step.path)));
 }

@@ -9,13 +9,14 @@ import {createServer, type IncomingMessage, type ServerResponse} from 'node:http
 import type {AddressInfo} from 'node:net';
 import {extname} from 'node:path';
 import {unavailable} from '../../core/errors.ts';
+import {formatErrorForPage} from '../play/error-text.ts';
 import {type LiveRoom, openLiveRoom, type StartLab} from './live-room.ts';
 
 export type StudioOptions = {
 	/** A file of the built page; rejects where there is none. */
 	readonly readPage: (name: string) => Promise<Uint8Array>;
-	/** The design that the page opens with, or `null` for the page's own first design. */
-	readonly design: string | null;
+	/** Reads the design that the page opens with, as it is now. It gives `null` if the command names none. */
+	readonly readDesign: () => Promise<string | null>;
 	/** The port to listen on, or 0 for any free one. */
 	readonly port: number;
 	readonly startLab: StartLab;
@@ -88,7 +89,11 @@ async function answer(
 	} else if (request.method !== 'GET') {
 		refuse(response, 405);
 	} else if (path === 'studio.json') {
-		send(response, '.json', JSON.stringify({design: context.design}));
+		const file = await context.readDesign().then(
+			design => ({design}),
+			(error: unknown) => ({design: null, problem: formatErrorForPage(error)}),
+		);
+		send(response, '.json', JSON.stringify(file));
 	} else {
 		await sendFile(
 			response,

@@ -1,4 +1,5 @@
 /** The current state of a device, a cable or the cluster, as a short label for the picture and a name for screen readers. */
+import type {PathMark} from '../play/path-marks.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Cable, Device, Network} from '../../model/network/network.types.ts';
 import {isHba} from '../../model/network/queries/hbas.ts';
@@ -182,13 +183,38 @@ function memberCard(
 	return card(tone, company, `${company} members`);
 }
 
-const LINK_WORDS = {up: 'works', worse: 'slowed down', 'one-way': 'one way only', down: 'cut'};
+const LINK_WORDS = {
+	up: 'works',
+	worse: 'impaired',
+	'no-multicast': 'works',
+	'one-way': 'one way only',
+	down: 'cut',
+};
+
+/** A cable that only blocks multicast is not slow. */
+export function lookOfCable(
+	{moment, marks}: Scene,
+	{id}: Cable,
+	index: number,
+): keyof typeof LINK_WORDS {
+	const state = moment.cables[index] ?? 'up';
+	const mark = marks.cables.get(id);
+	return state === 'worse' && mark?.blocksMulticast === true && mark.slowed.length === 0
+		? 'no-multicast'
+		: state;
+}
+
+export const wordsOfMark = (mark: PathMark | undefined): readonly string[] =>
+	mark === undefined ? [] : [...mark.slowed, ...(mark.blocksMulticast ? ['no multicast'] : [])];
 
 /** Returns a cable's accessible name, such as `cable node1-switch1: cut`. */
-export function describeCableState(network: Network, cable: Cable, {moment}: Scene): string {
+export function describeCableState(network: Network, cable: Cable, scene: Scene): string {
 	const index = network.cables.indexOf(cable);
-	const words = isDark(network, moment, index)
+	const look = lookOfCable(scene, cable, index);
+	const marks =
+		look === 'down' || look === 'one-way' ? [] : wordsOfMark(scene.marks.cables.get(cable.id));
+	const words = isDark(network, scene.moment, index)
 		? 'no link'
-		: LINK_WORDS[moment.cables[index] ?? 'up'];
+		: marks.join(', ') || LINK_WORDS[look];
 	return `${cable.kind} ${cable.id}: ${words}`;
 }

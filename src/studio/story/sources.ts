@@ -1,7 +1,6 @@
 /** Links to the upstream documents that state the rules behind the page's sentences. */
-import {overlayKindOf, type OverlayKind} from '../../model/overlays/index.ts';
 
-export type SourceId = keyof typeof SOURCES | OverlayKind;
+export type SourceId = keyof typeof SOURCES;
 
 type Source = {readonly title: string; readonly url: string};
 
@@ -20,7 +19,6 @@ const SOURCES = {
 	quorum: manPage('votequorum'),
 	multicast: manPage('corosync.conf', ': transport'),
 	network: proxmox('network requirements', 'pvecm.html#pvecm_cluster_network_requirements'),
-	links: proxmox('corosync redundancy', 'pvecm.html#pvecm_redundancy'),
 	fencing: proxmox('fencing', 'ha-manager.html#ha_manager_fencing'),
 	ha: proxmox('high availability', 'ha-manager.html'),
 	ceph: {
@@ -37,9 +35,4 @@ const SOURCES = {
 export const findSourceId = (name: string): SourceId | null =>
 	name in SOURCES ? (name as SourceId) : null;
 
-/** Returns `null` if there is no source for this id. */
-export function findUpstreamSource(id: SourceId): Source | null {
-	return id in SOURCES
-		? SOURCES[id as keyof typeof SOURCES]
-		: (overlayKindOf({kind: id as OverlayKind}).manual ?? null);
-}
+export const sourceOf = (id: SourceId): Source => SOURCES[id];

@@ -13,9 +13,7 @@ import {terminalSummary} from '../../../src/report/terminal.ts';
 import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {openPlay} from '../../../src/studio/play/play.ts';
-import {sceneAt} from '../../../src/studio/play/scene.ts';
-import {describeScene} from '../../../src/studio/story/headline.ts';
-import {createStory} from '../../../src/studio/story/narrator.ts';
+import {lineOf, viewOf} from '../../studio/_play.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 import {consequenceIn, countIn, worstIn} from '../../_support/topics.ts';
@@ -214,15 +212,10 @@ test('the studio tells when nobody reaches guests that run', async t => {
 	const play = await openPlay({network, seed: 1});
 	await play.act({fault: 'switch-down', target: 'switch:lan1', id: 'b1'});
 	await play.pass(2000);
-	const events = play.eventsFrom(0);
-	const scene = sceneAt(network, events, play.nowMs());
-	const {tone, text} = describeScene(network, {scene, resetsDueMs: new Map(), nowMs: play.nowMs()});
-	t.is(tone, 'bad');
-	t.regex(text, /All 6 guests are unreachable: no path to the gateway gate/);
-	t.is(
-		createStory(network)(events, scene).filter(line => line.text.includes(' unreachable')).length,
-		1,
-	);
+	const view = viewOf(network, play);
+	t.true(lineOf(view, 'Guests').isHarm);
+	t.regex(lineOf(view, 'Guests').text, /all 6 guests are unreachable: no path to the gateway gate/);
+	t.is(view.story.filter(({title}) => title.includes(' unreachable')).length, 1);
 });
 
 test('the loss of a pair of firewalls is judged like the loss of a single one', t => {

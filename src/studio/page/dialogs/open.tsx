@@ -7,6 +7,7 @@ import {type Example, gallery, incidents} from '../examples.ts';
 import {openFiles, openFromGallery, playIncident} from '../openers.ts';
 import {currentWork, ownFile, recheckStorage} from '../work/history.ts';
 import {openExample, openWork} from '../work/opening.ts';
+import {readOwnFile} from '../work/own-file.ts';
 import {describeSaving} from '../work/saved-at.ts';
 import {allWorks, forget, type Work} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
@@ -38,8 +39,7 @@ export function Open({onClose}: DialogProps) {
 						{incidents.map(incident => entry(() => playIncident(incident), incident.title))}
 					</Entries>
 					<Entries title="More examples">
-						{file !== null &&
-							entry(() => openExample(file), 'The file that the studio was started with')}
+						{file !== null && entry(openOwnFile, 'Your file, as it is on disk')}
 						{groups
 							.get(undefined)
 							?.map(({name, title}) => entry(() => openFromGallery(name), title))}
@@ -64,6 +64,13 @@ export function Open({onClose}: DialogProps) {
 			</p>
 		</Dialog>
 	);
+}
+
+async function openOwnFile(): Promise<void> {
+	const text = await readOwnFile();
+	if (text !== null) {
+		openExample(text);
+	}
 }
 
 function ChooseFiles({onClose}: DialogProps) {

@@ -47,7 +47,10 @@ export function PastePing({onClose}: DialogProps) {
 				</label>
 				<Places />
 				<div class="footer">
-					<p class="hint">It replaces the design’s own delays on that path.</p>
+					<p class="hint">
+						It replaces the design’s own delays on that path. Similar pings of one path count
+						together.
+					</p>
 					<button type="submit" class="primary">
 						Add to the design
 					</button>

@@ -1,17 +1,19 @@
 /** The dialog with the link that holds the design and the clicks, and with everything that can be downloaded. */
 import {useEffect, useState} from 'preact/hooks';
 import {PAUSE_MS_MAX} from '../../play/pauses.ts';
-import {savedTest} from '../../play/saved-test.ts';
+import {shownRun} from '../work/shown-run.ts';
 import {hasLab} from '../live.ts';
 import {pictureFile} from '../picture/picture-file.ts';
-import {allClicks, nowMs, sent, stage} from '../store.ts';
+import {allClicks, nowMs, stage} from '../store.ts';
 import {download} from '../work/download.ts';
-import {draft} from '../work/history.ts';
+import {currentWork, draft} from '../work/history.ts';
+import {readOwnFile, wasEditedOutside} from '../work/own-file.ts';
 import {fragmentOf} from '../work/link.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 import {Button} from '../button.tsx';
 
 export function Share({onClose}: DialogProps) {
+	const [copyName, setCopyName] = useState<string | null>(null);
 	const drawn = stage.value;
 	if (drawn === null) {
 		return (
@@ -22,6 +24,14 @@ export function Share({onClose}: DialogProps) {
 	}
 	const {design, network} = drawn;
 	const [{name}, clicks] = [network, allClicks.value];
+	// A download under the file's own name would replace an edit that was made outside.
+	const downloadDesign = async (): Promise<void> => {
+		const [work, onDisk] = [currentWork.value, await readOwnFile().catch(() => null)];
+		const copy =
+			work !== null && wasEditedOutside(work, onDisk) ? `${name}-from-studio.yaml` : null;
+		setCopyName(copy);
+		download(copy ?? `${name}.yaml`, design);
+	};
 	return (
 		<Dialog title="Share" onClose={onClose}>
 			<Draft
@@ -31,7 +41,7 @@ export function Share({onClose}: DialogProps) {
 			<Link design={design} />
 			<h3>Download</h3>
 			<div class="row">
-				<Download title="Design (YAML)" file={`${name}.yaml`} write={() => design} />
+				<Button onClick={() => void downloadDesign()}>Design (YAML)</Button>
 				<Download title="Picture (SVG)" file={`${name}.svg`} write={pictureFile} />
 				<Download
 					title="List to order from (CSV)"
@@ -43,9 +53,20 @@ export function Share({onClose}: DialogProps) {
 					title="What was broken, as a chaos test"
 					file="broken-by-hand.yaml"
 					disabled={clicks.length === 0}
-					write={() => savedTest(network, clicks)}
+					write={async () =>
+						(await import('../../play/saved-test.ts')).savedTest(network, {
+							clicks,
+							atMs: nowMs.peek(),
+						})
+					}
 				/>
 			</div>
+			{copyName !== null && (
+				<p class="footer fail" role="alert">
+					Your file has changed on disk, and this design lacks that edit. To keep both, it was
+					downloaded as {copyName}.
+				</p>
+			)}
 		</Dialog>
 	);
 }
@@ -118,12 +139,9 @@ function Link({design}: {readonly design: string}) {
 }
 
 function linkTo(design: string): Promise<string | null> {
-	const atMs = nowMs.peek();
-	// The link includes the latest clicks, even if the worker has not answered them yet.
-	const clicks = [...allClicks.peek(), ...sent.peek().map(step => ({atMs, step}))];
 	// The path under which `ringproof studio` serves this page is its secret.
 	const page = location.origin + (hasLab ? '/shared/' : location.pathname);
-	return fragmentOf({design, clicks, atMs}).then(fragment =>
+	return fragmentOf(shownRun(design)).then(fragment =>
 		fragment === null ? null : page + fragment,
 	);
 }

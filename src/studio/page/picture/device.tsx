@@ -13,7 +13,7 @@ import {
 import {ICON, NAME_CHARACTER_WIDTH} from '../../../report/picture/units.ts';
 import {NAME_MARGIN} from '../../play/layout.ts';
 import {designCard, deviceCard, type NodeCard} from '../../story/card.ts';
-import {isSelected, press} from '../visitor-actions.ts';
+import {isSelected, select} from '../visitor-actions.ts';
 import {isReplay, mode, resetsDueMs, scene, shownSecond, type DrawnDesign} from '../store.ts';
 import {buttonProps} from './button.ts';
 import {Shapes, zoom} from './shapes.tsx';
@@ -59,8 +59,12 @@ export function DeviceButton({device, drawn: {network, plan, scale}}: Props) {
 		>
 			<g
 				aria-label={card.name}
-				aria-description={usersText(at)}
-				{...buttonProps(() => press({kind: device.kind, id: device.id}))}
+				aria-description={
+					card.resetInMs === null
+						? usersText(at)
+						: `its watchdog resets it in ${Math.ceil(card.resetInMs / 1000)} s`
+				}
+				{...buttonProps(() => select({kind: device.kind, id: device.id}))}
 			>
 				<Shapes of={outlineShapes(box, 8)} />
 				<Label area={area} icon={at.icon} name={name} card={card} scale={scale} />
@@ -109,14 +113,18 @@ function Label({area: {x, y, width}, icon, name, card, scale}: LabelProps) {
 			</text>{' '}
 			{hasDetail && (
 				<text class={width < 150 ? 'word small' : 'word'} x={x + 10} y={y + 38}>
-					{shortenLabel(card.word, Math.floor((width - 14) / 5.4))}
+					{shortenWord(card.word, Math.floor((width - 14) / 5.4))}
 				</text>
 			)}
 		</>
 	);
 }
 
-/** Draws the time left until a reset. Screen readers skip it, because the headline says the same in words. */
+/** The count of members, which follows a comma, gives way first. */
+const shortenWord = (word: string, charactersMax: number): string =>
+	shortenLabel(word.length > charactersMax ? word.replace(/, .*/, '') : word, charactersMax);
+
+/** Draws the time left until a reset. Screen readers skip it, because the button's description says the same in words. */
 function Countdown({leftMs, width}: {readonly leftMs: number; readonly width: number}) {
 	const share = Math.min(1, leftMs / FULL_COUNTDOWN_MS);
 	return (

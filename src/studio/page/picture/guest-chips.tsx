@@ -11,7 +11,8 @@ const GAP = 4;
 /** The size of a chip's text, and the width of a letter in the widest of the page's fonts. */
 const TEXT = {px: 11, letterEm: 0.62};
 
-const classOf = (state: GuestState): string => (state === 'down' ? 'away' : 'disrupted');
+const classOf = (state: GuestState): string =>
+	state === 'down' ? 'away' : state === 'runs-twice' ? 'twice' : 'disrupted';
 
 type Chip = {
 	readonly key: string;
@@ -78,7 +79,7 @@ function chipsOf(
 	const chips = named.map(({name, state}, seat) => {
 		const words = [state !== 'down' && `runs on ${server}`, state && STATE_WORDS[state]];
 		return {
-			key: `guest ${name}`,
+			key: `guest ${name}${state === 'runs-twice' ? ` ${server}` : ''}`,
 			text: shortName(name),
 			label: `guest ${name}: ${words.filter(Boolean).join(', ')}`,
 			class: state === undefined ? 'runs' : classOf(state),

@@ -1,4 +1,4 @@
-/** The running cluster. Every device and cable is a button that says what it is and how it is. */
+/** The running cluster. Every device, cable and tunnel is a button that says what it is and how it is. */
 import {useLayoutEffect, useRef} from 'preact/hooks';
 import {px} from '../../../report/drawing/svg.ts';
 import {chosen} from '../visitor-actions.ts';
@@ -7,9 +7,11 @@ import {CableButton} from './cable.tsx';
 import {DeviceButton} from './device.tsx';
 import {GuestChips} from './guest-chips.tsx';
 import {Risks} from './risks.tsx';
+import {Tags} from './tags.tsx';
+import {TunnelButton} from './tunnels.tsx';
 import {Token} from './token.tsx';
 import {WiringHandles} from './wiring.tsx';
-import {busShape, groundShapes, labelShapes, lineShapes} from '../../../report/picture/shapes.ts';
+import {busShape, groundShapes, labelShapes} from '../../../report/picture/shapes.ts';
 import {Shapes, ViewControls, zoom} from './shapes.tsx';
 
 const PADDING_PX = 12;
@@ -73,10 +75,13 @@ function Drawing({drawn}: {readonly drawn: DrawnDesign}) {
 			aria-label={network.title}
 		>
 			<Ground {...drawn} />
+			{network.overlays.map(overlay => (
+				<TunnelButton key={overlay.id} overlay={overlay} drawn={drawn} />
+			))}
 			{network.cables.map((cable, index) => (
 				<CableButton key={cable.id} cable={cable} index={index} drawn={drawn} />
 			))}
-			<g aria-hidden="true">
+			<g aria-hidden="true" pointer-events="none">
 				<Shapes of={labelShapes(plan)} />
 			</g>
 			{!isBuilding && <Token drawn={drawn} />}
@@ -85,33 +90,26 @@ function Drawing({drawn}: {readonly drawn: DrawnDesign}) {
 			))}
 			<Risks drawn={drawn} />
 			<GuestChips drawn={drawn} />
-			{isBuilding && <WiringHandles drawn={drawn} />}
+			{isBuilding ? <WiringHandles drawn={drawn} /> : <Tags drawn={drawn} />}
 		</svg>
 	);
 }
 
-/** Sites, buses and tunnels, which nobody clicks. */
+/** Sites and the buses of cables, which nobody clicks. */
 function Ground({network, plan}: DrawnDesign) {
-	const {tunnels = [], devices = []} = (mode.value === 'break' ? scene.value?.moment : null) ?? {};
+	const {devices = []} = (mode.value === 'break' ? scene.value?.moment : null) ?? {};
 	const isOff = (device: string): boolean =>
 		devices[network.devices.findIndex(({id}) => id === device)] === 'down';
 	return (
 		<g aria-hidden="true">
 			<Shapes of={groundShapes(plan)} />
-			{plan.buses.map((bus, index) => (
-				<g key={`bus ${index}`} class={bus.overlay === null && isOff(bus.from) ? 'dark' : ''}>
-					<Shapes of={[busShape(bus)]} />
-				</g>
-			))}
-			{plan.lines
-				.filter(({unsharedPoints: ownPoints}) => ownPoints.length > 0)
-				.flatMap(line =>
-					line.tunnels.map(index => (
-						<g key={index} class={`tunnel ${tunnels[index] ?? 'up'}`}>
-							<Shapes of={lineShapes(line)} />
-						</g>
-					)),
-				)}
+			{plan.buses
+				.filter(({overlay}) => overlay === null)
+				.map((bus, index) => (
+					<g key={`bus ${index}`} class={isOff(bus.from) ? 'dark' : ''}>
+						<Shapes of={[busShape(bus)]} />
+					</g>
+				))}
 		</g>
 	);
 }

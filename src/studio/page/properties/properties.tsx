@@ -6,7 +6,8 @@ import {CableProperties} from './cable.tsx';
 import {ClusterProperties} from './cluster.tsx';
 import {DeviceProperties} from './device.tsx';
 import {TextField} from './fields.tsx';
-import {Heading} from '../button.tsx';
+import {Button, Heading} from '../button.tsx';
+import {showTab} from '../show-tab.ts';
 
 export function Properties({
 	drawn,
@@ -22,6 +23,14 @@ export function Properties({
 	const deselect = (): void => {
 		chosen.value = null;
 	};
+	if (kind === 'tunnel') {
+		return (
+			<div>
+				<Heading title={id} back="‹ Whole cluster" onLeave={deselect} />
+				<Button onClick={() => showTab('yaml')}>Change this tunnel in the YAML</Button>
+			</div>
+		);
+	}
 	return (
 		<div key={`${kind} ${firstId}`}>
 			<Heading title={id} back="‹ Whole cluster" onLeave={deselect} />

@@ -12,6 +12,9 @@ import type {EntriesToAccept} from '../../../judge/checks/_acceptance.schema.ts'
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 
+const PROFILE_HINT =
+	'The platform tolerates this round trip. Its own limits then replace the default, and a risk may remain to accept.';
+
 export function AcceptRisk({network, finding, rows}: Props) {
 	const {id, accepted, acceptance, toAccept, missesTwoMs} = finding;
 	if (accepted === undefined) {
@@ -21,8 +24,15 @@ export function AcceptRisk({network, finding, rows}: Props) {
 		}
 		return toAccept.accept === undefined ? (
 			<>
-				<Paragraph class="hint" text={acceptance ?? ''} />
-				<Button onClick={() => void writeEntries(network, toAccept)}>Accept this risk</Button>
+				<Paragraph
+					class="hint"
+					text={toAccept.profile === undefined ? (acceptance ?? '') : PROFILE_HINT}
+				/>
+				<Button onClick={() => void writeEntries(network, toAccept)}>
+					{toAccept.profile === undefined
+						? 'Accept this risk'
+						: `Use the limits of ${toAccept.profile}`}
+				</Button>
 			</>
 		) : (
 			<ReasonForm key={toAccept.accept.join()} network={network} entries={toAccept} />

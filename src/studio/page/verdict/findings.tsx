@@ -1,12 +1,13 @@
 /** The panel that explains the verdict: the next steps, the findings with their remedies, the four questions, and each failure. */
-import {useState} from 'preact/hooks';
+import {signal} from '@preact/signals';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {type Finding, formatRemedyWithDrawback} from '../../../judge/scoring/findings/read.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
 import {TONE_MARKS} from '../../../report/words.ts';
 import {PastePing} from '../dialogs/paste-ping.tsx';
 import {CheckField, setTo} from '../properties/fields.tsx';
-import {Html, Paragraph, Prose} from '../prose.tsx';
+import {Html, Paragraph, Prose, withoutPingCommand} from '../prose.tsx';
 import {isForecastOld, problems, type DrawnDesign} from '../store.ts';
 import {DRAFT_IN_THE_WAY, edit} from '../work/editing.ts';
 import {AcceptRisk} from './accept-risk.tsx';
@@ -16,19 +17,64 @@ import {Matrix} from './matrix.tsx';
 import {Button} from '../button.tsx';
 import {EVIDENCE_TAGS} from '../../../outcome/words/evidence.ts';
 
-/** Shows the slowest path beneath the answer on latency, with a button to replace its figures with a real ping. */
-function SlowestPath({drawing}: {readonly drawing: string}) {
-	const [isPasting, setPasting] = useState(false);
+function PasteButton() {
+	return (
+		<Button
+			onClick={() => {
+				isPasting.value = true;
+			}}
+		>
+			Paste a ping
+		</Button>
+	);
+}
+
+/** The dialog outlasts the finding from which it was opened, since the ping may settle that. */
+const isPasting = signal(false);
+
+function stopPasting(): void {
+	isPasting.value = false;
+}
+
+/** Shows the slowest path beneath the answer on latency, and the real pings that replace its figures. */
+function SlowestPath({
+	drawing,
+	pings = [],
+}: {
+	readonly drawing: string;
+	readonly pings: DesignSpec['pings'];
+}) {
+	const remove = (index: number): void => {
+		const left = pings.toSpliced(index, 1);
+		void edit(setTo(['pings'], left.length === 0 ? undefined : left));
+	};
 	return (
 		<div class="beneath-answer">
 			<Html html={drawing} />
-			<Button onClick={() => setPasting(true)}>Paste a ping</Button>
-			{isPasting && <PastePing onClose={() => setPasting(false)} />}
+			<ul class="pings" aria-label="Pings">
+				{pings.map(({between, over, mean}, index) => {
+					const title = `${between.join(' to ')}${over === undefined ? '' : ` over ${over}`}: ${mean}`;
+					return (
+						<li key={index}>
+							{title}
+							<Button
+								class="remove"
+								aria-label={`Remove the ping from ${title}`}
+								onClick={() => remove(index)}
+							>
+								Remove
+							</Button>
+						</li>
+					);
+				})}
+			</ul>
+			<PasteButton />
+			{isPasting.value && <PastePing onClose={stopPasting} />}
 		</div>
 	);
 }
 
-export function Findings({network}: DrawnDesign) {
+export function Findings({network, spec}: DrawnDesign) {
 	if (problems.value.length > 0) {
 		return <p class="hint">{DRAFT_IN_THE_WAY}</p>;
 	}
@@ -58,7 +104,7 @@ export function Findings({network}: DrawnDesign) {
 				<section key={id}>
 					<h2>{question}</h2>
 					<Paragraph class={tone} text={`${TONE_MARKS[tone]} ${text}`} />
-					{id === 'latency' && <SlowestPath drawing={latencyDrawings} />}
+					{id === 'latency' && <SlowestPath drawing={latencyDrawings} pings={spec.pings} />}
 				</section>
 			))}
 			<Matrix {...table} />
@@ -66,6 +112,9 @@ export function Findings({network}: DrawnDesign) {
 		</>
 	);
 }
+
+const asksForPing = (remedy: string | null): boolean =>
+	remedy !== null && withoutPingCommand(remedy) !== remedy;
 
 type EntryProps = {
 	readonly network: DrawnDesign['network'];
@@ -112,6 +161,7 @@ function Entry({network, result, finding}: EntryProps) {
 						Repair
 					</Button>
 				)}
+				{asksForPing(remedy) && <PasteButton />}
 				<AcceptRisk
 					network={network}
 					finding={finding}

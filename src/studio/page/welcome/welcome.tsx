@@ -5,7 +5,7 @@ import {Brand} from '../brand.tsx';
 import {OpenDialog} from '../dialogs/index.tsx';
 import {incidents} from '../examples.ts';
 import {Message} from '../message.tsx';
-import {openFromGallery, playIncident} from '../openers.ts';
+import {openFromGallery, playIncident, playSplitBrain} from '../openers.ts';
 import {showsNewCluster} from '../store.ts';
 import {currentWork} from '../work/history.ts';
 import {leaveWelcome} from '../work/opening.ts';
@@ -108,6 +108,7 @@ export function Welcome() {
 					<Button onClick={() => void openFromGallery('three-servers')}>
 						Learn with three nodes
 					</Button>
+					<Button onClick={() => void playSplitBrain()}>See a split brain</Button>
 					<Button onClick={() => showOpen(true)}>Open a file or another example</Button>
 				</div>
 				<p class="hint">The simulator runs in your browser. Your design is not uploaded.</p>

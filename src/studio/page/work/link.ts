@@ -8,7 +8,9 @@ import {withShortPauses} from '../../play/pauses.ts';
 export type Shared = {
 	readonly design: string;
 	readonly clicks: readonly Click[];
+	/** The moment that was shown. Later clicks happen when their time comes. */
 	readonly atMs: number;
+	readonly isPaused?: boolean;
 };
 
 /** This is room for the largest design and thousands of clicks; a small link may unpack to much more. */
@@ -53,12 +55,16 @@ async function textOf(stream: ReadableStream<Uint8Array>): Promise<string> {
 	return text + decoder.decode();
 }
 
-function sharedOf(value: unknown): Shared {
-	const {design, clicks, atMs} = (value ?? {}) as Readonly<Record<string, unknown>>;
+export function sharedOf(value: unknown): Shared {
+	const {design, clicks, atMs, isPaused} = (value ?? {}) as Readonly<Record<string, unknown>>;
 	if (typeof design !== 'string' || !Array.isArray(clicks) || !isTime(atMs)) {
 		throw new Error('The link holds no cluster');
 	}
-	return {design, ...withShortPauses({atMs, clicks: clicks.map(clickOf)})};
+	return {
+		design,
+		isPaused: isPaused === true,
+		...withShortPauses({atMs, clicks: clicks.map(clickOf)}),
+	};
 }
 
 function clickOf(value: unknown): Click {

@@ -1,7 +1,8 @@
 /** Opens another design, and records what the worker says of each text that it has read. */
 import type {Answers} from '../../../model/draft/answers.types.ts';
 import type {InputFile} from '../../../operations/import/import.ts';
-import type {WorkerReply} from '../../play/messages.types.ts';
+import {keepRun, recallRun} from './shown-run.ts';
+import type {TextSource, WorkerReply} from '../../play/messages.types.ts';
 import {listen} from '../channel.ts';
 import {zoom} from '../picture/shapes.tsx';
 import {setMode, setSimulationPaused} from '../simulation.ts';
@@ -37,10 +38,30 @@ function leaveDesign(): void {
 /** Opens a design and replays its past. Clicks later than `atMs` are applied when their time comes. */
 export function openExample(
 	design: string,
-	{clicks, atMs}: Omit<Shared, 'design'> = {clicks: [], atMs: 0},
+	past: Omit<Shared, 'design'> = {clicks: [], atMs: 0},
 ): void {
 	leaveDesign();
-	void inTurn(() => tellWorker({kind: 'open', origin: 'example', design, clicks, atMs}));
+	void inTurn(() => openRun('example', {...past, design}));
+}
+
+async function openRun(origin: TextSource, shared: Shared): Promise<void> {
+	const {design, clicks, atMs, isPaused} = shared;
+	keepRun(shared);
+	if (isPaused !== undefined) {
+		store.pastMs.value = null;
+		setSimulationPaused(isPaused);
+	}
+	await tellWorker({kind: 'open', origin, design, clicks, atMs});
+}
+
+/** Returns to the faults that the tab showed before a reload. */
+export function resumeRun(): void {
+	void inTurn(async () => {
+		const shared = draft.value === null ? recallRun(store.opened.value?.design ?? '') : null;
+		if (shared !== null) {
+			await openRun('history', shared);
+		}
+	});
 }
 
 /** `findWork` is called in turn, so that it sees what earlier edits have saved. */
