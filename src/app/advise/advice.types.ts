@@ -100,6 +100,8 @@ export type Advice = {
 	readonly improving: readonly TriedSet[];
 	/** The first step of `prove`, which may be one that no edit makes, such as a ping. A design that is not ready has it only for a ping before a purchase. */
 	readonly nextStep?: string;
+	/** If only the default of 2 ms forbids the latency: how much more the cluster bears, what the platform allows, and how to accept it. */
+	readonly latencyWayOut?: string;
 	/** What is left to decide after the chosen set, or in a ready design for which there is none. */
 	readonly risksLeft: readonly RiskLeft[];
 	/** Set if the design has guests but no guest network, so that no verdict here covers their users' access. */

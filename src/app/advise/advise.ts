@@ -2,6 +2,10 @@
  * Finds sets of changes that make a design ready ("turning" sets, as they turn the verdict), or that remove risks from a ready design ("improving"
  * sets). It says what each set repairs, costs and weakens.
  */
+import {listedLines} from '../../model/network/default-limit.ts';
+import {describeLatencyWayOut} from '../../report/summary/latency-way-out.ts';
+import {tryAcceptingLatency} from './steps/accepted-latency.ts';
+import {findDelayMargin} from './steps/delay-margin.ts';
 import {difference} from 'es-toolkit/array';
 import {workAlone} from '../../judge/explore/run/alone.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
@@ -92,6 +96,7 @@ export async function advise(source: DesignSource, options: AdviseOptions = {}):
 			...(goesFurther(set, tried) && {goesFurther: true}),
 		})),
 		...(nextSteps[0] && {nextStep: nextSteps[0].text}),
+		...(await offerAcceptance(tried, turning[0], seed)),
 		...risks,
 		tried: candidates.map(describe),
 		patch: changedText === null ? [] : lineDiff(text, changedText),
@@ -99,6 +104,29 @@ export async function advise(source: DesignSource, options: AdviseOptions = {}):
 	};
 	const changedTexts = offered.flatMap(set => set.text ?? []);
 	return {advice, changedText, changedTexts};
+}
+
+/** Offers to accept a latency that only the default limit forbids, as `prove` does. `first` is the set that comes first, if one makes the design ready. */
+async function offerAcceptance(
+	{base, forecast}: ProvenRepairs,
+	first: Candidate | undefined,
+	seed: number,
+): Promise<Pick<Advice, 'latencyWayOut'>> {
+	const {network} = base.design;
+	const judged = {
+		...base.judgement,
+		requirements: {...network.requirements, lines: listedLines(network.requirements)},
+	};
+	const changes = first?.proposals.map(({id}) => id) ?? [];
+	const latencyWayOut = describeLatencyWayOut(
+		{
+			...judged,
+			...tryAcceptingLatency({...judged, nextSteps: []}, forecast, {needed: [], recommended: []}),
+			...(await findDelayMargin({network, judged, changes, seed})),
+		},
+		'engineer',
+	);
+	return latencyWayOut === null ? {} : {latencyWayOut};
 }
 
 /** Returns the text of the chosen set, counted from 1, and the risks that it leaves. Without such a set, the risks are those of the unchanged design. */

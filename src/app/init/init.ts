@@ -23,7 +23,7 @@ import {
 import {lengthBetweenRooms, sitePlaces} from '../../model/draft/distance.ts';
 import {type Draft, draftDesign} from '../../model/draft/draft.ts';
 import {hosterOf} from '../../model/draft/hosters.ts';
-import {isHosterName, spansHosters} from '../../model/draft/machines.ts';
+import {isHosterName, needsTunnel} from '../../model/draft/machines.ts';
 import {impliedBy, meshPortsMin} from '../../model/draft/mesh.ts';
 import {networkMisfit} from '../../model/draft/misfits.ts';
 import {bpsOf, fastestPort, PORT_FORMS, readPorts} from '../../model/draft/ports.ts';
@@ -109,7 +109,7 @@ export function draftFrom(given: Partial<Answers>, awaitsPlaces: boolean): Draft
 	const answers: Answers = {
 		...DEFAULTS,
 		...impliedBy(given),
-		...(spansHosters(given) && {vpn: DEFAULT_TUNNEL}),
+		...(needsTunnel(given) && {vpn: DEFAULT_TUNNEL}),
 		...Object.fromEntries(stated),
 	};
 	const misfit = networkMisfit(answers);

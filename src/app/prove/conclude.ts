@@ -1,4 +1,6 @@
 /** Builds the result from which every report is made. */
+import {findById} from '../../core/named-items.ts';
+import {findDelayMargin} from '../advise/steps/delay-margin.ts';
 import {uniq} from 'es-toolkit/array';
 import {formatSettings} from '../../core/design-commands.ts';
 import {joined} from '../../core/text.ts';
@@ -51,7 +53,11 @@ export async function concludeProof(found: Found, simulate: Simulate): Promise<R
 		return conclude(found);
 	}
 	const judgement = judge({network: design.network, runs});
-	return inputOf(found, await withProvenRemedies(design, judgement, simulate));
+	const input = inputOf(found, await withProvenRemedies(design, judgement, simulate));
+	const {network, result} = input;
+	const changes = findById(result.findings, 'ring-latency')?.repair ?? [];
+	const margin = await findDelayMargin({network, judged: result, changes, seed: found.seed});
+	return {...input, result: {...result, ...margin}};
 }
 
 function inputOf(found: Found, judgement: ReturnType<typeof withRemedies>): ReportInput {

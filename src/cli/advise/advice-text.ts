@@ -28,6 +28,7 @@ export function adviceDocument(advice: Advice, chosen = 1, isForPullRequest?: bo
 			nextStepText(advice),
 			...(turning.length > 0 ? turning.map(suggestionSection) : otherOutcomeBlocks(advice)),
 			section(`With suggestion ${chosen}`, answersTable(advice.answersAfter)),
+			section('If you accept the latency', text(advice.latencyWayOut ?? null)),
 			text(advice.limits.join(' ')),
 			section(
 				`Suggestion ${chosen} as a patch`,

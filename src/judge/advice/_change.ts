@@ -1,4 +1,5 @@
 /** The types of advice: a `RepairKind` proposes `Repair`s for a design, and each becomes a `Proposal` once its words and parts are derived. */
+import {isPrivateAcrossInternet} from './_private-subnets.ts';
 import type {Extras} from './_extras.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
@@ -73,6 +74,8 @@ export type AnyRepair = Omit<Repair, 'title' | 'listLeaner'> & {
 /** A repair as it applies to one design. */
 export type Proposal = Omit<AnyRepair, 'title' | 'costs' | 'weakens'> & {
 	readonly title: string;
+	/** The change in one short line for the buyer, such as `A second switch at each site`. */
+	readonly summary: string;
 	readonly weakens: string | null;
 	readonly repair: AnyRepair;
 	/** The design from which its title and parts were derived, and the same after its edit. */
@@ -93,11 +96,16 @@ export function corosyncOf({spec}: DesignAsWritten): CorosyncSpec {
 	return spec.stack.corosync ?? {};
 }
 
-/** The networks on written interfaces of these servers, by default of the nodes. That leaves out tunnels and a routed mesh. */
+/**
+ * The networks on written interfaces of these servers, by default of the nodes. That leaves out tunnels, a routed mesh, and private subnets
+ * with the internet between them.
+ */
 export const listWrittenNetworks = (
 	{spec, network}: DesignAsWritten,
 	servers?: readonly DeviceId[],
 ): readonly CommonNetwork[] =>
-	listCommonNetworks(network, servers).filter(({ends}) =>
-		ends.every(({device, port}) => findInterface(spec, device, port)?.address !== undefined),
+	listCommonNetworks(network, servers).filter(
+		({ends}) =>
+			ends.every(({device, port}) => findInterface(spec, device, port)?.address !== undefined) &&
+			!isPrivateAcrossInternet(network, ends),
 	);

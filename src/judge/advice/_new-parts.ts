@@ -89,7 +89,7 @@ function listLines(spec: DesignSpec): readonly CableOrUplink[] {
 	);
 }
 
-const listAdded = (before: object = {}, after: object = {}): readonly string[] =>
+export const listAdded = (before: object = {}, after: object = {}): readonly string[] =>
 	Object.keys(after).filter(name => !Object.hasOwn(before, name));
 
 const rateOf = ({settings: {rate}}: CableOrUplink): number =>

@@ -1,4 +1,5 @@
 /** Makes a repair on a copy of a design, and takes its words, parts and prices from what that changes. */
+import {summariseRepair} from './_summaries.ts';
 import {addExtras, listExtraParts} from './_extras.ts';
 import {sum} from 'es-toolkit/math';
 import {joined, listed, oneOrMany} from '../../core/text.ts';
@@ -63,6 +64,9 @@ export const deriveProposal = memoizePair(
 					optionsText,
 					pingsText,
 				),
+				summary:
+					summariseRepair(repair.id, {purchase, before: design.spec, after}) ??
+					titleOf(repair, after, design.spec),
 				parts,
 				purchase,
 				costs:

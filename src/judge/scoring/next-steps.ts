@@ -17,6 +17,12 @@ const nextStepSchema = z.object({
 			'`needed`: without it, the design is not ready. `recommended`: an engineer would do it anyway.',
 		),
 	text: z.string().describe('What to do.'),
+	summary: z
+		.string()
+		.describe(
+			'The step in one short line for the buyer, without settings. Results of older releases lack it.',
+		)
+		.optional(),
 	request: requestSchema
 		.nullable()
 		.describe('The parts of a question’s text. null: it has no way out.')
@@ -144,6 +150,22 @@ export const nextStepFields = {
 		})
 		.describe(
 			'The forecast of a design that the default of 2 ms blocks, once its latency is accepted.',
+		)
+		.optional(),
+	delayMargin: z
+		.object({
+			bearsMs: z
+				.number()
+				.describe(
+					'The most that was added to every round trip between nodes without harm. 0: even the least did harm.',
+				),
+			stallsMs: z
+				.number()
+				.nullable()
+				.describe('The next larger delay that was tried, which did harm. null: none did.'),
+		})
+		.describe(
+			'How much more delay the simulated cluster bears, where the default of 2 ms blocks and no purchase helps.',
 		)
 		.optional(),
 	silentRemedy: nextStepSchema

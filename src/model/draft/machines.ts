@@ -1,4 +1,6 @@
 /** The servers that the answers call for, before they are cabled. */
+import {findHoster} from './known-hosters.ts';
+import {readPorts} from './ports.ts';
 import {uniq} from 'es-toolkit/array';
 import {deburr} from 'es-toolkit/string';
 import {type Answers, canTie, hasOneSwitch, isAsked} from './answers.types.ts';
@@ -58,13 +60,38 @@ export const isHosterName = (hoster: string): boolean =>
 export const spansHosters = (answers: Partial<Answers>): boolean =>
 	uniq(hosterNames(answers)).length > 1;
 
+export const hasOnePort = ({ports}: Partial<Answers>): boolean => readPorts(ports)?.count === 1;
+
+const needsHostersNetwork = ({network = 'single', storage}: Partial<Answers>): boolean =>
+	network !== 'single' || storage === 'san';
+
+/** Whether only a tunnel can join rented nodes: they are at several hosters, or lack the NIC for their hoster's private network. */
+export const needsTunnel = (answers: Partial<Answers>): boolean =>
+	spansHosters(answers) ||
+	(answers.where === 'rented' &&
+		hasOnePort(answers) &&
+		!needsHostersNetwork(answers) &&
+		!offersPrivateNetwork(answers));
+
+/** A hoster that Ringproof does not know is taken to offer a private network only to servers with a second port. */
+function offersPrivateNetwork(answers: Partial<Answers>): boolean {
+	const [name] = hosterNames(answers);
+	if (name === undefined) {
+		return false;
+	}
+	const known = findHoster(name);
+	return known === undefined
+		? (readPorts(answers.ports)?.count ?? 1) > 1
+		: known.sharesNic || !hasOnePort(answers);
+}
+
 /**
  * Whether the tunnel is the nodes' only private network, so that storage and migrations use it too. Rented nodes keep the hoster's
  * network if another answer needs it.
  */
 export function isTunnelOnly(answers: Partial<Answers>): boolean {
-	const {vpn, where, network = 'single', hoster, storage, line = 'own'} = answers;
-	const hasHostersNetwork = network !== 'single' || hoster !== undefined || storage === 'san';
+	const {vpn, where, line = 'own'} = answers;
+	const hasHostersNetwork = needsHostersNetwork(answers) || offersPrivateNetwork(answers);
 	return (
 		spansHosters(answers) ||
 		(vpn !== undefined && (where === 'rented' ? !hasHostersNetwork : line !== 'own'))

@@ -64,7 +64,8 @@ export type WitnessPlace = {
 };
 
 /** A bond sees only the nearest link (Linux, Documentation/networking/bonding.rst, Link Monitoring). */
-export const LINKS_MUST_DROP = 'The bond fails over only if the line to a failed site goes down.';
+export const LINKS_MUST_DROP =
+	'Use direct lines, so that the witness loses the link when a site loses power.';
 
 /** A vote takes a few kilobits a second. Ceph's monitor also copies its store of some hundred megabytes when it joins. */
 const WITNESS_LINE_RATE = '100Mbit';

@@ -283,14 +283,16 @@ export const asksForRoundTrip = ({kind, findings}: NextStep): boolean =>
 	kind === 'question' && (hasCheck(findings, 'ring-latency') || findings.includes('gap:latency'));
 
 /**
- * What stands for a reason that has been told above. A purchase always says what it is for, and a drawback does not stand alone beneath a step that the
- * owner may leave out.
+ * What stands for a reason that has been told above. A purchase and a needed repair always say what they are for, and a drawback does not stand alone
+ * beneath a step that the owner may leave out.
  */
 function recallReason(result: Result, step: NextStep, earlier: readonly NextStep[]): string | null {
 	const {kind, toBuy, need, drawback} = step;
 	const first = earlier.findIndex(({why}) => why === step.why);
 	const inFull = first === -1 ? step.why : `It completes step ${first + 1}.`;
-	const reason = toBuy.length === 0 ? null : (benefitText(result, step) ?? inFull);
+	const isNeededRepair = need === 'needed' && kind === 'repair';
+	const reason =
+		toBuy.length === 0 && !isNeededRepair ? null : (benefitText(result, step) ?? inFull);
 	if (kind === 'advice') {
 		return [NOT_SIMULATED, reason].filter(Boolean).join(' ');
 	}

@@ -185,3 +185,29 @@ test('the runbook has the hoster’s conditions for guests, and no port table fo
 	t.regex(runbookOf({...WITH_HA, hoster: 'hetzner'}), /MTU of 1400[^]*32 MAC addresses/);
 	t.regex(runbookOf({switch: 'managed'}), /port tables[^]*PortFast/);
 });
+
+test('servers with one port are drafted at any hoster, with a tunnel where no private network reaches them', t => {
+	for (const [answers, hasPrivateNetwork] of [
+		[{hoster: 'contabo', vpn: 'tinc', ports: '1x1G'}, false],
+		[{hoster: 'contabo', vpn: 'tinc'}, false],
+		[{hoster: 'contabo', ports: 1}, false],
+		[{hoster: 'ovh', ports: 1}, false],
+		[{ports: 1}, false],
+		[{hoster: 'hetzner', ports: 1}, true],
+		[{hoster: 'dedibox', ports: 1, network: 'redundant'}, true],
+		[{hoster: 'contabo', ports: 1, storage: 'san'}, true],
+	] as const) {
+		const {servers, providers = {}, overlays} = specOf(init({where: 'rented', ...answers}).text);
+		const nics = Object.values(servers['node1']?.interfaces ?? {}).filter(
+			({kind}) => kind === undefined,
+		);
+		const what = JSON.stringify(answers);
+		t.is(nics.length, 1, what);
+		t.is('private' in providers, hasPrivateNetwork, what);
+		t.true(hasPrivateNetwork || overlays !== undefined, what);
+	}
+	t.regex(
+		init({where: 'rented', hoster: 'contabo', vpn: 'tinc', ports: 2}).text,
+		/Private network at contabo/,
+	);
+});

@@ -25,6 +25,18 @@ export function listWorsenedAnswers(before: Judgement, after: Judgement): readon
 			);
 }
 
+/** Whether a failed answer is unknown afterwards, and what made it fail is now an open question. The repair has then only left the evidence behind. */
+export function hidesFailure(before: Judgement, after: Judgement): boolean {
+	const failed = new Set(before.findings.filter(isFatal).map(({id}) => id));
+	const doubts = after.findings.filter(({id, unanswered}) => unanswered === true && failed.has(id));
+	return listAnswerChanges(before, after).some(
+		change =>
+			change.before.mark === 'fail' &&
+			change.after.mark === 'unknown' &&
+			doubts.some(({id}) => change.after.findings.includes(id)),
+	);
+}
+
 /** Whether the repair improves one of the answers that cite this finding. It is also true if no answer cites the finding. */
 export function improvesAnswer(finding: Finding, before: Judgement, after: Judgement): boolean {
 	const changes = listAnswerChanges(before, after).filter(change =>

@@ -18,7 +18,12 @@ import {
 } from '../../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {compareRisks} from '../../../judge/scoring/score.ts';
-import {improvesAnswer, listNewBlockers, listWorsenedAnswers} from './answer-changes.ts';
+import {
+	hidesFailure,
+	improvesAnswer,
+	listNewBlockers,
+	listWorsenedAnswers,
+} from './answer-changes.ts';
 import {checkHasRepairs} from '../../../judge/advice/index.ts';
 import {removesHarm} from './harm-left.ts';
 import {countGuestsLost} from './lost-guests.ts';
@@ -215,7 +220,9 @@ const countRisksToData = (judgement: Judgement): number =>
 	listOpenFindings(judgement).filter(({harm}) => harm === 'data').length;
 
 const doesNoHarm = (before: Judgement, after: Judgement): boolean =>
-	listNewBlockers(before, after).length === 0 && listSpoiledAnswers(before, after).length === 0;
+	listNewBlockers(before, after).length === 0 &&
+	listSpoiledAnswers(before, after).length === 0 &&
+	!hidesFailure(before, after);
 
 /** Whether a risk's check finds exactly what it found before, and is merely listed under an accepted failure now. */
 function isOnlyAccepted({id, state}: Finding, before: Judgement, after: Judgement): boolean {

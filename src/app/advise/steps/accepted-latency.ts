@@ -10,7 +10,7 @@ import {
 import {judge, type Judgement} from '../../../judge/scoring/judge.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import type {RepairPlan} from '../plan/plan-repairs.ts';
+import type {PlannedSteps} from '../plan/repair-steps.ts';
 import {listLiftedBlockers} from '../effects/repair-outcome.ts';
 import {searchFrom, type Variant, withChanges} from '../search/search.ts';
 import {hasId} from '../../../core/named-items.ts';
@@ -21,7 +21,7 @@ const isOfLatency = ({id}: Finding): boolean => id === 'ring-latency';
 export function tryAcceptingLatency(
 	judgement: Judgement & Pick<Result, 'nextSteps'>,
 	base: Variant,
-	{needed, recommended}: RepairPlan,
+	{needed, recommended}: PlannedSteps,
 ): Pick<Result, 'afterAcceptingLatency'> {
 	const {findings, nextSteps} = judgement;
 	const accepted = withAcceptance(base, findings.filter(isBlocker).find(isOfLatency));

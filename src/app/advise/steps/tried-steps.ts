@@ -62,6 +62,7 @@ export function toNextSteps(
 	const steps = proposals.map((proposal, index): NextStep => ({
 		need,
 		text: proposal.title,
+		summary: proposal.summary,
 		...(sideEffectReason(repairStep, index) ?? reason),
 		...listPurchases([proposal]),
 		isFree: isFree({proposals: [proposal]}),

@@ -1,4 +1,11 @@
 /** The steps for findings that the plan does not repair: open questions, and advice that no forecast can try. */
+import {asksForSplit} from '../plan/needed-steps.ts';
+import {
+	summariseAdvice,
+	summariseChanges,
+	summariseQuestion,
+	UNTRIED_SUMMARIES,
+} from './untried-summary.ts';
 import type {Proposal} from '../../../judge/advice/_change.ts';
 import {describeManualTakeover} from '../../../judge/advice/general/_general-advice.ts';
 import {listPurchases} from '../../../judge/advice/_proposal.ts';
@@ -59,9 +66,22 @@ export function untriedStep(
 		isFree: isOfHostNames(finding),
 		findings: [id],
 	};
-	const advice = {...step, kind: 'advice', why: `${why} ${NOT_SIMULATED}`} as const;
+	const advice = {
+		...step,
+		kind: 'advice',
+		summary: summariseRemedy(finding, judgement, built),
+		why: `${why} ${NOT_SIMULATED}`,
+	} as const;
 	if (isPassedOver) {
-		return [{...advice, text: adviceForTwoMs(built.network), toBuy: [], drawback: null}];
+		return [
+			{
+				...advice,
+				text: adviceForTwoMs(built.network),
+				summary: UNTRIED_SUMMARIES.latency,
+				toBuy: [],
+				drawback: null,
+			},
+		];
 	}
 	if (needsManualStep(finding, judgement)) {
 		const rows = rowsOfFinding(finding, built.judgement).filter(resumesByHand);
@@ -69,11 +89,32 @@ export function untriedStep(
 			built.network,
 			rows.length > 0 ? rows : rowsOfFinding(finding, judgement),
 		);
-		return [{...advice, text, isFree: true, drawback: danger}];
+		return [{...advice, text, summary: UNTRIED_SUMMARIES.takeover, isFree: true, drawback: danger}];
 	}
 	return isQuestion(finding, judgement)
-		? [{...step, kind: 'question', text: remedy, request: finding.request ?? null, isFree: true}]
+		? [
+				{
+					...step,
+					kind: 'question',
+					text: remedy,
+					summary: summariseQuestion(finding),
+					request: finding.request ?? null,
+					isFree: true,
+				},
+			]
 		: [{...advice, text: adviceIn(remedy)}];
+}
+
+function summariseRemedy(
+	finding: Finding,
+	{changesByFinding}: WithRemedies,
+	{network}: Judged,
+): string {
+	const changes = changesByFinding?.get(finding.id);
+	if (changes !== undefined) {
+		return summariseChanges(changes);
+	}
+	return asksForSplit(finding, network) ? UNTRIED_SUMMARIES.split : summariseAdvice(finding);
 }
 
 /** A blocker's own repair may share changes with the needed steps. Its step names and buys only the others. */
@@ -81,12 +122,16 @@ export function describeUnplanned(
 	changes: readonly Proposal[] | undefined,
 	{need, kind}: NextStep,
 	plan: RepairPlan | null,
-): Partial<Pick<NextStep, 'text' | 'toBuy' | 'parts'>> {
+): Partial<Pick<NextStep, 'text' | 'summary' | 'toBuy' | 'parts'>> {
 	const planned = new Set(plan?.unblocked.proposals.map(({id}) => id));
 	const others = changes?.filter(({id}) => !planned.has(id)) ?? [];
 	const isShared = others.length > 0 && others.length !== changes?.length;
 	return need === 'needed' && kind === 'advice' && isShared
-		? {text: others.map(({title}) => title).join(' '), ...listPurchases(others)}
+		? {
+				text: others.map(({title}) => title).join(' '),
+				summary: summariseChanges(others),
+				...listPurchases(others),
+			}
 		: {};
 }
 
@@ -148,7 +193,14 @@ export function askBeforeBuying(
 	if (!isHidden || !blocksLater || remedy === null || isFree(unblocked)) {
 		return [];
 	}
-	const step = {need: 'needed', kind: 'question', text: remedy, request, why: reason} as const;
+	const step = {
+		need: 'needed',
+		kind: 'question',
+		text: remedy,
+		summary: UNTRIED_SUMMARIES.ping,
+		request,
+		why: reason,
+	} as const;
 	const price = {toBuy: [], isFree: true, drawback: null};
 	return findBlamedDistance(network) === null
 		? []

@@ -1,3 +1,4 @@
+import {isPrivateAcrossInternet} from '../_private-subnets.ts';
 import {fasterNetworks} from '../../checks/latency/_faster-networks.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import type {RepairKind} from '../_change.ts';
@@ -12,6 +13,7 @@ export const fasterNetwork: RepairKind = ({network}) => {
 	}
 	return fasterNetworks(network)
 		.filter(({ends}) => !hasLinkOn(network, ends) && !carriesStorage(network, ends))
+		.filter(({ends}) => !isPrivateAcrossInternet(network, ends))
 		.map(({name, over}) => ({
 			id: `faster-network:${name}`,
 			title: `Add a corosync link over ${networkText(network, over)}, which is faster, and let corosync prefer it.`,

@@ -1,3 +1,5 @@
+import {sharesSlowPing} from '../../../model/network/delays/budget.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 import {maxOf} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
@@ -22,7 +24,9 @@ export const linkPriority: RepairKind = ({network}, {cause}) => {
 				)
 			: (healthyRoundTrips(network).get(ring)?.rttMs ?? 0);
 	const best = minBy(
-		workingLinks(network).filter(({addresses}) => !carriesStorage(network, addresses)),
+		workingLinks(network).filter(
+			ring => !carriesStorage(network, ring.addresses) && !mayBeSlower(network, ring, used),
+		),
 		rttMsOf,
 	);
 	if (!isPassiveKnet(network) || !used || !best) {
@@ -40,3 +44,19 @@ export const linkPriority: RepairKind = ({network}, {cause}) => {
 				},
 			];
 };
+
+/**
+ * Whether a link's low figure rests only on what nobody knows. Its delay then has no upper bound, unlike that of the link in use, or a slow ping
+ * through a tunnel has crossed its cables.
+ */
+function mayBeSlower(network: Network, ring: Ring, used: Ring | undefined): boolean {
+	const budgetsOf = linkBudgets(network);
+	const isUsedKnown =
+		used !== undefined &&
+		budgetsOf(used).some(({pings, highMs}) => pings.length > 0 || highMs !== null);
+	return budgetsOf(ring).some(
+		budget =>
+			sharesSlowPing(budget) ||
+			(isUsedKnown && budget.highMs === null && budget.pings.length === 0),
+	);
+}

@@ -1,3 +1,4 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -22,7 +23,9 @@ export const ringBesideTunnels: RepairKind = design => {
 	return [
 		{
 			id: 'ring-beside-tunnels',
-			title: `Let corosync run directly over ${networkText(network, direct.over)}, with its own encryption, instead of through the tunnels.`,
+			title:
+				`Let corosync run directly over ${networkText(network, direct.over)}, with its own encryption, instead of through the tunnels.` +
+				describeHub(spec, links[linkIndex]?.over),
 			costs: 'Open UDP 5405 to 5412 between the nodes.',
 			weakens: crossesProvider(network, direct.ends)
 				? 'Corosync’s packets then cross the provider’s network, and only its own keys protect them.'
@@ -31,6 +34,13 @@ export const ringBesideTunnels: RepairKind = design => {
 		},
 	];
 };
+
+function describeHub({overlays}: DesignSpec, over: unknown): string {
+	const tunnel = typeof over === 'string' ? overlays?.[over] : undefined;
+	return tunnel !== undefined && 'clients' in tunnel && tunnel.clients.length > 1
+		? ` All traffic in the tunnels goes through the OpenVPN server ${tunnel.server}.`
+		: '';
+}
 
 /** Whether the first node reaches any other's address on this interface through an uplink. */
 function crossesProvider(network: Network, [first, ...others]: readonly PortRef[]): boolean {

@@ -17,9 +17,9 @@ export const mesh: RepairKind = ({spec}, {losses}) =>
 			: [
 					{
 						id: `mesh:${id}`,
-						title: `Make ${id} a mesh: tinc in switch mode instead of an OpenVPN star.`,
+						title: `Replace OpenVPN with a mesh of tinc in switch mode, because all traffic of ${id} now goes through the OpenVPN server ${overlay.server}.`,
 						costs: 'Another daemon on every server, with keys of its own.',
-						weakens: 'With its default timers tinc goes round a dead line only after a minute.',
+						weakens: 'With its default timers tinc routes around a dead line only after a minute.',
 						change: draft => {
 							const {subnet, addresses, device, underlay, title} = overlay;
 							const kept = {title, subnet, addresses, device, underlay};

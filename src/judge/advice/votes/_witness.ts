@@ -287,28 +287,31 @@ function machineText(
 	return `${isSeveral ? 'one' : 'a'} small server${isElsewhere ? ` at ${siteText(design, site)}` : ''}`;
 }
 
-const OWN_ROUTES = ' Give each node a route to it through its own site’s firewall.';
+const OWN_ROUTES = ' Give each node a route to the witness through its own site’s firewall.';
 
 function pathText(place: WitnessPlace, isInWritePath: boolean): string {
 	const {kind, via} = place;
 	switch (kind) {
 		case 'vps':
-			return 'The nodes reach it over their public addresses.';
+			return 'The nodes reach the witness over their public addresses.';
 		case 'internet':
-			return 'Each site reaches it over its own internet line.';
+			return 'Each site reaches the witness over its own internet line.';
 		case 'vpn':
-			return `Make it another peer of ${formatNamesBriefly(via)}; a rented VM will do.${place.needsRoutes === true ? OWN_ROUTES : ''}`;
+			return `Make the witness another peer of ${formatNamesBriefly(via)}; a rented VM will do.${place.needsRoutes === true ? OWN_ROUTES : ''}`;
 		case 'provider':
 		case 'switch':
-			return `Connect it to ${formatNamesBriefly(via)}.`;
+			return `Connect the witness to ${formatNamesBriefly(via)}.`;
 		case 'lines':
 			return linesText(place, isInWritePath);
 	}
 }
 
 function linesText({via, isBonded}: WitnessPlace, isInWritePath: boolean): string {
-	const lines = isInWritePath
-		? `Every write waits for it, so give each site its own fibre to it, from ${formatNamesBriefly(via)}`
-		: `Give each site its own line to it, from ${formatNamesBriefly(via)} (100 Mbit/s is enough)`;
-	return isBonded === true ? `${lines}, and bond the two. ${LINKS_MUST_DROP}` : `${lines}.`;
+	const ends = joined(via.map(name => `to ${asName(name)}`));
+	const bonded = isBonded === true ? 'bonded ' : '';
+	const lines = `${via.length === 2 ? 'two' : via.length} ${bonded}${isInWritePath ? 'fibres' : 'lines'}`;
+	return joinSentences(
+		`Connect the witness ${ends}, with ${lines}${isInWritePath ? ', because every write waits for the witness' : ' of 100 Mbit/s or more'}.`,
+		isBonded === true && LINKS_MUST_DROP,
+	);
 }

@@ -56,7 +56,7 @@ function secondLine(
 	return [
 		{
 			id: `${REPAIRS.witness}:line-to-${to}`,
-			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do. ${LINKS_MUST_DROP}`,
+			title: `Connect the witness ${server} to ${to} as well as to ${only.far}, and bond the two lines. A slow line will do. ${LINKS_MUST_DROP}`,
 			suffices: 'slow-line',
 			change,
 		},

@@ -5,9 +5,8 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {
 	never: (exchange: string) =>
-		`fabricd needs 5 s for its first exchange with a neighbour and times out after ${exchange}, so it never completes. ` +
-		'Until the next gap it hears no other neighbour: ' +
-		'a repaired cable stays unused for up to half a minute, and a second failure in that time separates nodes.',
+		'With these timers, a repaired mesh cable can stay unused for 30 s, and a second failure in that time separates nodes. ' +
+		`OpenFabric needs 5 s to take a cable into use, but times out after ${exchange}.`,
 };
 
 export const repairedCableUsed: Check = {

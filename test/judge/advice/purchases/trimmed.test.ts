@@ -165,7 +165,10 @@ test('the buyer is not offered to accept a latency that leaves another blocker',
 	const {result} = check(fixture('openvpn-hub'));
 	t.regex(result.afterAcceptingLatency?.blocker ?? '', /srv1/);
 	t.is(describeLatencyWayOut(result, 'buyer'), null);
-	t.regex(describeLatencyWayOut(result, 'engineer') ?? '', /still not be ready/);
+	t.regex(
+		describeLatencyWayOut(result, 'engineer') ?? '',
+		/^Another way .* That alone leaves another flaw: .*srv1/,
+	);
 });
 
 test('a ping that may split the cluster comes before a purchase, in check and in advise (long)', async t => {

@@ -262,7 +262,7 @@ test('a step offers a rented VM for one routed NIC, and says of a bond that its 
 		const {text, toBuy, network, after} = firstStep(design);
 		t.is(linesOf(network, 'arbiter').length, isRouted ? 1 : 2);
 		t.is(/VPS|VPN|rented VM/.test(text + toBuy.join()), isRouted);
-		t.is(text.includes('fails over only if'), !isRouted);
+		t.is(text.includes('Use direct lines'), !isRouted);
 		t.is(exported(after).left.includes('drop the link'), !isRouted);
 	}
 });
