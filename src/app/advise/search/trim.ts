@@ -175,7 +175,11 @@ function* listLeanerSavings(
 	forms: readonly AnyRepair[],
 ): Generator<Saving> {
 	for (const form of forms) {
-		const leaner = deriveProposal(design, {...form, trimmedFrom: change.trimmedFrom ?? change});
+		const leaner = deriveProposal(design, {
+			...form,
+			id: change.id,
+			trimmedFrom: change.trimmedFrom ?? change,
+		});
 		if (leaner && purchaseWeightOf(leaner.purchase) < purchaseWeightOf(change.purchase)) {
 			yield {change, substitutes: [leaner]};
 		}
