@@ -45,8 +45,11 @@ export type Repair = {
 	readonly extras?: Extras;
 	/** A cheaper part than usual that will do: any gigabit switch, a line of 100 Mbit/s, or a new cable on the present ports. */
 	readonly suffices?: 'small-switch' | 'slow-line' | 'cable';
-	/** Lists the same repair without each of its optional purchases, or with a free edit in its place. `trim.ts` decides which are needless. */
-	readonly listLeaner?: () => readonly Repair[];
+	/**
+	 * Lists the same repair without each of its optional purchases, or with a free edit in its place. `trim.ts` decides which are needless.
+	 * `isNeeded` says that the repair is for a blocker, where more is optional.
+	 */
+	readonly listLeaner?: (isNeeded: boolean) => readonly Repair[];
 	/** Set on a leaner form that, against a risk, has to do as well as the full one in every failure. Any other only has to serve the offer's purpose. */
 	readonly mustDoAsWell?: true;
 	/** The drawback, if there is one. */
@@ -66,7 +69,7 @@ export type Repair = {
 /** A repair whose title may be written from the design after and before its edit. */
 export type AnyRepair = Omit<Repair, 'title' | 'listLeaner'> & {
 	readonly title: string | ((after: DesignSpec, before: DesignSpec) => string);
-	readonly listLeaner?: () => readonly AnyRepair[];
+	readonly listLeaner?: (isNeeded: boolean) => readonly AnyRepair[];
 	/** The full form, of which `trim.ts` has left this one. */
 	readonly trimmedFrom?: Proposal;
 };

@@ -160,7 +160,7 @@ function* listSavings(offer: Offer): Generator<Saving> {
 		}
 	}
 	for (const [index, change] of changes.entries()) {
-		const forms = change.listLeaner?.() ?? [];
+		const forms = change.listLeaner?.(isNeeded(offer, change)) ?? [];
 		const earlier = [...search.base.proposals, ...changes.slice(0, index)];
 		const design = forms.length === 0 ? undefined : applyChanges(search, earlier)?.design;
 		if (design !== undefined) {

@@ -9,6 +9,8 @@ export const withControllers =
 
 const includeControllers = ({change, listLeaner, ...repair}: AnyRepair): AnyRepair => ({
 	...repair,
-	...(listLeaner && {listLeaner: () => listLeaner().map(includeControllers)}),
+	...(listLeaner && {
+		listLeaner: (isNeeded: boolean) => listLeaner(isNeeded).map(includeControllers),
+	}),
 	change: draft => withControllersAsServers(draft, () => change(draft)),
 });

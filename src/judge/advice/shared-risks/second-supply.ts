@@ -1,4 +1,4 @@
-import {difference} from 'es-toolkit/array';
+import {difference, partition} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
@@ -106,16 +106,24 @@ type Plan = {
 	readonly dual: readonly string[];
 };
 
-/** For each device that runs no guest, lists the plan in which it keeps its one supply: on its present feed, or on the other. */
-function listLeanerPlans({spec, network}: DesignAsWritten, plan: Plan): readonly Plan[] {
+/**
+ * For each device, lists the plan in which it keeps its one supply: on its present feed, or on the other. Against a mere risk, a node with guests
+ * is not tried, as its guests are then always worse off.
+ */
+function listLeanerPlans(
+	{spec, network}: DesignAsWritten,
+	plan: Plan,
+	isNeeded: boolean,
+): readonly Plan[] {
 	const onLost = singlyFed(spec).get(plan.lost) ?? [];
-	return plan.dual
-		.filter(device => network.workload.services.every(({server}) => server !== device))
-		.flatMap(device => {
-			const stays = {...plan, dual: plan.dual.filter(other => other !== device)};
-			const moves = {...stays, moved: [...plan.moved, device]};
-			return onLost.includes(device) ? [stays, moves] : [stays];
-		});
+	const [nodes, others] = partition(plan.dual, device =>
+		network.workload.services.some(({server}) => server === device),
+	);
+	return [...others, ...(isNeeded ? nodes : [])].flatMap(device => {
+		const stays = {...plan, dual: plan.dual.filter(other => other !== device)};
+		const moves = {...stays, moved: [...plan.moved, device]};
+		return onLost.includes(device) ? [stays, moves] : [stays];
+	});
 }
 
 function rewire(design: DesignAsWritten, plan: Plan): Repair {
@@ -132,8 +140,11 @@ function rewire(design: DesignAsWritten, plan: Plan): Repair {
 	return {
 		id: `${REPAIRS.secondSupply}:${dual[0] ?? `move-${[...replugged, ...moved].join('+')}`}`,
 		title,
-		listLeaner: () =>
-			listLeanerPlans(design, plan).map(lean => ({...rewire(design, lean), mustDoAsWell: true})),
+		listLeaner: isNeeded =>
+			listLeanerPlans(design, plan, isNeeded).map(lean => ({
+				...rewire(design, lean),
+				mustDoAsWell: true,
+			})),
 		// A feed that is a shared risk appears in the design only if some device depends on it alone. Otherwise its purchase has to be stated here.
 		extras: {
 			'power-feed': Number(isNew && spec.power?.[lost] === undefined && moved.length === 0),
