@@ -9,6 +9,7 @@ import {
 	foundNoFlaw,
 	withDrawback,
 	isGap,
+	listBlockers,
 } from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -283,16 +284,16 @@ export const asksForRoundTrip = ({kind, findings}: NextStep): boolean =>
 	kind === 'question' && (hasCheck(findings, 'ring-latency') || findings.includes('gap:latency'));
 
 /**
- * What stands for a reason that has been told above. A purchase and a needed repair always say what they are for, and a drawback does not stand alone
- * beneath a step that the owner may leave out.
+ * What stands for a reason that has been told above. A purchase always says what it is for, and so does the repair of one of several blockers.
+ * A drawback does not stand alone beneath a step that the owner may leave out.
  */
 function recallReason(result: Result, step: NextStep, earlier: readonly NextStep[]): string | null {
 	const {kind, toBuy, need, drawback} = step;
 	const first = earlier.findIndex(({why}) => why === step.why);
 	const inFull = first === -1 ? step.why : `It completes step ${first + 1}.`;
-	const isNeededRepair = need === 'needed' && kind === 'repair';
+	const isOneOfSeveral = need === 'needed' && kind === 'repair' && listBlockers(result).length > 1;
 	const reason =
-		toBuy.length === 0 && !isNeededRepair ? null : (benefitText(result, step) ?? inFull);
+		toBuy.length === 0 && !isOneOfSeveral ? null : (benefitText(result, step) ?? inFull);
 	if (kind === 'advice') {
 		return [NOT_SIMULATED, reason].filter(Boolean).join(' ');
 	}
