@@ -320,3 +320,14 @@ for (const [name, fault] of [
 		);
 	});
 }
+
+test('a kernel’s tunnel is down without a path, and then no longer slow', async t => {
+	const clicks = [
+		...atOnce('impairment', 'cable:public1', {extraDelay: '5ms'}),
+		{atMs: 1000, step: {fault: 'cable-cut', target: 'cable:public1', id: 'b2'}},
+	];
+	const {at, end} = await play(shippedText('gallery/rented-wireguard'), clicks, 1000);
+	t.deepEqual(at(0).scene.marks.tunnels.get('vpn')?.slowed, ['round trip +10 ms']);
+	t.deepEqual(end.scene.moment.tunnels, ['down', 'down', 'up']);
+	t.false(end.scene.marks.tunnels.has('vpn'));
+});

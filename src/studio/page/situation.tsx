@@ -10,6 +10,9 @@ export function Situation() {
 		<section class="situation" aria-label="What the faults do" tabindex={-1}>
 			<p class="hint">
 				{pastMs.value === null ? 'Now' : 'Looking back'}, {source}
+				{lines !== undefined &&
+					view.value?.isUnderWay === true &&
+					'. The cluster has not come to rest.'}
 			</p>
 			{lines === undefined ? (
 				<p>The cluster is starting …</p>

@@ -1,5 +1,5 @@
 /** What the faults in force do to the cables and tunnels that still pass frames, in the words that the picture writes on them. */
-import {compact, uniq} from 'es-toolkit/array';
+import {compact, isSubset, uniq} from 'es-toolkit/array';
 import type {DeviceId} from '../../core/ids.ts';
 import {ofKind} from '../../core/of-kind.ts';
 import {maxOf} from '../../core/lists.ts';
@@ -10,6 +10,10 @@ import {networkUnder} from '../../engines/readings/network-under.ts';
 import type {Cable, Network, Overlay} from '../../model/network/network.types.ts';
 import {longRunLoss} from '../../model/network/queries/figures.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
+import {underlayQuestion} from '../../model/network/queries/nat.ts';
+import {pathTo} from '../../model/network/queries/path.ts';
+import type {Moment} from '../../report/replay.ts';
+import {removalAt} from './removal-at.ts';
 import {listTunnelCables} from './tunnel-cables.ts';
 
 export type PathMark = {
@@ -26,7 +30,14 @@ export type PathMarks = {
 	readonly blocking: readonly DeviceId[];
 };
 
-export function listPathMarks(network: Network, effects: readonly Effect[]): PathMarks {
+export function listPathMarks(
+	network: Network,
+	moment: Moment,
+	effects: readonly Effect[],
+): PathMarks {
+	const down = network.overlays
+		.flatMap(({tunnels}) => tunnels)
+		.filter((_, index) => moment.tunnels[index] === 'down');
 	const impaired = networkUnder(network, effects);
 	const slowedOf = (paths: readonly (readonly Cable['id'][])[]): readonly string[] =>
 		describeWorse(figuresOf(network, paths), figuresOf(impaired, paths));
@@ -38,7 +49,11 @@ export function listPathMarks(network: Network, effects: readonly Effect[]): Pat
 	});
 	const muted = mutedTaps(network, effects);
 	const ofOverlay = (overlay: Overlay): PathMark => ({
-		slowed: slowedOf(listTunnelCables(network, overlay).map(({cables}) => cables)),
+		slowed: slowedOf(
+			listTunnelCables(network, overlay).flatMap(({tunnel, cables}) =>
+				down.includes(tunnel) ? [] : [cables],
+			),
+		),
 		blocksMulticast:
 			effects.some(effect => effect.kind === 'block-multicast' && effect.overlay === overlay.id) ||
 			overlay.members.some(({device, port}) =>
@@ -87,3 +102,32 @@ const describeWorse = (usual: Figures, now: Figures): readonly string[] =>
 		now.rttMs > usual.rttMs && `round trip +${formatRoundTrips(now.rttMs - usual.rttMs)}`,
 		now.lossRatio > usual.lossRatio && `${Number((100 * now.lossRatio).toPrecision(2))} % loss`,
 	]);
+
+/** A tunnel is down once its daemon says so, and as soon as nothing can pass it. A kernel's tunnel never says so. */
+export function withDeadTunnels(
+	network: Network,
+	moment: Moment,
+	effects: readonly Effect[],
+): Moment {
+	const gone = removalAt(network, moment);
+	const stops =
+		(overlay: Overlay, ends: readonly DeviceId[]) =>
+		(effect: Effect): boolean =>
+			effect.kind === 'part'
+				? isSubset(ends, effect.servers)
+				: effect.kind === 'daemon' &&
+					effect.daemon === `overlay:${overlay.id}` &&
+					ends.includes(effect.device);
+	const dead = (effects.length === 0 ? [] : network.overlays).flatMap(overlay =>
+		overlay.tunnels.map(
+			({a, b}) =>
+				effects.some(stops(overlay, [a, b])) ||
+				(pathTo(network, underlayQuestion(network, overlay, {from: a, to: b}), gone) === null &&
+					listTunnelCables(network, overlay).some(({from, to}) => from === a && to === b)),
+		),
+	);
+	return {
+		...moment,
+		tunnels: moment.tunnels.map((state, index) => (dead[index] === true ? 'down' : state)),
+	};
+}

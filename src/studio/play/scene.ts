@@ -11,7 +11,7 @@ import {listHolders, type SoFar} from '../../outcome/history/so-far.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {type GuestState, worstGuestState} from '../../report/drawing/guest-states.ts';
 import {lastMomentOf, type Moment} from '../../report/replay.ts';
-import {listPathMarks, type PathMarks} from './path-marks.ts';
+import {listPathMarks, type PathMarks, withDeadTunnels} from './path-marks.ts';
 import {listWithoutQdevice} from './removal-at.ts';
 
 export type SceneGuest = {
@@ -47,13 +47,13 @@ export type Scene = {
 
 export function sceneOf(network: Network, {run, within, outcome}: SoFar): Scene {
 	const nowMs = within.toMs - 1;
-	const moment = lastMomentOf(network, run, nowMs);
+	const faults = runTimeline(network, run).faults.filter(({healed}) => !healed);
+	const effects = faults.flatMap(fault => fault.effects);
+	const moment = withDeadTunnels(network, lastMomentOf(network, run, nowMs), effects);
 	const disruptions = outcome.disruptions.filter(entry => coversMoment(entry, nowMs));
 	const off = network.devices.flatMap(({id}, index) =>
 		moment.devices[index] === 'down' ? id : [],
 	);
-	const faults = runTimeline(network, run).faults.filter(({healed}) => !healed);
-	const effects = faults.flatMap(fault => fault.effects);
 	return {
 		moment,
 		disruptions,
@@ -75,7 +75,7 @@ export function sceneOf(network: Network, {run, within, outcome}: SoFar): Scene 
 			const isTwice = hasState(disruptions, name, 'held-twice');
 			return listHolders(run, name).map(at => ({name, at, isTwice}));
 		}),
-		marks: listPathMarks(network, effects),
+		marks: listPathMarks(network, moment, effects),
 		withoutQdevice: listWithoutQdevice(network, moment),
 		shutDown: effects.flatMap(effect =>
 			effect.kind === 'device' && effect.action === 'stop' ? effect.device : [],

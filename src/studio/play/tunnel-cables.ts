@@ -14,6 +14,7 @@ export const cableStepsOf = ({steps}: Path): readonly CableStep[] =>
 	steps.flatMap(step => (step.kind === 'cable' ? [step] : cableStepsOf(step.path)));
 
 type TunnelCables = {
+	readonly tunnel: Overlay['tunnels'][number];
 	readonly from: DeviceId;
 	readonly to: DeviceId;
 	readonly cables: readonly Cable['id'][];
@@ -23,9 +24,9 @@ type TunnelCables = {
 export const listTunnelCables = memoizePair(
 	(network: Network, overlay: Overlay): readonly TunnelCables[] =>
 		overlay.tunnels
-			.flatMap(({a, b}) => [
-				{from: a, to: b},
-				{from: b, to: a},
+			.flatMap(tunnel => [
+				{tunnel, from: tunnel.a, to: tunnel.b},
+				{tunnel, from: tunnel.b, to: tunnel.a},
 			])
 			.flatMap(ends => {
 				const path = pathTo(network, underlayQuestion(network, overlay, ends));

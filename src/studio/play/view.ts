@@ -1,4 +1,5 @@
 /** All that the page shows of one moment: the picture, and the what-if's lines and timeline. */
+import {nodesOf} from '../../model/workload/participants.ts';
 import {answerSoFar} from '../../app/what-if/so-far.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {readSoFar, type Until} from '../../outcome/history/so-far.ts';
@@ -26,7 +27,10 @@ export function viewAt(network: Network, until: Until): MomentView {
 	const {disruptions, roundTrips = []} = answer.outcome;
 	const present = disruptions.filter(({toMs}) => (toMs ?? Infinity) >= soFar.within.toMs);
 	const harms = {
-		'Round trip': roundTrips.some(({slowPairs}) => slowPairs.length > 0),
+		'Round trip':
+			roundTrips.length === 0
+				? nodesOf(network).length > 1
+				: roundTrips.some(({slowPairs}) => slowPairs.length > 0),
 		Quorum: present.some(({subject}) => subject === 'cluster'),
 		'Split brain': present.some(isSplitBrain),
 		Guests: present.some(({subject}) => subject === 'guest'),

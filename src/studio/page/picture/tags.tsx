@@ -1,10 +1,10 @@
 /** Words on the picture: what a fault does to a cable or a tunnel, and who holds each floating address. */
 import {maxBy} from 'es-toolkit/array';
 import {groupBy} from '../../../core/group-by.ts';
-import {maxOf} from '../../../core/lists.ts';
+import {maxOf, minOf} from '../../../core/lists.ts';
 import {ADDRESS_HEIGHT} from '../../play/layout.ts';
 import {px, shortenLabel} from '../../../report/drawing/svg.ts';
-import {middleOf} from '../../../report/picture/lines.ts';
+import {middleOf, pointAlong} from '../../../report/picture/lines.ts';
 import type {Point} from '../../../report/picture/picture.types.ts';
 import type {Scene} from '../../play/scene.ts';
 import {lookOfCable, wordsOfMark} from '../../story/card.ts';
@@ -89,18 +89,38 @@ const lengthOf = (points: readonly Point[]): number =>
 		(points.at(-1)?.y ?? 0) - (points[0]?.y ?? 0),
 	);
 
+/** The places along a tunnel that its tag may have, the best first. */
+const TAG_SHARES = [0.5, 0.65, 0.35, 0.8, 0.2];
+const ROOM_ENOUGH = 140;
+
 const tunnelTags = ({network, plan}: DrawnDesign, now: Scene): readonly Tag[] =>
 	network.overlays.flatMap(overlay => {
 		const {look, words} = describeTunnels(network, overlay, now);
 		const stretches = [...plan.buses, ...plan.lines].filter(line => line.overlay === overlay.id);
-		const longest = maxBy(stretches, ({points}) => lengthOf(points));
-		return longest && words.length > 0
-			? {
-					at: middleOf(longest.points),
-					words: [`${overlay.id}: ${words[0] ?? ''}`, ...words.slice(1)],
-					look: look || 'no-multicast',
-				}
-			: [];
+		const {points = []} = maxBy(stretches, stretch => lengthOf(stretch.points)) ?? {};
+		if (points.length === 0 || words.length === 0) {
+			return [];
+		}
+		// The tag keeps away from the marks on cables, which may cross the tunnel.
+		const marks = network.cables.flatMap(({id}, index) => {
+			const line = plan.cables.get(id);
+			return line && now.moment.cables[index] !== 'up' ? middleOf(line.unsharedPoints) : [];
+		});
+		const roomAt = (place: Point): number =>
+			minOf(
+				marks.map(mark => lengthOf([mark, place])),
+				ROOM_ENOUGH,
+			);
+		const at =
+			maxBy(
+				TAG_SHARES.map(share => pointAlong(points, share)),
+				roomAt,
+			) ?? middleOf(points);
+		return {
+			at,
+			words: [`${overlay.id}: ${words[0] ?? ''}`, ...words.slice(1)],
+			look: look || 'no-multicast',
+		};
 	});
 
 const addressTags = ({plan}: DrawnDesign, now: Scene) =>
