@@ -282,7 +282,7 @@ const healthyWaitTitle = (lab: ScenarioLab): string =>
 		: `${WAITED.allJoined} ${listedMembers(lab).length} members`;
 
 /** Whether the engine runs an HA manager. Without one, the runner does not wait for guests. */
-export function runsHaManager({daemons}: Engine, members: readonly DeviceId[]): boolean {
+function runsHaManager({daemons}: Engine, members: readonly DeviceId[]): boolean {
 	return members.some(member =>
 		daemons(member).some(daemon => daemon === 'pve-ha-manager' || daemon === 'pacemaker'),
 	);

@@ -6,7 +6,7 @@ import {px} from '../drawing/svg.ts';
 import type {Shape} from '../picture/shapes.ts';
 import {type TimeAxis, listTicksMs} from './scale.ts';
 
-export const LANE_HEIGHT = 18;
+const LANE_HEIGHT = 18;
 
 const placeOf = (atMs: number, {beginMs, endMs}: TimeAxis): number =>
 	100 * clamp((atMs - beginMs) / (endMs - beginMs), 0, 1);

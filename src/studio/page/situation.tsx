@@ -4,7 +4,11 @@ import {isBusy, isReplay, pastMs, view} from './store.ts';
 
 /** The what-if's four lines for the faults in force. They take the focus when a row of the table is played. */
 export function Situation() {
-	const lines = isBusy.value ? undefined : view.value?.lines;
+	const all = isBusy.value ? undefined : view.value?.lines;
+	// Logs say nothing about round trips and guests.
+	const lines = all?.filter(
+		({label}) => !isReplay.value || label === 'Quorum' || label === 'Split brain',
+	);
 	const source = isReplay.value ? 'from logs' : lab.value === 'running' ? 'live lab' : 'simulated';
 	return (
 		<section class="situation" aria-label="What the faults do" tabindex={-1}>

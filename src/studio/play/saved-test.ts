@@ -41,14 +41,16 @@ export function savedTest(network: Network, past: Past): string {
 	].join('\n');
 }
 
-/** Numbers the faults, whose ids on the page are random. */
+/** Numbers the faults, whose ids on the page are random. A link may still repair one that its visitor has gone back on. */
 function withPlainIds(clicks: readonly Click[]): readonly Click[] {
 	const ids = clicks.flatMap(({step}) => (isHeal(step) ? [] : step.id));
 	const plain = (id: string): string => `fault${ids.indexOf(id) + 1}`;
-	return clicks.map(({atMs, step}) => ({
-		atMs,
-		step: isHeal(step) ? {heal: plain(step.heal)} : {...step, id: plain(step.id)},
-	}));
+	return clicks
+		.filter(({step}) => !isHeal(step) || ids.includes(step.heal))
+		.map(({atMs, step}) => ({
+			atMs,
+			step: isHeal(step) ? {heal: plain(step.heal)} : {...step, id: plain(step.id)},
+		}));
 }
 
 /** The values of these keys are the tool's own words; all others are written as JSON, which is YAML. */
