@@ -20,7 +20,7 @@ await button('node node3: quorate').press('Enter');
 await button('No power').click();
 await button('Deselect node3').click();
 // The page pauses itself, since on a busy machine a click from here would come much later.
-await page.waitForFunction(`document.body.textContent.includes('15 guests were down') &&
+await page.waitForFunction(`document.body.textContent.includes('the 15 guests of node3 restart on') &&
 	(document.querySelector('.play').click(), true)`);
 await button('Resume').waitFor();
 // A picture shows the cluster, not where the keyboard is, nor the pointer.
