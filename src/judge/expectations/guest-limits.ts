@@ -1,4 +1,5 @@
 /** Judges `downtimeMax`, which limits all the time that a guest's users lose, and `stopMax` and `stallMax`, which limit its longest stop and wait. */
+import {maxOf} from '../../core/lists.ts';
 import type {Claim} from '../../engines/interface/expectation.types.ts';
 import type {ClaimAnswer} from './answer.types.ts';
 import {judgeOutages, listCounted} from './outage-limits.ts';
@@ -48,16 +49,34 @@ export function judgeDowntimeLimit(
 	}
 	const watched = {...covered.watched, toMs: runTimeline(network, run).toMs};
 	const afterRepair = judge(limitMs, {...covered, watched, end: later.at(-1) ?? end});
-	if (afterRepair.status !== 'fail') {
-		return answer;
-	}
 	const lastLimit = run.expectations?.findLast(({claims}) =>
 		claims.some(other => subjectOf(other) === subjectOf(claim)),
 	);
-	return span.needsSettling && lastLimit === expectation && expectation.since === undefined
-		? markRepair(afterRepair, 'after')
-		: markRepair(answer, 'before');
+	const coversRepair =
+		span.needsSettling && lastLimit === expectation && expectation.since === undefined;
+	return chooseAnswer([answer, afterRepair], coversRepair);
 }
+
+/** A limit that covers the repair has the figure of the whole run, also if it is kept. */
+function chooseAnswer(
+	[before, after]: readonly [ClaimAnswer, ClaimAnswer],
+	coversRepair: boolean,
+): ClaimAnswer {
+	if (after.status === 'fail') {
+		return coversRepair ? markRepair(after, 'after') : markRepair(before, 'before');
+	}
+	return coversRepair && after.status === 'pass' && longestMsOf(after) > longestMsOf(before)
+		? markRepair(after, 'after')
+		: before;
+}
+
+const longestMsOf = ({found}: ClaimAnswer): number =>
+	found?.kind === 'outages'
+		? maxOf(
+				found.outages.map(({longestMs}) => longestMs),
+				0,
+			)
+		: 0;
 
 const markRepair = (answer: ClaimAnswer, repair: 'before' | 'after'): ClaimAnswer =>
 	answer.found?.kind === 'outages' ? {...answer, found: {...answer.found, repair}} : answer;

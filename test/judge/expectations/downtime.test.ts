@@ -105,3 +105,12 @@ test('no seed rules out a reset after more than 45 s without quorum', async t =>
 	t.true(late.has('unknown'));
 	t.false(late.has('pass'));
 });
+
+test('a limit that covers the repair shows the figure of the whole run, also if it is kept', async t => {
+	const container = design('kind: container, failback: true, users: office, network: eth2');
+	const steps = [{fault: 'node-kill', target: 'node:n1'}];
+	const [kept] = await claimsOf(steps, {downtimeMax: '10min'}, container);
+	const [brokenBefore] = await claimsOf(steps, {downtimeMax: '1s'}, container);
+	t.deepEqual([kept?.status, brokenBefore?.status], ['pass', 'fail']);
+	t.true(Number(kept?.measured) > Number(brokenBefore?.measured), 'the container also moves back');
+});
