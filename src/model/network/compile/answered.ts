@@ -47,7 +47,7 @@ export const weightyGuesses = ({assumptions}: Network): readonly string[] =>
 	);
 
 const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked) => boolean])[] = [
-	[/^Where are the two sites\?/, ({network}) => holdsOnOneLink(network, hasKnownDistance)],
+	[/^Where are the (?:two )?sites\?/, ({network}) => holdsOnOneLink(network, hasKnownDistance)],
 	[
 		/^Where are the nodes\? One data centre/,
 		({network}) => holdsOnOneLink(network, isPlacedOrPinged),
