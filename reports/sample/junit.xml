@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="132" failures="2" errors="0" time="2.000">
+<testsuites name="ringproof: openvpn-two-node" tests="133" failures="2" errors="0" time="2.000">
 	<testsuite name="Questions" tests="4" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -264,7 +264,7 @@ pair: from serveur1 to serveur2</system-out>
 			<skipped message="Backups do not go to a guest of the cluster: The design has no backup.">Backups do not go to a guest of the cluster: The design has no backup.</skipped>
 		</testcase>
 	</testsuite>
-	<testsuite name="Redundancy" tests="6" failures="1" errors="0" skipped="5" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Redundancy" tests="7" failures="1" errors="0" skipped="6" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -292,6 +292,9 @@ violated: server:serveur1, server:serveur2, cold-start:serveur1, cold-start:serv
 		</testcase>
 		<testcase classname="ringproof.Redundancy" name="firewalls-take-over" time="0.000">
 			<skipped message="The second firewall is set up to take over user traffic: No guest relies on a pair of firewalls.">The second firewall is set up to take over user traffic: No guest relies on a pair of firewalls.</skipped>
+		</testcase>
+		<testcase classname="ringproof.Redundancy" name="gateway-per-side" time="0.000">
+			<skipped message="No single failure separates the firewalls: No firewalls share an address.">No single failure separates the firewalls: No firewalls share an address.</skipped>
 		</testcase>
 		<testcase classname="ringproof.Redundancy" name="services-outlive-their-storage" time="0.000">
 			<skipped message="Shared disks survive the loss of a target: No guest uses a shared disk.">Shared disks survive the loss of a target: No guest uses a shared disk.</skipped>

@@ -55,7 +55,7 @@ const EXAMPLES: {readonly [Name in keyof typeof FORMS]: Parameters<(typeof FORMS
 	warning: {text: 'Proxmox VE 9 needs less than 5 ms to run stably'},
 	othersRestart: restart,
 	alsoLost: {lost: '2 stop', culprit},
-	moreFailures: {count: 3, most: 'up to 5'},
+	moreFailures: {count: 3},
 	silentPart: {part: 'switch1', way: 'hung-switch'},
 	quorum: 'reset',
 	nodesDropOut: {nodes: 1, dependsOnChance: true},

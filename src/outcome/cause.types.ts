@@ -106,7 +106,7 @@ export type CutOffVoters = {
 type AddressCause =
 	| {readonly kind: 'no-holder'}
 	| {
-			readonly kind: 'two-holders' | 'two-gateways' | 'holder-cut-off';
+			readonly kind: 'two-holders' | 'two-gateways' | 'gateway-per-side' | 'holder-cut-off';
 			readonly holders: readonly DeviceId[];
 	  };
 

@@ -62,7 +62,7 @@ const KINDS_BY_ROOT = {
 		'no-answer',
 		'address-stays',
 	],
-	address: ['no-holder', 'two-holders', 'two-gateways', 'holder-cut-off'],
+	address: ['no-holder', 'two-holders', 'two-gateways', 'gateway-per-side', 'holder-cut-off'],
 	'wait-for-all': ['waits-for-all'],
 	circular: ['guest-needs-quorum', 'voter-lost-with-host', 'guest-needs-store'],
 	slow: [

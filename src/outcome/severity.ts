@@ -19,8 +19,11 @@ export function consequenceOf(harmful: Harmful): Consequence {
 
 const DAMAGING: readonly Cause['kind'][] = ['runs-twice', 'two-holders', 'two-quorums'];
 
-/** The cluster gets over these by itself, and nobody hears a holder that is cut off. */
-const HARMLESS: readonly Cause['kind'][] = ['new-membership', 'overlap', 'holder-cut-off'];
+/** An address has two holders, but nobody hears both. */
+const UNHEARD: readonly Cause['kind'][] = ['holder-cut-off', 'gateway-per-side'];
+
+/** The cluster gets over the first two by itself. */
+const HARMLESS: readonly Cause['kind'][] = ['new-membership', 'overlap', ...UNHEARD];
 
 /** A node and a failed write count by what they do to guests. */
 const isHarmless = ({subject, state, cause, isStandby}: Disruption): boolean =>
@@ -63,7 +66,7 @@ export const damagesData = (harmful: Harmful): boolean => consequenceOf(harmful)
 /** Whether two sides act as if each were alone: they have quorum, run a guest, write their own copies, or answer for an address. */
 export const isSplitBrain = (entry: Disruption): boolean =>
 	['split-brain', 'runs-twice', 'diverged', 'held-twice'].includes(entry.state) &&
-	entry.cause.kind !== 'holder-cut-off';
+	!UNHEARD.includes(entry.cause.kind);
 
 /** Whether somebody has to act. */
 export const needsRepair = (harmful: Harmful): boolean =>

@@ -2,7 +2,10 @@
 import test from 'ava';
 import {advise} from '../../src/app/advise/advise.ts';
 import {compareWithBaseline, decideByBaseline} from '../../src/app/compare/baseline.ts';
-import {rankDesigns, rankProofs} from '../../src/app/compare/rank.ts';
+import {asWritten} from '../../src/app/compare/improve.ts';
+import {rankOffers} from '../../src/app/compare/rank.ts';
+import {otherSide} from '../../src/report/comparison/differing-findings.ts';
+import {rankDesigns} from '../_support/ranked.ts';
 import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {conclusionOf} from '../../src/report/comparison/conclusion.ts';
 import {github} from '../../src/report/formats/github.ts';
@@ -21,7 +24,6 @@ import {
 	TARGET_BRANCH,
 } from '../_support/pull-requests.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
-import {storedWithout} from '../_support/migrated.ts';
 
 async function provenGate(before: string, after: string, options = {}) {
 	const earlier = await proveWithoutAdvice(before, options);
@@ -35,11 +37,20 @@ const CHEAPER = ['700 EUR', '600 EUR'] as const;
 for (const [name, edits] of Object.entries(HARMFUL_EDITS)) {
 	const after = edited(TARGET_BRANCH, ...edits, CHEAPER);
 
-	test(`${name} stops a pipeline, and a lower price does not make it the better design`, t => {
+	test(`${name} stops a pipeline, and wins by a lower price only with its drawback named`, t => {
 		t.not(gate(TARGET_BRANCH, after).exitCode, 0);
 		const [first, second] = [forecast(TARGET_BRANCH), forecast(after)];
-		t.not(rankDesigns([first, second]).better, 1);
-		t.not(rankDesigns([second, first]).better, 0);
+		const ranked = rankDesigns([first, second]);
+		t.true(
+			ranked.better !== 1 ||
+				/But .* only if you cannot accept that/.test(conclusionOf(ranked).reasons),
+		);
+		t.is(
+			rankDesigns([second, first]).better,
+			ranked.better === null ? null : otherSide(ranked.better),
+		);
+		const barelyCheaper = forecast(after.replace(CHEAPER[1], '690 EUR'));
+		t.not(rankDesigns([first, barelyCheaper]).better, 1);
 	});
 
 	test(`${name} passes with its one printed line, but not with an old one`, t => {
@@ -66,14 +77,17 @@ for (const [name, edits] of Object.entries(HARMLESS_EDITS)) {
 	});
 }
 
-test('of any two edits, one is called no less safe only if a pipeline would take it for the other', t => {
+test('of any two edits, the cheaper wins without a drawback only if a pipeline would take it for the other', t => {
 	const designs = Object.values({...HARMFUL_EDITS, ...HARMLESS_EDITS}).map((edits, index) =>
 		forecast(edited(TARGET_BRANCH, ...edits, ['700 EUR', `${500 + index} EUR`])),
 	);
 	const claims = designs.flatMap(earlier =>
 		designs.flatMap(changed => {
-			const {better, reasons} = conclusionOf(rankDesigns([earlier, changed]));
-			const isClaimed = better === 1 && reasons.includes('no less safe');
+			const {better, advantages, needs} = rankDesigns([earlier, changed]);
+			const isClaimed =
+				better === 1 &&
+				needs[1].length === 0 &&
+				advantages[0].every(({weight}) => weight === 'speed');
 			return isClaimed
 				? decideByBaseline(changed, {baseline: earlier.result, earlier}).exitCode
 				: [];
@@ -86,10 +100,10 @@ test('a lower price does not make a design with fewer guests the better one', t 
 	const cheaper = forecast(edited(TARGET_BRANCH, CHEAPER));
 	const larger = forecast(edited(TARGET_BRANCH, ...HARMLESS_EDITS['new-guest']));
 	t.is(rankDesigns([forecast(TARGET_BRANCH), cheaper]).better, 1);
-	t.is(rankDesigns([larger, cheaper]).better, null);
+	t.like(rankDesigns([larger, cheaper]).decision, {side: 0, by: 'job'});
 });
 
-test('a design that is not ready is not the better one, although the other has a further flaw', t => {
+test('a design that is not ready is not to be bought, although the other has a further flaw', t => {
 	const flawed = edited(TARGET_BRANCH, ["'switch:front': We have a spare.", '']);
 	const pair = [
 		forecast(flawed),
@@ -99,22 +113,17 @@ test('a design that is not ready is not the better one, although the other has a
 		pair.map(({result}) => result.verdict),
 		['not-ready', 'not-ready'],
 	);
-	t.is(rankDesigns(pair).better, null);
+	t.regex(conclusionOf(rankDesigns(pair)).headline, /^Choose .*, but do not buy it yet$/);
 });
 
-test('a higher score does not make a design that loses more data the better one', t => {
-	const safer = forecast(TARGET_BRANCH);
-	const lossy = forecast(edited(TARGET_BRANCH, ...HARMFUL_EDITS['rare-replication'], CHEAPER));
-	// Only the saved run of an earlier release keeps a planted score, since a design that accepts something is judged again.
-	const saved = {
-		...storedWithout(lossy.result, 'scope'),
-		findings: lossy.result.findings.map(({weight: _, ...rest}) => rest),
-	};
-	const betterWith = (lead: number) =>
-		rankDesigns([safer, {...lossy, result: {...saved, score: safer.result.score + lead}}]).better;
-	t.is(rankDesigns([safer, lossy]).better, 0);
-	t.is(betterWith(0), 0);
-	t.is(betterWith(1), null);
+test('lost data is worth a tenth of the price, whatever the scores are', t => {
+	const safer = forecast(`${TARGET_BRANCH}\nquote: {price: 1100 EUR}`);
+	const lossyAt = (price: number) =>
+		forecast(
+			`${edited(TARGET_BRANCH, ...HARMFUL_EDITS['rare-replication'])}\nquote: {price: ${price} EUR}`,
+		);
+	t.like(rankDesigns([safer, lossyAt(1000)]).decision, {side: 0, by: 'safety'});
+	t.like(rankDesigns([safer, lossyAt(990)]).decision, {side: 1, by: 'price'});
 });
 
 test('a guest that moves to a node with a risk that it did not have is worse off', t => {
@@ -185,10 +194,11 @@ test('a node without guests is no regression, although a partition then lasts lo
 
 test('compare sees the harm that only a run outside the table shows (long)', async t => {
 	const options = {scenario: [findShippedScenario('storage-cable-one-way')]};
-	const {changes, better} = await rankProofs([
-		await proveWithoutAdvice(LACP_OFFICE.twoLinks, options),
-		await proveWithoutAdvice(ACTIVE_BACKUP_OFFICE.twoLinks, options),
+	const ranked = await rankOffers([
+		asWritten(await proveWithoutAdvice(LACP_OFFICE.twoLinks, options)),
+		asWritten(await proveWithoutAdvice(ACTIVE_BACKUP_OFFICE.twoLinks, options)),
 	]);
+	const [{changes}, {better}] = [ranked, conclusionOf(ranked)];
 	t.like(
 		changes.find(({kind}) => kind === 'harm'),
 		{id: 'harm:storage-cable-one-way', direction: 'worse'},

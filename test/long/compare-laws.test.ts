@@ -1,7 +1,7 @@
 /** Accepting a risk changes its mark, and never which of two designs is the better one. */
 import test from 'ava';
 import {parse, stringify} from 'yaml';
-import {rankDesigns} from '../../src/app/compare/rank.ts';
+import {rankDesigns} from '../_support/ranked.ts';
 import {createPrng} from '../../src/core/prng.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
 import {shippedText} from '../_support/networks.ts';

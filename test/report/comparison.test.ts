@@ -1,7 +1,8 @@
+import {omit, pick} from 'es-toolkit/object';
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
-import {rankDesigns} from '../../src/app/compare/rank.ts';
+import {rankDesigns} from '../_support/ranked.ts';
 import {init} from '../../src/app/init/init.ts';
 import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {conclusionOf} from '../../src/report/comparison/conclusion.ts';
@@ -11,8 +12,6 @@ import {documentMarkdown} from '../../src/report/document/markdown.ts';
 import {documentText} from '../../src/report/document/terminal.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {shortTable} from '../../src/report/summary/short-table.ts';
-import {shownSteps} from '../../src/report/summary/steps.ts';
-import {letters} from './_support/unreported-findings.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {loadedDesign} from '../_support/loaded-design.ts';
 import {shippedText} from '../_support/networks.ts';
@@ -24,9 +23,10 @@ function compared(first: string, second: string, all = false) {
 	const pair = [check(first, {file: 'a.yaml'}), check(second, {file: 'b.yaml'})] as const;
 	const ranked = rankDesigns(pair);
 	const {comparison} = ranked;
-	const document = comparisonDocument(ranked, {all, changes: []});
+	const document = comparisonDocument(ranked, ranked, {all, changes: []});
 	return {
-		opening: document.title,
+		...pick(ranked, ['better', 'decision']),
+		opening: Object.values(omit(conclusionOf(ranked), ['better'])).join('. '),
 		text: documentText(document, {width: 100, colour: false}),
 		page: documentMarkdown(comparisonPage(ranked, all)),
 		comparison,
@@ -37,48 +37,41 @@ function compared(first: string, second: string, all = false) {
 const BACKUP = loadedDesign({more: 'traffic: {backup: {to: pbs}}'});
 const PI = shippedText('gallery/two-nodes-and-a-pi');
 
-test('equal designs get no rows, and the opening says that neither is better', t => {
+test('equal designs get no rows, and the opening says that they are equal', t => {
 	const {opening, text} = compared(PI, PI);
-	t.regex(opening, /^Neither is clearly better\./);
+	t.regex(opening, /^The two are equal/);
 	t.notRegex(text, /Round trip|Verdict|→/);
 	t.regex(compared(PI, PI, true).text, /Round trip/);
 });
 
-test('the opening names the faster design with its figures, whichever comes first', t => {
+test('speed decides nothing while the prices are unknown, and is named with its figures', t => {
 	const faster = BACKUP.replaceAll('sw1]}', 'sw1], rate: 10Gbit}');
-	t.regex(
-		compared(BACKUP, faster).opening,
-		/^b\.yaml is the better one.*cuts the time for a full backup from 1 h 20 min to 8 min/,
-	);
-	t.regex(
-		compared(faster, BACKUP).opening,
-		/^a\.yaml is the better one.*cuts the time for a full backup from 1 h 20 min to 8 min/,
-	);
+	for (const {decision, opening} of [compared(BACKUP, faster), compared(faster, BACKUP)]) {
+		t.is(decision.kind, 'open-price');
+		t.regex(
+			opening,
+			/[ab]\.yaml, the time for a full backup is at least 1 h 20 min instead of 8 min/,
+		);
+	}
 });
 
 test('of two equally safe designs, the cheaper is the better one', t => {
 	const priced = (amount: number): string =>
 		`${BACKUP}\nsharedRisks: {rack: {devices: [pbs], price: ${amount} EUR}}`;
-	t.regex(
-		compared(priced(100), priced(1420)).opening,
-		/^a\.yaml is the better one.* costs 1,320 EUR less\./,
-	);
-	t.regex(
-		compared(priced(1420), priced(100)).opening,
-		/^b\.yaml is the better one.* costs 1,320 EUR less\./,
-	);
+	t.regex(compared(priced(100), priced(1420)).opening, /^Choose a\.yaml.* costs 1,320 EUR less\./);
+	t.regex(compared(priced(1420), priced(100)).opening, /^Choose b\.yaml.* costs 1,320 EUR less\./);
 });
 
 test('lost data is in the opening', t => {
 	const {opening} = compared(shippedText('gallery/full-mesh-ceph'), PI);
-	t.regex(opening, /loses no data in a failover instead of up to \d+ min/);
+	t.regex(opening, /a failover can lose \d+ min of data/);
 });
 
 test('accepting a risk is no gain', t => {
 	const san = shippedText('gallery/company-san');
 	const accepted = san.replace('accept: {', '$&"shared-risk:array-san": We have a contract., ');
 	t.not(accepted, san);
-	t.notRegex(compared(san, accepted).opening, /avoids|the better one/);
+	t.is(compared(san, accepted).decision.kind, 'equal');
 });
 
 const SAN = shippedText('gallery/company-san');
@@ -89,7 +82,7 @@ test('an accepted outage still counts against its design, and keeps its mark', t
 	const byClass = SAN.replace('requirements: {', '$&survive: {array: accept}, ');
 	for (const accepted of [byName, byClass]) {
 		const {opening, text} = compared(accepted, CEPH);
-		t.regex(opening, /^“Ceph on an MLAG pair” is the better.*an accepted risk.*storage array/);
+		t.regex(opening, /^Choose “Ceph on an MLAG pair”.*guests stop if the whole storage array/);
 		t.regex(text, /Only in a\.yaml\n[^!✕]*○ If the whole storage array/);
 	}
 });
@@ -100,7 +93,7 @@ test('a saved run of an earlier release is not judged again, and its accepted ou
 	const result = {...san.result, notJudged: [], migrated};
 	const ranked = rankDesigns([{...san, result}, check(CEPH)]);
 	t.is(ranked.unaccepted[0].result, result);
-	t.regex(conclusionOf(ranked).reasons, /It avoids the loss of a whole storage array/);
+	t.regex(conclusionOf(ranked).reasons, /With it, .*guests stop if the whole storage array/);
 });
 
 const draft = (storage: 'san' | 'ceph'): string =>
@@ -112,7 +105,7 @@ test('a merit is that of all like nodes, and says what differs (long)', async t 
 		await proveWithoutAdvice(draft('san'), options),
 		await proveWithoutAdvice(draft('ceph'), options),
 	]);
-	t.like(advantages[0][0], {text: 'pauses running guests for less time if a node fails'});
+	t.like(advantages[0][0], {merit: 'pauses running guests for less time if a node fails'});
 });
 
 test('a guess that can decide a verdict is called one in every form', t => {
@@ -139,15 +132,12 @@ test('a design whose ports tell no cards is not cleared of a card’s loss', t =
 });
 
 test('guests that stop count against a design, although the other has no guest network', t => {
-	t.regex(
-		compared(companyDesign(3, 6), SAN).opening,
-		/avoids a risk \(the loss of the whole storage/,
-	);
+	t.regex(compared(companyDesign(3, 6), SAN).opening, /guests stop if the whole storage/);
 });
 
 test('a design without guests is not one that loses no data', t => {
 	const bricks = readFileSync('test/fixtures/statements/two-bricks.yaml', 'utf8');
-	t.notRegex(compared(bricks, PI).opening, /loses no data/);
+	t.notRegex(compared(bricks, PI).opening, /can lose/);
 });
 
 test('guests on their only disk do not make a design one that loses no data', t => {
@@ -155,7 +145,7 @@ test('guests on their only disk do not make a design one that loses no data', t 
 	t.not(local, PI);
 	const {opening, comparison, text} = compared(local, PI);
 	t.regex(text, /Data lost in a failover +unknown +16.min/);
-	t.notRegex(opening, /loses no data/);
+	t.notRegex(opening, /can lose/);
 	t.is(comparison.figures.find(({kind}) => kind === 'data-lost')?.ms[0], null);
 });
 
@@ -168,9 +158,15 @@ test('the terminal and the page have both titles and both totals, and say what a
 		withRack('1420 EUR').replace(/^title: .*/m, 'title: Dear'),
 	);
 	t.like(comparison.totals, [{price: [{amount: 100}]}, {price: [{amount: 1420}]}]);
-	const unpriced = `leaves out ${comparison.totals?.[0].unpriced ?? 0}`;
+	const unpriced = 'There is no';
 	for (const form of [text, page]) {
-		tells(t, form, ['Cheap', 'Dear', 'at least 100 EUR', 'at least 1,420 EUR', unpriced]);
+		tells(t, form.replaceAll(/\s+/g, ' '), [
+			'Cheap',
+			'Dear',
+			'at least 100 EUR',
+			'at least 1,420 EUR',
+			unpriced,
+		]);
 	}
 	const answers = pair.flatMap(({result}) => answersOf(result).map(answer => answer.text));
 	tells(
@@ -185,7 +181,7 @@ test('the terminal and the page have both titles and both totals, and say what a
 test('no difference is given between currencies, or against a design without prices', t => {
 	for (const first of [withRack('100 USD'), BACKUP]) {
 		const {opening, page} = compared(first, withRack('1420 EUR'));
-		t.notRegex(opening + page, /costs|1,320/);
+		t.notRegex(opening + page, /costs \d|1,320/);
 		t.regex(page, /1,420 EUR/);
 	}
 });
@@ -197,11 +193,11 @@ test('the page credits the survival of a failure that the other design accepts',
 	];
 	t.regex(
 		compared(first, second).page,
-		/In favour of the second[^#]*✓ Survives the loss of an uplink/,
+		/In favour of the second[^#]*✓ With the other, [^\n]*if uplink/,
 	);
 	t.regex(
 		compared(second, first).page,
-		/In favour of the first[^#]*✓ Survives the loss of an uplink/,
+		/In favour of the first[^#]*✓ With the other, [^\n]*if uplink/,
 	);
 });
 
@@ -209,7 +205,7 @@ const SITES = shippedText('gallery/two-sites-10ms').replace(
 	'purpose: two-sites',
 	'$&\n  survive: {site: restart}',
 );
-const GAIN_OR_LOSS = /[Aa]voids|the better one|Only in|not there/;
+const GAIN_OR_LOSS = /With the other|Choose|Only in|not there/;
 
 test('a flaw that both have under other names is no gain and no loss, in any form', t => {
 	const renamed = SITES.replaceAll('north', 'west').replaceAll('south', 'east');
@@ -223,15 +219,15 @@ test('a flaw that both have under other names is no gain and no loss, in any for
 test('a flaw that is gone is a gain in every form, whatever the parts are called', t => {
 	const renamed = SITES.replaceAll('north', 'west').replaceAll('south', 'east');
 	const {text, page} = compared(renamed, shippedText('gallery/stretched-ceph'));
-	t.regex(text, /avoids.*Only in a\.yaml.*If site “west” fails/s);
-	t.regex(page, /Avoids a flaw/);
+	t.regex(text, /^Choose “[^”]*[Ss]tretch.*Only in a\.yaml.*If site “west” fails/s);
+	t.regex(page, /✓ With the other, /);
 });
 
 test('a site that the second design does not name is no gain', t => {
 	const {opening, text, page} = compared(SITES, shippedText('gallery/company'));
-	t.notRegex(opening, /avoids.* site /);
+	t.notRegex(opening, /if site /);
 	t.regex(text, /- site “north” or “south”\n[^-]*a\.yaml[^]*?- b\.yaml: not there/);
-	t.notRegex(page, /Avoids.* site /);
+	t.notRegex(page, /With the other.* site /);
 });
 
 test('the safer design is named by its title, and a shorter transfer gets no tick', t => {
@@ -239,11 +235,11 @@ test('the safer design is named by its title, and a shorter transfer gets no tic
 		shippedText('gallery/company-san'),
 		shippedText('gallery/company'),
 	);
-	t.regex(opening, /^“Ceph on an MLAG pair” is the better one.*storage array/);
-	t.regex(page, /✓ Avoids a risk.*- Cuts the time for evacuating a node/s);
+	t.regex(opening, /^Choose “Ceph on an MLAG pair”.*storage array/);
+	t.regex(page, /✓ With the other, .*- With the other, the time for evacuating a node/s);
 });
 
-test('the better design is the same in either order, and is never one that is not ready (long)', t => {
+test('the better design is the same in either order, and one that is not ready is never to be bought (long)', t => {
 	const inputs = [
 		'company',
 		'company-san',
@@ -255,7 +251,8 @@ test('the better design is the same in either order, and is never one that is no
 		'two-sites-10ms',
 	].map(name => check(shippedText(`gallery/${name}`)));
 	const betterOf = (...pair: [(typeof inputs)[number], (typeof inputs)[number]]) => {
-		const {better} = conclusionOf(rankDesigns(pair));
+		const {better, headline} = conclusionOf(rankDesigns(pair));
+		t.notRegex(headline, /^Buy/, 'a forecast has tested nothing');
 		return better === null ? null : pair[better].result;
 	};
 	for (const [index, input] of inputs.entries()) {
@@ -263,7 +260,11 @@ test('the better design is the same in either order, and is never one that is no
 		for (const two of inputs.slice(index + 1)) {
 			const better = betterOf(input, two);
 			t.true(better === betterOf(two, input), `${input.network.name}, ${two.network.name}`);
-			t.not(better?.verdict, 'not-ready');
+			t.true(
+				better?.verdict !== 'not-ready' ||
+					rankDesigns([input, two]).unaccepted.every(({result}) => result.verdict === 'not-ready'),
+				`${input.network.name}, ${two.network.name}`,
+			);
 		}
 	}
 });
@@ -279,6 +280,7 @@ test('a pause of the storage that both designs have is shown, and so is the node
 		limitedBy: [null, null],
 	} as const;
 	const document = comparisonDocument(
+		ranked,
 		{...ranked, comparison: {...ranked.comparison, figures: [pause]}},
 		{
 			all: false,
@@ -303,27 +305,9 @@ test('a single switch is not harmless when it hangs, and the designs keep their 
 	const draft = (network: 'single' | 'redundant') =>
 		init({nodes: 3, where: 'room', network, storage: 'ceph', purpose: 'company-ha'}).text;
 	const {text, page} = compared(draft('single'), draft('redundant'), true);
-	t.regex(text, /a switch, with its links up\s+\S a\.yaml:? +As when it fails outright\./);
-	t.regex(page, /A switch, with its links up *\|[^|]*As when it fails outright\./);
+	t.regex(text, /a switch, with its links up\s+\S a\.yaml:? +As when its links go down\./);
+	t.regex(page, /A switch, with its links up *\|[^|]*As when its links go down\./);
 	t.notRegex(text, /^ *(?:first|second)\b|the (?:first|second) figure/m);
-});
-
-test('a design that is not ready brings the steps of its own report, and says where they end', t => {
-	const pairOnly = shippedText('openvpn-two-node');
-	const {opening, text, page, pair} = compared(pairOnly, shippedText('campus-san'));
-	t.regex(
-		opening,
-		/^Neither is ready, and they do different jobs\..* With its needed steps, .* by the forecast/,
-	);
-	t.regex(compared(pairOnly, pairOnly).opening, /^Neither is ready\. With its needed steps, each/);
-	const steps = pair.flatMap(({result}) => shownSteps(result).needed);
-	t.true(steps.length > 1);
-	for (const shown of [text, page]) {
-		const missing = steps.filter(step => !letters(shown).includes(letters(step.text)));
-		t.deepEqual(missing, []);
-	}
-	t.notRegex(compared(PI, PI).page, /Needed/);
-	t.regex(page, /Needed/);
 });
 
 const CEPH_DRAFT = {
@@ -338,11 +322,14 @@ test('a design with 2 guests is not the better one beside one with 45, whatever 
 	for (const flaw of [{storage: 'san'}, {network: 'single'}] as const) {
 		const same = init({...CEPH_DRAFT, ...flaw, guests: 2}).text;
 		const large = init({...CEPH_DRAFT, ...flaw, guests: 45}).text;
-		t.regex(compared(small, same).opening, /^\S+ is the better one\./);
-		for (const {opening, page} of [compared(small, large), compared(large, small)]) {
-			t.regex(opening, /^The two do different jobs\. The trade: .*runs 45 guests instead of 2/);
-			tells(t, page, ['different jobs', 'runs 45 guests instead of 2', 'avoids']);
-			t.notRegex(page, /better one/);
+		t.is(compared(small, same).better, 0);
+		for (const [side, {better, opening, page}] of [
+			compared(small, large),
+			compared(large, small),
+		].entries()) {
+			t.not(better, side as 0 | 1);
+			tells(t, opening, ['runs 45 guests instead of 2']);
+			tells(t, page, ['runs 45 guests instead of 2', 'With the other']);
 		}
 	}
 });
@@ -351,7 +338,7 @@ test('a better design that also carries more says that first', t => {
 	const small = init({...CEPH_DRAFT, network: 'single', guests: 2}).text;
 	t.regex(
 		compared(small, init({...CEPH_DRAFT, guests: 45}).text).opening,
-		/^\S+ is the better one and does a bigger job\. It runs 45 guests instead of 2\./,
+		/^Choose .* It runs 45 guests instead of 2\./,
 	);
 });
 
@@ -381,27 +368,26 @@ const GREATER_NEEDS = {
 for (const [words, need] of Object.entries(GREATER_NEEDS)) {
 	test(`a lower price does not win against a design that ${words}`, t => {
 		const [cheap, dear] = [office({price: 500}), office(need)];
-		t.regex(compared(cheap, office({})).opening, /^a\.yaml is the better one\./);
-		for (const {opening} of [compared(cheap, dear), compared(dear, cheap)]) {
-			t.regex(opening, /^The two do different jobs\./);
+		t.is(compared(cheap, office({})).better, 0);
+		for (const [side, {better, opening}] of [
+			compared(cheap, dear),
+			compared(dear, cheap),
+		].entries()) {
+			t.not(better, side as 0 | 1);
 			tells(t, opening, [words]);
 		}
 	});
 }
 
-test('a little more disk is named, and outweighs a lower price but not a risk', t => {
-	const [cheap, larger] = [
-		office({price: 500, guest: 'disk: 100GiB'}),
-		office({guest: 'disk: 106GiB'}),
-	];
-	t.regex(compared(cheap, larger).opening, /^Neither is clearly better\..*106 GiB of disk/);
+test('guests that differ by a tenth are the same job, and the difference is named', t => {
+	const cheap = office({price: 500, guest: 'disk: 100GiB'});
+	const {decision, opening} = compared(cheap, office({guest: 'disk: 106GiB'}));
+	t.deepEqual(decision, {kind: 'choice', side: 0, by: 'price'});
+	t.regex(opening, /The other gives its guests 106 GiB of disk instead of 100 GiB/);
+	t.like(compared(cheap, office({guest: 'disk: 120GiB'})).decision, {side: 1, by: 'job'});
 
-	const withDisks = (network: 'single' | 'redundant', disk: string) =>
-		init({...CEPH_DRAFT, network, guests: 2}).text.replaceAll('disk: 100GiB', `disk: ${disk}`);
-	const safe = withDisks('redundant', '100GiB');
-	t.regex(
-		compared(safe, withDisks('single', '106GiB')).opening,
-		/^\S+ is the better one\..* The other gives its guests 212 GiB of disk instead of 200 GiB/,
-	);
-	t.regex(compared(safe, withDisks('single', '120GiB')).opening, /^The two do different jobs\./);
+	const withGuests = (guests: number, price: number) =>
+		`${init({...CEPH_DRAFT, guests, nodeMemory: '512GiB', nodeDisk: '20TB', nodeCores: 64}).text}\nquote: {price: ${price} EUR}`;
+	t.like(compared(withGuests(20, 50_000), withGuests(22, 70_000)).decision, {side: 0, by: 'price'});
+	t.like(compared(withGuests(20, 50_000), withGuests(23, 70_000)).decision, {side: 1, by: 'job'});
 });

@@ -6,7 +6,6 @@ import {prove} from '../../src/app/prove/prove.ts';
 import {shownBlocks} from '../../src/report/document/blocks.ts';
 import type {Blocks} from '../../src/report/document/document.types.ts';
 import {html} from '../../src/report/formats/html.ts';
-import {describePassedCheck} from '../../src/report/summary/passed-check.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {letters} from './_support/unreported-findings.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
@@ -69,13 +68,6 @@ test('a report leaves to `--verbose` what repeats the table, or does not apply (
 			[],
 		);
 	}
-});
-
-test('a passed check has its one figure, if it has any', t => {
-	const {checks} = withoutAdvice(shippedText('gallery/company'));
-	const wordsOf = (id: string) => checks.filter(one => one.id === id).map(describePassedCheck);
-	t.deepEqual(wordsOf('ring-mtu'), ['Full-size packets pass between nodes (1500 bytes).']);
-	t.deepEqual(wordsOf('even-votes'), ['Votes cannot split evenly.']);
 });
 
 test('`--verbose` lists or counts every scenario and every check (long)', async t => {

@@ -106,7 +106,7 @@ test('the answer on guests leaves the cause and the other failures to the table 
 	const file = 'test/fixtures/reality/owners/h09-ceph-one-storage-switch.yaml';
 	const {result} = check(readFileSync(file, 'utf8'));
 	const [above = '', table = ''] = screenOf(result).split('If this fails');
-	for (const words of ['(no path to storage)', 'also take']) {
+	for (const words of ['(no path to storage)', 'other failures also']) {
 		tells(t, result.answers.guests?.text, [words]);
 		t.false(above.includes(words), words);
 	}

@@ -102,7 +102,7 @@ test('markdown: code in a sentence stays code, but for what a cell cannot hold',
 	const input = sampleInput();
 	const [first, ...rest] = input.result.checks;
 	const reason = 'Set `two_node: 1`, not `a|b` nor `c\\d`; `alone.';
-	const checks = first === undefined ? [] : [{...first, reason}, ...rest];
+	const checks = first === undefined ? [] : [{...first, reason, status: 'fail' as const}, ...rest];
 	const text = await render('markdown', {...input, result: {...input.result, checks}});
 	t.true(text.includes('Set `two_node: 1`, not \\`a\\|b\\` nor \\`c\\\\d\\`; \\`alone.'), text);
 });

@@ -1,4 +1,5 @@
 /** Page 1 goes to somebody who has neither Ringproof nor the design's file. */
+import {stepBlocks} from '../../src/report/sections/steps.ts';
 import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
@@ -46,7 +47,8 @@ for (const folder of [
 }
 
 test('a step against a risk that an earlier one adds points to that step', t => {
-	const page = pageOf(readFileSync('topology/gallery/san-two-controllers.yaml', 'utf8'));
+	const {result} = check(readFileSync('topology/gallery/san-two-controllers.yaml', 'utf8'));
+	const page = documentMarkdown({title: '', blocks: stepBlocks(result)});
 	t.regex(page, /New risk: .* broadcast domain.*\n2\. .*VLAN.*\s+.* risk that step 1 adds\./);
 });
 
@@ -57,7 +59,7 @@ test('a request for a ping keeps its way out of a likely miss of 2 ms', t => {
 		input.result.nextSteps.find(asksForRoundTrip)?.text ?? '',
 	);
 	t.regex(wayOut?.[0] ?? '', /keep all nodes at one site/);
-	t.true(JSON.stringify(sheetBlocks(input)).includes(`pages say how. ${wayOut?.[0] ?? ''}`));
+	t.true(JSON.stringify(sheetBlocks(input)).includes(`how to find out. ${wayOut?.[0] ?? ''}`));
 });
 
 test('an open question is put in a buyer’s words, and the engineer keeps its command', async t => {
@@ -74,13 +76,13 @@ test('an open question is put in a buyer’s words, and the engineer keeps its c
 		await markdown.render(check(text)),
 		/For the engineer.*`ringproof ping design.yaml --between node1 node2/s,
 	);
-	t.regex(pageOf(text), /^1\. Find out the round trip between the nodes\./m);
+	t.regex(pageOf(text), /How long is the round trip between the nodes\?/);
 
 	const sites = init({nodes: 4, where: 'sites', places: ['Linz', 'Wels']}).text.replace(
 		/place: Wels/,
 		'place: BER',
 	);
-	t.regex(pageOf(sites), /Open point: Is `BER` meant to be/);
+	t.regex(pageOf(sites), /[Ii]s `BER` meant to be/);
 	t.notRegex(pageOf(sites), /Write the nearest town/);
 	t.regex(await markdown.render(check(sites)), /Write the nearest town/);
 });

@@ -51,17 +51,18 @@ test('every link within the page has its target, and no id is given twice', asyn
 	}
 });
 
-test('verdict, answers, failures, steps, prices and picture come before the engineer’s pages and the evidence', async t => {
+test('verdict, answers, decision, prices, failures and picture come before the engineer’s pages and the evidence', async t => {
 	const page = await html.render(sampleInput());
 	const order = [
 		'verdict',
 		'gists',
 		'basis',
-		'what-if',
 		'reasons',
 		'prices',
+		'what-if',
 		'plan',
 		'hardware',
+		'steps',
 		'findings',
 		'latency',
 		'scenarios',

@@ -213,7 +213,7 @@ test('the answer says that a load beyond the limit comes in bursts', t => {
 		init({where: 'rented', places: ['together'], purpose: 'company-ha', storage: 'zfs'}).text,
 	);
 	t.is(answers.latency?.loaded?.excuse, 'bursts');
-	t.regex(answers.latency?.text ?? '', /rate limit leaves only bursts/);
+	t.regex(answers.latency?.text ?? '', /keeps these peaks short/);
 });
 
 test('page 1 names the guess that decides the verdict, until the design answers it', t => {

@@ -3,7 +3,7 @@ import {readdirSync} from 'node:fs';
 import test, {type ExecutionContext} from 'ava';
 import type {Browser, Page} from 'playwright-core';
 import {check} from '../../src/app/check/check.ts';
-import {rankDesigns} from '../../src/app/compare/rank.ts';
+import {rankDesigns} from '../_support/ranked.ts';
 import {prove} from '../../src/app/prove/prove.ts';
 import {comparisonPage} from '../../src/report/comparison/page.ts';
 import {documentPage} from '../../src/report/document/html.ts';

@@ -2,11 +2,12 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {compareResults} from '../../src/app/compare/compare.ts';
+import {comparePair} from '../../src/app/compare/rank.ts';
 import {init} from '../../src/app/init/init.ts';
 import type {Answers} from '../../src/model/draft/answers.types.ts';
 import {type Design, openDesign} from '../../src/app/design/design.ts';
 import {withSettings} from '../../src/app/design/settings.ts';
-import {costText} from '../../src/report/comparison/price.ts';
+import {describeCost} from '../../src/report/comparison/price.ts';
 import {hardwareOf} from '../../src/report/summary/hardware.ts';
 import {orderOf} from '../../src/report/summary/order.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
@@ -23,7 +24,7 @@ const quoted = (answers: Partial<Answers>, price: string) =>
 test('page 1 and the order list have the quote as their complete total, and page 2 names the ports', async t => {
 	const input = quoted({ports: '1x1G+2x10G'}, '73900 EUR');
 	const [page] = (await markdown.render(input)).split('For the engineer');
-	t.regex(page ?? '', /Total by the quote\W+73,900 EUR[^]*ports: 1 × 1G, 2 × 10G/);
+	t.regex(page ?? '', /What it costs\W+73,900 EUR[^]*ports: 1 × 1G, 2 × 10G/);
 	t.regex(orderCsv(input.network), /^,Total,+73900,EUR,\s*$/m);
 });
 
@@ -98,8 +99,6 @@ test('designs whose hardware differs never cost the same by an old price', t => 
 		[WITH_QUOTE, edited(WITH_QUOTE, setMemory('192GiB')).text],
 		[WITH_QUOTE, byHand],
 	] as const) {
-		const {clause, note} = costText(compareResults(check(first).result, check(second).result), 1);
-		t.is(clause, null);
-		t.not(note, null);
+		t.is(describeCost(comparePair([check(first), check(second)]), 1), null);
 	}
 });

@@ -315,7 +315,7 @@ test('the answer on guests says when a failure that it does not name takes more 
 			'test1..3': {server: 'n2', memory: '1GiB', network: 'vmbr0'},
 		},
 	});
-	t.regex(answerOf(result, 'users'), /^.*books.*also takes? guests, up to 3\./);
+	t.regex(answerOf(result, 'users'), /^.*books.*If node n2 fails, test1 to test3 stay down/);
 });
 
 test('an outage that is left says when it is only that of the users’ own switch', t => {
@@ -339,6 +339,6 @@ test('no split brain is only said of outright failures, if a silent one damages 
 		...row,
 		outcome: {...row.outcome, disruptions: [...row.outcome.disruptions, diverged]},
 	}));
-	t.notRegex(answerOf(result, 'split-brain'), /outright/);
-	t.regex(answerOf({...result, silentFailures}, 'split-brain'), /outright/);
+	t.notRegex(answerOf(result, 'split-brain'), /links down/);
+	t.regex(answerOf({...result, silentFailures}, 'split-brain'), /links down/);
 });

@@ -95,12 +95,12 @@ services: {postgres: {server: db1, storage: 'drbd:data', highlyAvailable: true}}
 test('a line of failures does not say of all what only some do', t => {
 	const {lines} = shortTable(check(PAIR).result);
 	const ofNodes = lines.find(({rows}) => rows.some(({id}) => id === 'server:db2'));
-	t.regex(ofNodes?.cells.at(-1) ?? '', /^in some cases, postgres restarts/);
+	t.regex(ofNodes?.cells.at(-1) ?? '', /^if it runs there, postgres restarts/);
 	const {cells = [], rows = []} = ofNodes ?? {};
 	const cell = cells.at(-1) ?? '';
 	const ofHost = rows.filter(({id}) => id === 'server:db1');
 	t.like(testSomeCases(cell, rows), [{isTrue: true}]);
-	t.like(testSomeCases(cell.replace('in some cases, ', ''), rows), [{isTrue: false}]);
+	t.like(testSomeCases(cell.replace('if it runs there, ', ''), rows), [{isTrue: false}]);
 	t.like(testSomeCases(cell, ofHost), [{isTrue: false}]);
 });
 

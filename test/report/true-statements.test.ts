@@ -5,7 +5,7 @@ import {findById} from '../../src/core/named-items.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {documentText} from '../../src/report/document/terminal.ts';
 import {costsSection} from '../../src/report/sections/failures.ts';
-import {describeStepsOnTop} from '../../src/report/summary/order.ts';
+import {priceSection} from '../../src/report/sheet/purchase.ts';
 import {withKeys} from '../_support/key-edits.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
 
@@ -99,7 +99,10 @@ test('a part of a fix has only its own drawback', t => {
 });
 
 test('the total with the steps names what no list of hardware has', t => {
-	t.regex(describeStepsOnTop(check(TWO_ROOMS).result)[0] ?? '', /EUR, plus 1 additional site\.$/);
+	t.regex(
+		JSON.stringify(priceSection(check(TWO_ROOMS))),
+		/no price yet for [^"]*1 (?:additional )?site/,
+	);
 });
 
 const RENTED = `schemaVersion: 2

@@ -56,6 +56,8 @@ export const SIDE = [
 	'long/advice-ends-well',
 	'long/drafts-in-the-lab',
 	'long/idle-purchases',
+	'long/measured-steps',
+	'long/purchase-laws',
 	'long/proven-steps',
 	'long/way-out',
 	'model/draft/draft',

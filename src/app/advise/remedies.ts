@@ -25,9 +25,11 @@ import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {CHECKS, readsTable} from '../../judge/checks/index.ts';
 import {parseDesignDraft, specOf} from '../../model/design/load-design.ts';
+import type {SearchOutcome} from './search-outcome.types.ts';
 import {tryAcceptingLatency} from './steps/accepted-latency.ts';
 import {withRemediesForSplit, planAroundSplit} from './plan/after-split.ts';
 import {findRepairs} from './search/find-repair.ts';
+import {listChoicesAfterSteps} from './steps/choices.ts';
 import {needlessHaAdvice} from './steps/needless-ha.ts';
 import {buildNextSteps} from './steps/next-steps.ts';
 import type {RepairPlan} from './plan/plan-repairs.ts';
@@ -62,14 +64,8 @@ const ONE_SITE = markAsUntried(
 	'Keep backups at another site. After the steps, all nodes are still at this one.',
 );
 
-type Advised = Judgement & Pick<Result, 'nextSteps' | 'afterAcceptingLatency' | 'silentRemedy'>;
-
-/** The outcome of the search for repairs. */
-export type SearchOutcome = {
-	readonly search: RepairSearch;
-	readonly repairs: ReturnType<typeof findRepairsByFinding>;
-	readonly plan: RepairPlan;
-};
+type Advised = Judgement &
+	Pick<Result, 'nextSteps' | 'choices' | 'afterAcceptingLatency' | 'silentRemedy'>;
 
 /** Adds the remedies and the next steps. The steps are checked only by the forecast. */
 export function withRemedies(
@@ -110,7 +106,7 @@ async function asSimulated(
 	return listLiftedBlockers(judgement, simulated).length === 0 ? simulated : null;
 }
 
-function searchRepairs(
+export function searchRepairs(
 	{text, network}: Pick<Design, 'text' | 'network'>,
 	judgement: Judgement,
 ): SearchOutcome | null {
@@ -188,6 +184,7 @@ export function withSearched(
 		findings: findings.map(finding => withStepsDrawback(finding, steps.nextSteps)),
 		checks: judgement.checks.map(check => withRemediesOfFindings(check, findings, plan)),
 		...steps,
+		choices: listChoicesAfterSteps({...judgement, ...steps}, searched),
 		...(searched && tryOtherOffers({...judgement, ...steps}, searched)),
 	};
 }

@@ -1,7 +1,7 @@
 /** Forecasts a result from the design alone. Checks that need a run stay unknown. */
 import type {ReportInput} from '../../report/report.types.ts';
 import {type Clock, platformClock} from '../clock.ts';
-import {conclude} from '../prove/conclude.ts';
+import {conclude, concludeWithoutAdvice, type Found} from '../prove/conclude.ts';
 import {shellLine} from '../shell-line.ts';
 import {type DesignSource, openDesign} from '../design/design.ts';
 
@@ -12,13 +12,17 @@ export type CheckOptions = {
 };
 
 /** @throws RingproofError (65) with every mistake of the text */
-export function check(
-	source: DesignSource,
-	{file, clock = platformClock}: CheckOptions = {},
-): ReportInput {
+export const check = (source: DesignSource, options: CheckOptions = {}): ReportInput =>
+	conclude(forecast(source, options));
+
+/** The same without any advice, for a design that is only compared. */
+export const checkToCompare = (source: DesignSource, options: CheckOptions): ReportInput =>
+	concludeWithoutAdvice(forecast(source, options));
+
+function forecast(source: DesignSource, {file, clock = platformClock}: CheckOptions): Found {
 	const startedAtMs = clock();
 	const design = openDesign(source, file);
-	return conclude({
+	return {
 		design,
 		runs: [],
 		engine: {kind: 'static', evidence: 'static', versions: {}, notes: []},
@@ -27,5 +31,5 @@ export function check(
 		startedAtMs,
 		durationMs: clock() - startedAtMs,
 		command: shellLine(['ringproof', 'check', design.file]),
-	});
+	};
 }

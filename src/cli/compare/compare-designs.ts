@@ -1,11 +1,14 @@
 /** Runs `compare`: gets two results, from a simulation, a forecast or saved runs, and prints where they differ. */
 import {extname} from 'node:path';
-import {rankProofs} from '../../app/compare/rank.ts';
+import {checkToCompare} from '../../app/check/check.ts';
+import {compareOffers, type ComparedOffers} from '../../app/compare/compare-offers.ts';
+import type {JudgeText} from '../../app/compare/improve.ts';
+import {proveToCompare} from '../../app/prove/prove.ts';
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {visibleLine} from '../../core/visible.ts';
 import {readPathKind, readInput} from '../../core/files/read.ts';
-import {conclusionOf, type RankedPair} from '../../report/comparison/conclusion.ts';
+import {conclusionOf} from '../../report/comparison/conclusion.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
 import {comparisonDocument} from '../../report/comparison/document.ts';
@@ -14,8 +17,6 @@ import {documentPage} from '../../report/document/html.ts';
 import {documentMarkdown} from '../../report/document/markdown.ts';
 import {documentText} from '../../report/document/terminal.ts';
 import {designChanges} from './design-changes.ts';
-import {check} from '../../app/check/check.ts';
-import {prove} from '../../app/prove/prove.ts';
 import {interruptible, type Guard} from '../interruption.ts';
 import {createProgress, type ProgressLine} from '../text/progress.ts';
 import {showProgress} from '../text/show-progress.ts';
@@ -52,10 +53,10 @@ export async function compareDesigns(
 	const {quiet = false} = flags;
 	const progress = createProgress(terminal, {quiet});
 	return interruptible(terminal, async guard => {
-		const firstRun = await runOf(first, flags, {progress, guard});
-		const secondRun = await runOf(second, flags, {progress, guard});
-		const ranked = await rankProofs([firstRun, secondRun], {signal: guard.signal});
-		await show(ranked, flags, terminal);
+		const judgeText = judgeWith(flags, {progress, guard});
+		const [firstRun, secondRun] = [await runOf(first, judgeText), await runOf(second, judgeText)];
+		const compared = await compareOffers([firstRun, secondRun], judgeText, {signal: guard.signal});
+		await show(compared, flags, terminal);
 		const isLessReady = listWorseChanges('verdict', firstRun.result, secondRun.result).length > 0;
 		if (isLessReady) {
 			return EXIT.notReady;
@@ -66,12 +67,16 @@ export async function compareDesigns(
 }
 
 /** Outputs the comparison. Beside a file, the terminal still gets its own form. */
-async function show(ranked: RankedPair, flags: CompareFlags, terminal: Terminal): Promise<void> {
+async function show(
+	{ranked, written}: ComparedOffers,
+	flags: CompareFlags,
+	terminal: Terminal,
+): Promise<void> {
 	const {output, force, json = false, all = false} = flags;
-	const [first, second] = ranked.pair;
+	const [first, second] = written.pair;
 	const screen = (colour: boolean): string => {
 		const changes = designChanges(first.designText, second.designText);
-		return documentText(comparisonDocument(ranked, {all, changes}), {
+		return documentText(comparisonDocument(ranked, written, {all, changes}), {
 			width: terminal.columns,
 			colour,
 		});
@@ -83,7 +88,7 @@ async function show(ranked: RankedPair, flags: CompareFlags, terminal: Terminal)
 		terminal: () => `${screen(terminal.outColour && output === undefined)}\n`,
 		markdown: () => documentMarkdown(comparisonPage(ranked, all)),
 		html: () => documentPage(comparisonPage(ranked, all)),
-		json: () => `${stableJson({...ranked.comparison, conclusion: conclusionOf(ranked)}, 2)}\n`,
+		json: () => `${stableJson({...written.comparison, conclusion: conclusionOf(ranked)}, 2)}\n`,
 	}[format]();
 	if (output === undefined) {
 		terminal.out(text.replace(/\n$/, ''));
@@ -98,21 +103,22 @@ async function show(ranked: RankedPair, flags: CompareFlags, terminal: Terminal)
 	terminal.out(`${screen(terminal.outColour)}\n\nWrote ${visibleLine(output)}.`);
 }
 
-async function runOf(
-	path: string,
-	flags: CompareFlags,
-	{progress, guard}: {readonly progress: ProgressLine; readonly guard: Guard},
-): Promise<ReportInput> {
+async function runOf(path: string, judgeText: JudgeText): Promise<ReportInput> {
 	if ((await readPathKind(path)) === 'folder') {
 		const run = await readRun(path);
 		// A result need not list its hardware, but a run has its design.
 		return {...run, result: {hardware: hardwareOf(run.network), ...run.result}};
 	}
-	const text = await readInput(path, 'design');
-	if (flags.static === true) {
-		return check(text, {file: path});
-	}
-	const {signal} = guard;
+	return judgeText(await readInput(path, 'design'), path);
+}
+
+function judgeWith(
+	{static: isStatic, seed}: CompareFlags,
+	{progress, guard: {signal}}: {readonly progress: ProgressLine; readonly guard: Guard},
+): JudgeText {
 	const onProgress = showProgress(progress);
-	return prove(text, {file: path, seed: flags.seed, signal, onProgress});
+	return (text, file) =>
+		isStatic === true
+			? checkToCompare(text, {file})
+			: proveToCompare(text, {file, seed, signal, onProgress});
 }

@@ -2,6 +2,7 @@
 import type {Check} from './check.types.ts';
 import {qdeviceReachable} from './quorum/qdevice-reachable.ts';
 import {arbiterIndependence} from './quorum/arbiter-independence.ts';
+import {gatewayPerSide} from './redundancy/gateway-per-side.ts';
 import {capacityWithOneNodeDown} from './storage/capacity-with-one-node-down.ts';
 import {cephKeepsTwoCopies} from './storage/ceph-keeps-two-copies.ts';
 import {consensusVsToken} from './configuration/consensus-vs-token.ts';
@@ -116,6 +117,7 @@ export const CHECKS: readonly Check[] = [
 	spareLinks,
 	redundantRingLinks,
 	firewallsTakeOver,
+	gatewayPerSide,
 	ringLatency,
 	latencyEffects,
 	packetLoss,

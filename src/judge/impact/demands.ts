@@ -1,14 +1,24 @@
 /** Applies the requirements to the outcome of a failure: which of its disruptions does a demand allow? */
+import {isSubset} from 'es-toolkit/array';
 import {FAILOVER_IP_MOVES_MS} from '../../model/design/presets/providers.ts';
 import type {Survival} from '../../model/design/presets/purposes.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
+import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {demandOn} from '../../outcome/catalogue/demand.ts';
+import type {Failure} from '../../outcome/catalogue/failure.types.ts';
 import {isLenientHome, stopsRouterGuest} from '../../outcome/catalogue/home.ts';
-import {durationMs, disruptionsOf, isRestart, spanOf} from '../../outcome/disruptions.ts';
-import type {Forecast} from '../../outcome/forecast/forecast.ts';
+import {
+	durationMs,
+	disruptionsOf,
+	isRestart,
+	spanOf,
+	idsOf,
+	about,
+} from '../../outcome/disruptions.ts';
+import {type Forecast, forecastTable} from '../../outcome/forecast/forecast.ts';
 import type {Disruption} from '../../outcome/outcome.types.ts';
 import {isForbidden} from '../../outcome/rows.ts';
-import {consequenceOf} from '../../outcome/severity.ts';
+import {consequenceOf, staysDown} from '../../outcome/severity.ts';
 import {type Exemption, listExemptions} from './exemptions.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {lastsTo} from '../../engines/interface/spans.ts';
@@ -110,19 +120,42 @@ export function allowedInterruptionMs(
 
 /**
  * Returns the demand that a failure with this outcome is judged by. A home cluster accepts that a switch stops everything, so a
- * cable that does the same cannot block, unless the design sets its own level for cables.
+ * cable that does the same cannot block. Nor can a switch that does no more than the loss of its site may do. Neither holds where the
+ * design sets its own level.
  */
 export function demandFor(
 	network: Network,
 	failed: FailureOutcome,
 	demands: SurvivalDemands,
 ): Survival {
-	const demand = demandOn(demands, failed.failure);
+	const {failure} = failed;
+	const demand = demandOn(demands, failure);
 	const isHomeCable =
-		['cable', 'uplink', 'one-way'].includes(failed.failure.kind) && isLenientHome(demands);
-	return isHomeCable && findViolations(network, failed, {demand, demands}).length > 0
-		? 'accept'
-		: demand;
+		['cable', 'uplink', 'one-way'].includes(failure.kind) && isLenientHome(demands);
+	if (
+		!isHomeCable &&
+		(failure.kind !== 'switch' || demands.written?.includes(failure.class) === true)
+	) {
+		return demand;
+	}
+	const violations = findViolations(network, failed, {demand, demands});
+	const isTolerated = ({subject, ids}: Disruption): boolean =>
+		isHomeCable ||
+		(subject === 'guest' && isSubset(listLostWithSite(network, failure, demands), ids));
+	return violations.length > 0 && violations.every(isTolerated) ? 'accept' : demand;
+}
+
+/** The guests that stay down if the site of a part is lost, provided that the cluster has to survive that loss, and does. */
+function listLostWithSite(network: Network, {dead}: Failure, demands: SurvivalDemands) {
+	const sites = [...dead].map(id => `site:${deviceOf(network, id).site ?? ''}`);
+	const site = forecastTable(network)?.find(({failure}) => sites.includes(failure.id));
+	const demand = site && demandOn(demands, site.failure);
+	return site === undefined ||
+		demand === undefined ||
+		demand === 'accept' ||
+		findViolations(network, site, {demand, demands}).length > 0
+		? []
+		: idsOf(about(site.outcome.disruptions, 'guests').filter(staysDown));
 }
 
 /** Under `two-sites`, guests are started by hand, and lowering the expected votes is part of that work. A level that the design sets applies as written. */

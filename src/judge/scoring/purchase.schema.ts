@@ -1,7 +1,7 @@
 /** The schemas of a design's hardware list and expected downtime. */
 import * as z from 'zod';
 
-const priceSchema = z.object({amount: z.number(), currency: z.string()});
+export const priceSchema = z.object({amount: z.number(), currency: z.string()});
 
 const hardwareItemSchema = z.object({
 	item: z.string().describe('What kind of part it is, such as `Cluster node`.'),

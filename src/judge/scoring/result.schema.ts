@@ -1,5 +1,6 @@
 /** The schema of the result document, for reading saved runs and for the published JSON Schema. */
 import {assumedSchema} from '../assumptions/assumed.schema.ts';
+import {choiceFields} from './choices.ts';
 import {impactFields} from './impact.schema.ts';
 import * as z from 'zod';
 import {checkIdSchema} from '../../model/network/check-ids.ts';
@@ -269,6 +270,7 @@ export const resultSchema = z
 		consequences: z.array(rowSchema).describe('Each single failure, and its outcome.'),
 		subjects: subjectsSchema.describe('What `consequences` is about.'),
 		...nextStepFields,
+		...choiceFields,
 		...impactFields,
 		...purchaseFields,
 		...testFields,

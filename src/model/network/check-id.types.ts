@@ -29,6 +29,7 @@ export type CheckId =
 	| 'fencing-reaches-lost-nodes'
 	| 'figures-after-failure'
 	| 'firewalls-take-over'
+	| 'gateway-per-side'
 	| 'guests-fit-in-memory'
 	| 'ha-rules-valid'
 	| 'ha-workers-suffice'

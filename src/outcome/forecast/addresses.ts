@@ -24,7 +24,10 @@ export function forecastAddresses(network: Network, removal: Removal): readonly 
 		const before = findAnsweringServers(network, address);
 		const holders = heard.filter(isReached).flatMap(({holders: [first]}) => first ?? []);
 		if (holders.length > 1 && before.length < 2) {
-			return [{...common, state: 'held-twice', cause: twoHoldersOf(network, address, holders)}];
+			const cause: Cause = servesEachSide(network, address, removal)
+				? {kind: 'gateway-per-side', holders}
+				: twoHoldersOf(network, address, holders);
+			return [{...common, state: 'held-twice', cause}];
 		}
 		return !isServed(network, address, {heard, removal}) && before.length > 0
 			? [{...common, state: 'unheld', cause: {kind: 'no-holder'}}]
@@ -69,15 +72,27 @@ export const twoHoldersOf = (
  * Whether the address is a gateway. Two routers with one gateway address cut users off, but two servers with one service
  * address both accept writes.
  */
-export function isGatewayAddress(network: Network, {name, holders}: FloatingAddress): boolean {
-	const isFirewall = (id: DeviceId): boolean => {
-		const device = deviceOf(network, id);
-		return device.kind === 'server' && device.isFirewall;
-	};
-	return (
-		holders.every(({device}) => isFirewall(device)) ||
-		network.workload.services.some(({users}) => isAddress(users?.gateway, name))
-	);
+export const isGatewayAddress = (network: Network, address: FloatingAddress): boolean =>
+	isOfFirewalls(network, address) ||
+	network.workload.services.some(({users}) => isAddress(users?.gateway, address.name));
+
+export const isOfFirewalls = (network: Network, {holders}: FloatingAddress): boolean =>
+	holders
+		.map(({device}) => deviceOf(network, device))
+		.every(device => device.kind === 'server' && device.isFirewall);
+
+/** Whether the network is split so that each side has one of the firewalls, and no machine hears two of them. */
+export function servesEachSide(
+	network: Network,
+	address: FloatingAddress,
+	removal: Removal,
+): boolean {
+	if (!isOfFirewalls(network, address)) {
+		return false;
+	}
+	const sides = groupHolders(network, address, removal).filter(isReached);
+	const hearers = sides.flatMap(({heard}) => [...heard.keys()]);
+	return sides.length > 1 && new Set(hearers).size === hearers.length;
 }
 
 const isAddress = (gateway: GuestGateway | null | undefined, name: string): boolean =>
@@ -95,6 +110,8 @@ type HolderGroup = {
 	readonly holders: readonly DeviceId[];
 	/** Whether any user of the address reaches this group. */
 	readonly isReached: boolean;
+	/** The ports that hear its first holder. */
+	readonly heard: ReadonlyMap<string, unknown>;
 };
 
 /** The servers that answer for the address while nothing has failed. More than one is a mistake in the design. */
@@ -129,6 +146,7 @@ export function groupHolders(
 		const heard = hearersOf(network, holder, {removal, multicast: false});
 		groups.push({
 			holders: [holder.device],
+			heard,
 			// VRRP (RFC 5798, 5.1.1.2) and CARP speak to a multicast group, unless keepalived has `unicast_peer`.
 			multicastHearers: hearersOf(network, holder, {removal, multicast: !address.unicast}),
 			isReached: isUsed(network, holder, {heard, removal, holders: address.holders}),

@@ -7,7 +7,7 @@ import {inTimeOrder, type Span} from '../../engines/interface/timeline.ts';
 import {downtimeOf, twiceIn} from './spans/away.ts';
 import {HARM_MS} from '../../engines/readings/thresholds.ts';
 import {isLasting} from '../disruptions.ts';
-import {listHeardGroups, twoHoldersOf} from '../forecast/addresses.ts';
+import {listHeardGroups, twoHoldersOf, servesEachSide} from '../forecast/addresses.ts';
 import type {Disruption} from '../outcome.types.ts';
 import type {RemovalSpan} from './paths.ts';
 import {outagesIn, type Reading, timesOf} from './reading.ts';
@@ -15,7 +15,7 @@ import {latestEndMs} from './slowest-timing.ts';
 import type {Cause} from '../cause.types.ts';
 import type {FloatingAddress} from '../../model/network/workload.types.ts';
 import {ofKind} from '../../core/of-kind.ts';
-import {uniq} from 'es-toolkit/array';
+import {uniq, partition} from 'es-toolkit/array';
 import {clamp} from 'es-toolkit/math';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {listWrittenApart} from './spans/written-apart.ts';
@@ -98,8 +98,11 @@ export function readAddresses(
 		if (held.every(({nodes}) => nodes.length === 0)) {
 			return [];
 		}
-		const heldWithout = (lost: 'removal' | 'directed') =>
-			removals.flatMap(during => {
+		const [apart, together] = partition(removals, ({directed}) =>
+			servesEachSide(network, address, directed),
+		);
+		const heldWithout = (lost: 'removal' | 'directed', spans = removals) =>
+			spans.flatMap(during => {
 				const groups = listHeardGroups(network, address, during[lost]);
 				const isHeard = (node: DeviceId) => groups.some(({holders}) => holders.includes(node));
 				return held.flatMap(span =>
@@ -115,7 +118,7 @@ export function readAddresses(
 			cause,
 		});
 		const heldTwice = twiceIn(held, HARM_MS.addressTwice);
-		const harmful = twiceIn(heldWithout('directed'), HARM_MS.addressTwice).filter(
+		const harmful = twiceIn(heldWithout('directed', together), HARM_MS.addressTwice).filter(
 			heard => !heldTwice.some(twice => isReunion(address, heard, twice)),
 		);
 		return [
@@ -126,7 +129,11 @@ export function readAddresses(
 			...heldTwice.flatMap(({nodes: holders, ...twice}) =>
 				clip(complement(harmful, twice), reading.within)
 					.filter(span => lengthOf(span) > HARM_MS.addressTwice)
-					.map(span => entry('held-twice', span, {kind: 'holder-cut-off', holders})),
+					.map(span => {
+						const isApart = apart.some(during => clip([span], during).length > 0);
+						const kind = isApart ? 'gateway-per-side' : 'holder-cut-off';
+						return entry('held-twice', span, {kind, holders});
+					}),
 			),
 		];
 	});

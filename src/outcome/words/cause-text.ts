@@ -137,11 +137,15 @@ function describeShortage({shortage}: {readonly shortage: Shortage}): string {
 	}
 }
 
+const WHY_UNHEARD: Partial<Record<Cause['kind'], string>> = {
+	'holder-cut-off': ', and one is cut off',
+	'gateway-per-side': ', each on its own side of the split',
+};
+
 function describeHolders({holders}: {readonly holders: readonly string[]}, scope: Scope): string {
 	const {network, entry} = scope;
 	const own = network.workload.addresses.find(({name}) => name === entry.ids[0]);
-	const cutOff = entry.cause.kind === 'holder-cut-off' ? ', and one is cut off' : '';
-	return `${joined(holders)} both answer for ${own?.address ?? 'it'}${cutOff}`;
+	return `${joined(holders)} both answer for ${own?.address ?? 'it'}${WHY_UNHEARD[entry.cause.kind] ?? ''}`;
 }
 
 const WHY_NO_SERVICE: Wordings = {
@@ -155,6 +159,7 @@ const WHY_NO_SERVICE: Wordings = {
 	'sites-disagree': 'Ceph and the QDevice may choose different sites',
 	'two-holders': describeHolders,
 	'two-gateways': describeHolders,
+	'gateway-per-side': describeHolders,
 	'holder-cut-off': describeHolders,
 };
 

@@ -26,7 +26,7 @@ export function explainFaultOrigin(network: Network, {events}: ScenarioRun): str
 		],
 		[
 			'partition',
-			`This takes ${cutsDuct(network, fault) ? 'a cut duct, ' : ''}a switching loop or a wrong VLAN that separates running nodes${allLinks}.`,
+			`This takes any fault that separates these nodes${allLinks}, such as a cut ${cutsDuct(network, fault) ? 'duct' : 'cable'} or a firewall rule.`,
 		],
 		['switch-hang', SILENT_SWITCH],
 		['broadcast-storm', SILENT_SWITCH],

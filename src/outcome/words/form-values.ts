@@ -171,7 +171,7 @@ export type Reason = keyof typeof REASONS;
 /** The sentences that may follow an answer, and have no figure. */
 export const REMARKS = {
 	undeclared: 'The design plans no such load.',
-	bursts: 'Its rate limit leaves only bursts.',
+	bursts: 'A rate limit keeps these peaks short.',
 	'no-ha': 'Without HA, delays reset no node.',
 	lasting: 'That is not known to reset nodes.',
 	spare: 'A slow spare link is better than none.',

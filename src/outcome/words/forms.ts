@@ -26,6 +26,7 @@ import {
 	describeGuests,
 	describeHitGuests,
 	nameGuests,
+	describeGuestsInFull,
 } from './guest-names.ts';
 import {describePause, interruptionText, interruptionTime, roughTime} from './interruption.ts';
 import type {Interruption} from '../fates.ts';
@@ -65,6 +66,8 @@ export type Culprit = {readonly name: string; readonly isColdStart: boolean};
 
 type LimitOwner = 'Your limit is' | 'The limit is' | 'The storage’s limit is' | 'Proxmox VE allows';
 
+type Survives = `${'it' | 'quorum'} holds` | `${'they' | 'guests'} keep running or restart`;
+
 type Scope = {readonly isOutright: boolean};
 
 /** `parts` counts those whose failure was judged. */
@@ -93,8 +96,10 @@ const between = ({from, to}: Pair): string => `between ${from} and ${to}`;
 const ifFails = ({name, isColdStart}: Culprit): string =>
 	isColdStart ? `in a ${name}` : `if ${name} fails`;
 
+const withLinksDown = (isOutright: boolean): string => (isOutright ? ' with its links down' : '');
+
 const ifAnyFails = ({parts, isOutright}: Judged): string =>
-	`if ${parts === 1 ? 'its only part' : `any one of ${parts} parts`} fails${isOutright ? ' outright' : ''}`;
+	`if ${parts === 1 ? 'its only part' : `any one of ${parts} parts`} fails${withLinksDown(isOutright)}`;
 
 function because(causes: readonly ShownCause[] = []): string {
 	const texts = uniq(causes.map(cause => CAUSES[cause]));
@@ -104,6 +109,18 @@ function because(causes: readonly ShownCause[] = []): string {
 /** A count says of how many guests it is a part. */
 const ofTotal = (count: Count): string =>
 	nameGuests(count) !== null || [0, count.total].includes(count.most) ? '' : ` of ${count.total}`;
+
+type Loss = keyof typeof LOSS_VERBS;
+
+const LOSS_VERBS = {
+	stop: ['stops', 'stop'],
+	'stay down': ['stays down', 'stay down'],
+	unreachable: ['is unreachable', 'are unreachable'],
+} as const;
+
+/** Such as `7 of 11 guests are unreachable`, where no column's title says that they are guests. */
+export const describeLoss = ({count, outcome, causes}: Group & {outcome: Loss}): string =>
+	`${describeGuestsInFull(count)} ${LOSS_VERBS[outcome][count.most === 1 ? 0 : 1]}${because(causes)}`;
 
 const group = (verbs: readonly [single: string, plural: string, uncertain: string]) =>
 	form(({count, causes, dependsOnChance}: Group) => {
@@ -145,8 +162,10 @@ export const FORMS = {
 			survives,
 			kinds,
 			isOutright,
-		}: Scope & {survives: 'it holds' | 'they keep running or restart'; kinds: readonly string[]}) =>
-			`${survives} if any ${joined(kinds, 'or')} fails${isOutright ? ' outright' : ''}`,
+		}: Scope & {
+			survives: Survives;
+			kinds: readonly string[];
+		}) => `${survives} if any ${joined(kinds, 'or')} fails${withLinksDown(isOutright)}`,
 	),
 	culprit: form(ifFails),
 	guestsLost: form(
@@ -156,11 +175,11 @@ export const FORMS = {
 	restartWithPart: form(
 		(restart: Interruption & Scope & {culprit: Culprit; bootFollows: boolean}) =>
 			`${interruptionTime(restart)}${restart.bootFollows ? ' plus boot' : ''} ` +
-			`${ifFails(restart.culprit)}${restart.isOutright ? ' outright' : ''}${describeDataLost(restart)}`,
+			`${ifFails(restart.culprit)}${withLinksDown(restart.isOutright)}${describeDataLost(restart)}`,
 	),
 	worstPause: form(
 		(pause: Interruption & Scope) =>
-			`${interruptionTime(pause)} in the worst ${pause.isOutright ? 'outright' : 'single'} failure`,
+			`${interruptionTime(pause)} in the worst single failure${pause.isOutright ? ' that takes links down' : ''}`,
 	),
 	fullLink: form(
 		({traffic}: {traffic: Traffic}) => `nodes can be reset when ${TRAFFIC[traffic]} the link`,
@@ -193,7 +212,7 @@ export const FORMS = {
 	otherPairs: form((others: Range) => `Other pairs may take ${upTo(others)}.`),
 	otherLoad: form(
 		(load: Range & {which: 'Other' | 'Unplanned'}) =>
-			`${load.which} traffic can take it ${load.highMs === null ? 'to ' : ''}${upTo(load)}.`,
+			`${load.which} traffic can raise that to ${load.highMs === null ? range(load) : formatRoundTrips(load.highMs)}.`,
 	),
 	slowerIf: form(
 		(slower: Range & (Load | {part: string}) & {isOnlyEstimate: boolean}) =>
@@ -211,8 +230,8 @@ export const FORMS = {
 			`${culprit === null ? 'Also' : capital(ifFails(culprit))}, ${lost}.`,
 	),
 	moreFailures: form(
-		({count, most}: {count: number; most?: string | undefined}) =>
-			`${counted(count, 'other failure')} also ${oneOrMany(count, 'takes', 'take')} guests${most === undefined ? '' : `, ${most}`}.`,
+		({count}: {count: number}) =>
+			`${counted(count, 'other failure')} also ${oneOrMany(count, 'stops or cuts', 'stop or cut')} off guests.`,
 	),
 
 	// The cells of the table
@@ -228,9 +247,9 @@ export const FORMS = {
 		({what, causes}: Pick<Group, 'causes'> & {what: 'data at risk' | 'stops'}) =>
 			`${what}${because(causes)}`,
 	),
-	stop: group(['stops', 'stop', 'may stop']),
-	stayDown: group(['stays down', 'stay down', 'may stay down']),
-	unreachable: group(['is unreachable', 'are unreachable', 'may be unreachable']),
+	stop: group([...LOSS_VERBS.stop, 'may stop']),
+	stayDown: group([...LOSS_VERBS['stay down'], 'may stay down']),
+	unreachable: group([...LOSS_VERBS.unreachable, 'may be unreachable']),
 	interrupted: form(({count, causes, dependsOnChance, ...facts}: Group & Interruption) => {
 		const verb =
 			dependsOnChance === true

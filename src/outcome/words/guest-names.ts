@@ -16,6 +16,8 @@ export type Count = {
 	readonly isSame: boolean;
 	/** Some of the failures hit none. */
 	readonly isOfSome?: boolean;
+	/** Those failures are of nodes, and hit only the guests that run on them. */
+	readonly isOfOwnNode?: boolean;
 	readonly total: number;
 	readonly members?: readonly Member[];
 };
@@ -51,11 +53,26 @@ function areWorthNaming({length}: readonly string[], {most, total}: Count): bool
 
 export const describeGuests = (count: Count): string => nameGuests(count) ?? countGuests(count);
 
+/** The same where no column's title says that they are guests: `all 4 guests`, `up to 7 of 11 guests`, or their names. */
+export function describeGuestsInFull(count: Count): string {
+	const {most, total, isSame} = count;
+	const isAll = most === total && (isSame || most === 1);
+	const counted = `${countGuests(count)}${isAll || most === 0 ? '' : ` of ${total}`} guests`;
+	return nameGuests(count) ?? (total === 1 ? 'the only guest' : counted);
+}
+
 /** The same for a line of failures of which some hit nobody. “Up to” covers those already. */
 export function describeHitGuests(count: Count): string {
 	const guests = describeGuests(count);
 	const isUpTo = !count.isSame && count.most > 1;
-	return count.isOfSome === true && !isUpTo ? `in some cases, ${guests}` : guests;
+	if (count.isOfSome !== true || isUpTo) {
+		return guests;
+	}
+	const when =
+		count.isOfOwnNode === true
+			? `if ${oneOrMany(count.most, 'it runs', 'they run')} there`
+			: 'in some cases';
+	return `${when}, ${guests}`;
 }
 
 /** Such as `all 40` or `up to 8`. */

@@ -2,6 +2,7 @@
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import type {ShownCause} from './form-values.ts';
 import {FORMS, type FormText} from './forms.ts';
 import type {Count} from './guest-names.ts';
@@ -141,7 +142,16 @@ function countFate(
 	const most = maxOf(counts, 0);
 	const members = dependsOnChance ? [] : rows.flatMap(row => guestsWith(row, fate));
 	const isSame = counts.every(count => count === most);
-	return most === 0 ? null : {most, isSame, isOfSome: counts.includes(0), total, members};
+	const isOfOwnNode = rows.every(
+		row =>
+			row.part === 'node' &&
+			guestsWith(row, fate).every(
+				({cause}) => cause.kind === 'node-lost' && cause.node === nameInId(row),
+			),
+	);
+	return most === 0
+		? null
+		: {most, isSame, isOfSome: counts.includes(0), isOfOwnNode, total, members};
 }
 
 function listGuestEffects(

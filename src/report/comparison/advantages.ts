@@ -1,71 +1,82 @@
 /** Lists what speaks for one design against the other. Both sides get the same questions, so the order of the two never changes the outcome. */
+import {difference, sortBy, uniqBy, isSubset} from 'es-toolkit/array';
+import {intersects} from '../../core/lists.ts';
+import {hasId} from '../../core/named-items.ts';
 import {DATA_SAFETY_RULES} from '../../judge/compare/data-safety.ts';
 import {stableJson} from '../../core/stable-json.ts';
-import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {nameCulprit} from '../../judge/scoring/answers/statements/culprit.ts';
-import {type Finding, isOfCheck, rowsOfFinding} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	isOfCheck,
+	rowsOfFinding,
+	isFatal,
+	isBlocker,
+} from '../../judge/scoring/findings/read.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {coveringFailureId} from '../../model/network/failure-ids.ts';
+import {takesGuests} from '../../outcome/rows.ts';
+import {FORMS} from '../../outcome/words/forms.ts';
 import type {ReportInput} from '../report.types.ts';
-import {groupFindingsByRepair, describeFinding} from '../sheet/decisions.ts';
-import {kindText, plainPartText} from '../sheet/part-names.ts';
+import {kindText} from '../sheet/part-names.ts';
 import {comparedDowntime} from '../summary/downtime.ts';
+import {describeRisk, describeWorstFailure} from '../summary/risk-words.ts';
 import {describeMerit} from './change-text.ts';
 import type {ComparedPair, Comparison, FigureComparison, Side} from './comparison.types.ts';
 import {
 	avoidedFindings,
 	EVER_PRESENT,
 	haveOneLimit,
-	isAccepted,
 	listDrawbacks,
 	otherSide,
 } from './differing-findings.ts';
 import {failureKindsOf} from './failure-kinds.ts';
 import {describeMilder, isClearlyLess} from './milder-failure.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
-import {partName} from '../../outcome/words/failure-names.ts';
+import {partName, withoutRedundantDaemons} from '../../outcome/words/failure-names.ts';
 import {losesQuorum} from '../../outcome/quorum.ts';
 import type {Row} from '../../outcome/row.schema.ts';
 import {needsRepair, staysDown} from '../../outcome/severity.ts';
 import type {DesignChange} from '../../judge/compare/changes.ts';
 
-export type Advantage = {
-	/**
-	 * `severe`: it concerns outages or lost data. `scope`: the design describes more than the other, which makes it neither better
-	 * nor worse. `target`: only this design stays below 2 ms. `safer`: a pipeline would reject the other for it. `minor`: it is faster.
-	 */
-	readonly weight: 'severe' | 'scope' | 'target' | 'safer' | 'minor';
-	/** Worded to follow the design's name. */
-	readonly text: string;
-	/** Sentences in place of `text`, where there is room for them. */
-	readonly details?: readonly string[];
-	readonly isFigure?: true;
-};
+/**
+ * The weights of an advantage, the gravest first. The other design has a `flaw` that blocks or puts data at risk, or risks an `outage` or slow round trips, and
+ * somebody has to decide on that. `tolerated` is harm that its goal allows, such as data lost in a failover. A pipeline would reject it for something
+ * `lesser`. Or it only lacks `speed`.
+ */
+export const WEIGHTS = ['flaw', 'outage', 'tolerated', 'lesser', 'speed'] as const;
 
-/** Failure rates are rough, so a difference in yearly downtime is severe only if one is twice the other, and longer by this many minutes. */
-const SEVERE_MINUTES = 30;
+export type Weight = (typeof WEIGHTS)[number];
 
-/** Lists a design's advantages by importance: flaws, data, risks, downtime, then speed. */
+/** `harm` is a clause on what happens with the other design. `merit` is worded to follow this design's name. */
+export type Advantage = {readonly weight: Weight} & (
+	| {readonly harm: string}
+	| {readonly merit: string}
+);
+
+export const isMinor = ({weight}: {readonly weight: Weight}): boolean =>
+	weight === 'lesser' || weight === 'speed';
+
+/** Failure rates are rough, so a difference in yearly downtime counts only if one is twice the other, and longer by this many minutes. */
+const DOWNTIME_MINUTES_MIN = 30;
+
+/** Lists a design's advantages, the gravest first. */
 export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Advantage[] {
 	const {comparison, unaccepted: pair} = compared;
 	const {figures, knowsUsers} = comparison;
 	const other = otherSide(side);
 	const avoided = avoidedFindings(compared, side);
-	const ofFindings = (state: Finding['state']) =>
-		findingAdvantage(
-			compared,
-			other,
-			avoided.filter(finding => finding.state === state),
-		);
-	const isData = ({kind}: FigureComparison): boolean => kind === 'data-lost';
-	const longest = ({ms}: FigureComparison): number => Math.max(ms[0] ?? 0, ms[1] ?? 0);
+	const drawbacks = listDrawbacks(compared, other);
 	// The failures on the users' path count only if both designs have one, or neither has.
 	const haveSameScope = knowsUsers[0] === knowsUsers[1];
-	const scope = !haveSameScope && knowsUsers[side] ? ['says how users reach the guests'] : [];
-	const drawbacks = listDrawbacks(compared, other);
 	const ofFailures: readonly Advantage[] = [
-		...ofFindings('blocks'),
-		...figures.filter(isData).flatMap(figure => figureAdvantage(figure, side)),
-		...ofFindings('to-decide'),
+		...withoutEchoes(avoided, pair[other].result).map(finding => ({
+			weight: weighFinding(finding, pair[other].result),
+			harm: describeRisk(finding, pair[other].result),
+		})),
+		...figures.flatMap(figure => dataAdvantage(figure, side)),
+		...quorumAdvantage(pair, side, avoided),
+		...(haveSameScope ? survivalAdvantage(pair, side, avoided) : []),
 	];
 	const protections = drawbacks
 		.filter(change => change.kind === 'protection')
@@ -73,31 +84,51 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 	// Another kind of storage loses on both rules for data, and usually has a risk or a loss of data that says so already.
 	const repeated = protections
 		.filter(({protection}) => protection in DATA_SAFETY_RULES)
-		.slice(ofFailures.some(({weight}) => weight === 'severe') ? 0 : 1);
-	const weighty = [
+		.slice(ofFailures.some(({weight}) => weight !== 'lesser') ? 0 : 1);
+	const ofSafety: readonly Advantage[] = [
 		...ofFailures,
-		...quorumAdvantage(pair, side, avoided),
-		...(haveSameScope
-			? [...survivalAdvantage(pair, side, avoided), ...downtimeAdvantage(comparison, side)]
-			: []),
-		...targetAdvantage(comparison, side),
-		...scope.map(text => ({weight: 'scope' as const, text})),
-		...protections
-			.filter(change => !repeated.includes(change))
-			.map(change => ({weight: 'severe' as const, text: describeMerit(change)})),
+		...targetAdvantage(comparison, side, avoided),
+		...difference(protections, repeated).map(({merit}) => ({weight: 'tolerated' as const, merit})),
+		...(haveSameScope ? downtimeAdvantage(comparison, side) : []),
 	];
-	const hasOnlyMinor = weighty.every(({weight}) => weight === 'minor');
-	return [
-		...weighty,
-		...(hasOnlyMinor && haveSameScope && haveSameRequirements(compared)
-			? smallerMerit(drawbacks, [pair[side], pair[other]])
-			: []),
-		// A pause differs too much between two runs of one design to speak for either.
-		...figures
-			.filter(figure => !isData(figure) && figure.kind !== 'pause')
-			.toSorted((a, b) => longest(b) - longest(a))
-			.flatMap(figure => figureAdvantage(figure, side)),
+	const isLevel = ofSafety.length === 0 && haveSameScope && haveSameRequirements(compared);
+	const all = [
+		...ofSafety,
+		...(isLevel ? smallerMerit(drawbacks, [pair[side], pair[other]]) : []),
+		...sortBy(figures, [({ms}) => -Math.max(ms[0] ?? 0, ms[1] ?? 0)]).flatMap(figure =>
+			speedAdvantage(figure, side),
+		),
 	];
+	return sortBy(
+		uniqBy(all, one => JSON.stringify(one)),
+		[({weight}) => WEIGHTS.indexOf(weight)],
+	);
+}
+
+/** A daemon's crash or a cold start says nothing new beside the loss of its server. */
+function withoutEchoes(findings: readonly Finding[], result: Result): readonly Finding[] {
+	const rows = withoutRedundantDaemons(findings.flatMap(finding => rowsOfFinding(finding, result)));
+	const isEcho = (row: Row): boolean =>
+		!rows.includes(row) || (row.class === 'cold-start' && hasId(rows, coveringFailureId(row.id)));
+	return findings.filter(
+		finding =>
+			isOfCheck(finding) ||
+			finding.failures.length === 0 ||
+			!rowsOfFinding(finding, result).every(isEcho),
+	);
+}
+
+/** An open question weighs as much as the flaw that it may hide, short of one that blocks. */
+function weighFinding(finding: Finding, result: Result): Weight {
+	if (isFatal(finding) || (finding.harm === 'data' && finding.unanswered !== true)) {
+		return 'flaw';
+	}
+	const rows = isOfCheck(finding) ? [] : rowsOfFinding(finding, result);
+	const isOutage = rows.some(row => takesGuests(row) || losesQuorum(row));
+	const isOfRing = intersects(finding.questions, ['latency', 'quorum']);
+	return isOutage || isOfRing || isBlocker(finding) || finding.harm === 'every-guest'
+		? 'outage'
+		: 'lesser';
 }
 
 /** If nothing more important speaks for a design, names one other point in which the other design would be a regression. Checks are the last choice. */
@@ -116,8 +147,8 @@ const smallerMerit = (
 		.toSorted((a, b) => Number(a.kind === 'check') - Number(b.kind === 'check'))
 		.slice(0, 1)
 		.map(change => ({
-			weight: 'safer',
-			text:
+			weight: 'lesser',
+			merit:
 				change.kind === 'failure' || change.kind === 'silent'
 					? describeMilderKind(change, designs)
 					: describeMerit(change),
@@ -146,60 +177,18 @@ function haveSameRequirements({comparison, unaccepted}: ComparedPair): boolean {
 	return haveOneLimit(comparison) && first === second;
 }
 
-function targetAdvantage({latency}: Comparison, side: 0 | 1): readonly Advantage[] {
-	const [belowTarget, other] = [latency[side]?.belowTarget, latency[otherSide(side)]?.belowTarget];
-	const text = `${belowTarget === 'yes' ? 'stays' : 'probably stays'} below ${TARGET_RTT_MS} ms`;
-	return other === 'no' && (belowTarget === 'yes' || belowTarget === 'probably')
-		? [{weight: 'target', text}]
+/** Covers a miss of 2 ms that is no finding, because the owner has set a limit. */
+function targetAdvantage(
+	{latency}: Comparison,
+	side: 0 | 1,
+	avoided: readonly Finding[],
+): readonly Advantage[] {
+	const [own, other] = [latency[side]?.belowTarget, latency[otherSide(side)]?.belowTarget];
+	const isTold = avoided.some(({questions}) => questions.includes('latency'));
+	return other === 'no' && (own === 'yes' || own === 'probably') && !isTold
+		? [{weight: 'tolerated', harm: `round trips can exceed ${TARGET_RTT_MS} ms`}]
 		: [];
 }
-
-/** `side` is that of the design which has these findings. */
-function findingAdvantage(
-	compared: ComparedPair,
-	side: 0 | 1,
-	findings: readonly Finding[],
-): readonly Advantage[] {
-	const design = compared.unaccepted[side];
-	const known = findings.filter(({unanswered}) => unanswered !== true);
-	const named = known.length > 0 ? known : findings;
-	const [first] = named;
-	if (first === undefined) {
-		return [];
-	}
-	const lossOf = (finding: Finding): string | undefined => {
-		const [row, ...others] = isOfCheck(finding) ? [] : rowsOfFinding(finding, design.result);
-		return row && `the loss of ${nameParts([row, ...others], design)}`;
-	};
-	const nounFor = (group: readonly Finding[]): string =>
-		nounOf(
-			group,
-			group.every(finding => isAccepted(compared, side, finding)),
-		);
-	const what = lossOf(first) ?? `“${first.title}”`;
-	const details = groupFindingsByRepair(findings).map(([finding]) => {
-		const loss = lossOf(finding);
-		const words = loss === undefined ? describeFinding(finding, design.result) : `${loss}.`;
-		return `Avoids ${nounFor([finding])} of the other: ${words}`;
-	});
-	const text = `avoids ${nounFor(named)} (${oneOrMany(named, '', 'such as ')}${what})`;
-	return [{weight: 'severe', text, details}];
-}
-
-function nounOf(findings: readonly Finding[], areAccepted: boolean): string {
-	const {state, unanswered} = findings[0] ?? {};
-	const open = unanswered === true ? 'open question' : state === 'blocks' ? 'flaw' : 'risk';
-	const noun = areAccepted ? 'accepted risk' : open;
-	return findings.length === 1
-		? `${/^[ao]/.test(noun) ? 'an' : 'a'} ${noun}`
-		: counted(findings.length, noun);
-}
-
-/** Names all of these parts, so that none stands for its like. */
-const nameParts = (rows: readonly [Row, ...Row[]], design: ReportInput): string =>
-	rows.length === 1 || rows[0].class === 'cold-start'
-		? plainPartText(rows[0], design)
-		: nameCulprit(rows, design.result.consequences).name;
 
 /** A failure that harms guests in both designs is a finding of both, but it is milder in the one that keeps quorum. */
 function quorumAdvantage(
@@ -207,17 +196,16 @@ function quorumAdvantage(
 	side: 0 | 1,
 	avoided: readonly Finding[],
 ): readonly Advantage[] {
-	const other = pair[otherSide(side)];
+	const {consequences} = pair[otherSide(side)].result;
 	const reported = new Set(avoided.flatMap(({failures}) => failures));
 	const milder = pair[side].result.consequences.filter(
 		row => staysDown(row) && !losesQuorum(row) && !reported.has(row.id),
 	);
-	const [worse, ...others] = other.result.consequences.filter(
-		row => losesQuorum(row) && milder.some(({id}) => id === row.id),
-	);
-	return worse === undefined
+	const [worse, ...others] = consequences.filter(row => losesQuorum(row) && hasId(milder, row.id));
+	const when = worse && FORMS.culprit(nameCulprit([worse, ...others], consequences));
+	return when === undefined
 		? []
-		: [{weight: 'severe', text: `keeps quorum if ${nameParts([worse, ...others], other)} fails`}];
+		: [{weight: 'tolerated', harm: `the cluster loses quorum ${when}`}];
 }
 
 /** Guests have to run on some machine, so a design that has no such part has another in its place. */
@@ -229,37 +217,20 @@ function survivalAdvantage(
 	side: 0 | 1,
 	avoided: readonly Finding[],
 ): readonly Advantage[] {
+	const other = otherSide(side);
 	const reported = new Set(avoided.flatMap(({failures}) => failures));
-	const outages = failureKindsOf(pair).flatMap(({part, outcomes}) => {
-		const {tone = 'pass', rows = []} = outcomes[otherSide(side)] ?? {};
-		const isOutage = ['fail', 'risk', 'accepted'].includes(tone) && rows.some(needsRepair);
-		return isOutage && !rows.some(({id}) => reported.has(id))
-			? {part, tone, rows, own: outcomes[side]}
-			: [];
-	});
 	const judged = new Set(pair[side].result.consequences.map(partName));
 	const isLacking = (row: Row): boolean =>
 		judged.size > 0 && [EVER_PRESENT, HOSTS, judged].every(parts => !parts.has(partName(row)));
-	const claim = (verb: string, kinds: typeof outages, end: string): readonly Advantage[] => {
-		const text = `${verb} the loss of ${joined(
-			kinds.map(({part}) => part),
-			'or',
-		)}`;
-		const details = [`${capital(text)}, ${end}.`];
-		return kinds.length === 0 ? [] : [{weight: 'severe', text, details}];
-	};
-	return [
-		...claim(
-			'survives',
-			outages.filter(({own}) => own?.tone === 'pass'),
-			'which the other does not',
-		),
-		...claim(
-			'avoids',
-			outages.filter(({tone, rows}) => tone === 'accepted' && rows.every(isLacking)),
-			'which the other allows',
-		),
-	];
+	const outages = failureKindsOf(pair).flatMap(({outcomes}) => {
+		const {tone = 'pass', rows = []} = outcomes[other] ?? {};
+		const isOutage = ['fail', 'risk', 'accepted'].includes(tone) && rows.some(needsRepair);
+		const isAvoided =
+			outcomes[side]?.tone === 'pass' || (tone === 'accepted' && rows.every(isLacking));
+		return isOutage && isAvoided && !rows.some(({id}) => reported.has(id)) ? rows : [];
+	});
+	const harm = describeWorstFailure(outages, pair[other].result);
+	return harm === null ? [] : [{weight: 'tolerated', harm}];
 }
 
 /** Compares the yearly downtimes, if both count the same failures. */
@@ -270,38 +241,37 @@ function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advant
 	if (minutes === null) {
 		return [];
 	}
-	const [sideMinutes, others] = [minutes[side], minutes[other]];
-	const unrated = new Set(downtime[other]?.unrated);
-	const omitsNoMore = (downtime[side]?.unrated ?? []).every(part => unrated.has(part));
-	if (!omitsNoMore || others - sideMinutes < 1 || !isClearlyLess(sideMinutes, others)) {
-		return [];
-	}
-	const what = `the expected yearly downtime${isWithoutRoom ? ', apart from the room’s,' : ''}`;
-	return [
-		{
-			weight:
-				others >= Math.max(2 * sideMinutes, sideMinutes + SEVERE_MINUTES) ? 'severe' : 'minor',
-			text: `cuts ${what} from ${texts[other]} to ${texts[side]}`,
-			isFigure: true,
-		},
-	];
+	const unrated = downtime[side]?.unrated ?? [];
+	const isLess =
+		minutes[other] >= Math.max(2 * minutes[side], minutes[side] + DOWNTIME_MINUTES_MIN);
+	const what = `the forecast downtime${isWithoutRoom ? ', apart from outages of the whole site,' : ''}`;
+	return isLess && isSubset(downtime[other]?.unrated ?? [], unrated)
+		? [{weight: 'tolerated', harm: `${what} is ${texts[other]} a year instead of ${texts[side]}`}]
+		: [];
 }
 
-function figureAdvantage({kind, subject, ms}: FigureComparison, side: 0 | 1): readonly Advantage[] {
-	const [sideMs, other] = [ms[side], ms[otherSide(side)]];
-	// A difference between round trips below a millisecond does not matter to a buyer.
-	if (sideMs === null || other === null || !isClearlyLess(sideMs, other) || other < 1) {
-		return [];
-	}
-	const [from, to] = [formatDurationMs(other), formatDurationMs(sideMs)];
-	if (kind !== 'data-lost') {
-		const typically = kind === 'round-trip' ? 'typically ' : '';
-		const text = `${typically}cuts ${subject} from ${from} to ${to}`;
-		return [{weight: 'minor', text, isFigure: true}];
-	}
-	const text =
-		sideMs === 0
-			? `loses no data in a failover instead of up to ${from}`
-			: `cuts ${subject} from ${from} to ${to}`;
-	return [{weight: 'severe', text}];
+/** The figures of both designs, if this one's is clearly the lower. A difference below a millisecond does not matter to a buyer. */
+function lowerFigure({ms}: FigureComparison, side: 0 | 1) {
+	const [own, other] = [ms[side], ms[otherSide(side)]];
+	return own === null || other === null || !isClearlyLess(own, other) || other < 1
+		? null
+		: {isNone: own === 0, own: formatDurationMs(own), other: formatDurationMs(other)};
+}
+
+function dataAdvantage(figure: FigureComparison, side: 0 | 1): readonly Advantage[] {
+	const lower = figure.kind === 'data-lost' ? lowerFigure(figure, side) : null;
+	const instead = lower?.isNone === false ? ` instead of ${lower.own}` : '';
+	return lower === null
+		? []
+		: [{weight: 'tolerated', harm: `a failover can lose ${lower.other} of data${instead}`}];
+}
+
+/** A pause differs too much between two runs of one design to speak for either. */
+function speedAdvantage(figure: FigureComparison, side: 0 | 1): readonly Advantage[] {
+	const {kind, subject} = figure;
+	const lower = kind === 'transfer' || kind === 'round-trip' ? lowerFigure(figure, side) : null;
+	const about = kind === 'round-trip' ? 'typically' : 'at least';
+	return lower === null
+		? []
+		: [{weight: 'speed', harm: `${subject} is ${about} ${lower.other} instead of ${lower.own}`}];
 }

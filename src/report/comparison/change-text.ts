@@ -42,7 +42,9 @@ export function describeMerit(
 		case 'link':
 			return `has a faster ${change.spare ? 'spare ' : ''}corosync link`;
 		case 'check':
-			return `does better in the check “${change.old?.title ?? change.check.title}”`;
+			return change.old?.status === 'fail'
+				? `has less of a flaw that both have (“${change.old.title}”)`
+				: `does better in the check “${change.old?.title ?? change.check.title}”`;
 	}
 }
 

@@ -57,7 +57,7 @@ export type Comparison = {
 };
 
 export type Conclusion = {
-	/** The better design, or `null` if neither is. */
+	/** The recommended design. It is `null` if the two are equal, or a question has to be answered first. */
 	readonly better: 0 | 1 | null;
 	/** One sentence, without its full stop. */
 	readonly headline: string;

@@ -1,149 +1,164 @@
-/** What a comparison opens with: which design is the better one, and why. */
-import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
+/** What a comparison opens with: which design to buy, when the other would be right, and what they need. */
+import {uniq, intersection, difference} from 'es-toolkit/array';
+import {intersects} from '../../core/lists.ts';
+import {joined} from '../../core/text.ts';
+import {joinSentences} from '../../judge/checks/_sentences.ts';
+import {isFatal, listRisksToDecide} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import type {ReportInput} from '../report.types.ts';
-import {verdictFactsOf} from '../summary/findings.ts';
-import {describeVerdict} from '../words.ts';
-import type {Advantage} from './advantages.ts';
-import type {ComparedPair, Comparison, Conclusion, Side} from './comparison.types.ts';
-import {listDrawbacks, otherSide} from './differing-findings.ts';
-import {describeDecidingGuesses} from './caveats.ts';
-import {describeChoiceAfterSteps} from './needed-steps.ts';
-import type {Need} from './needs.ts';
-import {cheaperSide, costText} from './price.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
-
-export type RankedPair = ComparedPair &
-	Pick<Conclusion, 'better'> & {
-		readonly advantages: Side<readonly Advantage[]>;
-		/** What each design does beyond the other. */
-		readonly needs: Side<readonly Need[]>;
-	};
+import type {ReportInput} from '../report.types.ts';
+import {listQuestions} from '../sheet/decision.ts';
+import type {Tone} from '../summary/answer.types.ts';
+import {describeRisk, asClause, toSentences} from '../summary/risk-words.ts';
+import {describeDecidingGuesses} from './caveats.ts';
+import type {Conclusion, Side, Comparison} from './comparison.types.ts';
+import type {RankedPair, Offer, Favourite} from './decision.types.ts';
+import {otherSide, findExclusiveFindings, SIDES} from './differing-findings.ts';
+import {describeCost, whyIncomparable} from './price.ts';
+import {explainChoice, nameAdvantages} from './reasons.ts';
 
 export const NOT_COMPARED = 'Computing power and the speed of disks are not compared.';
 
-/** How many advantages of each design are named. The rest of the comparison has the others. */
-const NAMED_MAX = 2;
+/** The headline continues with the first of the paragraphs. */
+export type Recommendation = Omit<Conclusion, 'reasons'> & {
+	readonly tone: Tone;
+	readonly paragraphs: readonly string[];
+};
+
+type Named = RankedPair & {readonly names: Side<string>};
 
 export function conclusionOf(ranked: RankedPair): Conclusion {
-	const {comparison, pair, advantages, needs, better} = ranked;
-	const names = quotedNames(comparison);
-	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
-	if (better === null) {
-		return {better, headline: tieText(ranked), reasons: explainTie(ranked)};
-	}
-	const [winner, others] = better === 0 ? [first, second] : [second, first];
-	const {clause, note} = costText(comparison, better);
-	const isAsSafe =
-		listDrawbacks(ranked, better).length === 0 &&
-		comparison.verdict.every(verdict => verdict !== 'not-ready') &&
-		advantages[better].every(({weight}) => weight === 'minor' || weight === 'target');
-	const reasons = [
-		claimText('It', textsOf(needs[better]), null),
-		claimText(
-			'It',
-			isAsSafe
-				? ['is no less safe in the failures that were judged', ...winner.slice(0, 1)]
-				: winner,
-			clause,
-		),
-		note,
-		missesTwoMs(pair[better].result) ? null : missedTargetText(comparison, better),
-		claimText('The other', [...textsOf(needs[otherSide(better)]), ...others], null),
-		readinessText(pair, ['The better one', 'the other'], better),
-		describeDecidingGuesses(pair[better]) === ''
-			? null
-			: 'The better one’s verdict may rest on a guess.',
+	const {better, headline, paragraphs} = recommend(ranked);
+	return {better, headline, reasons: joinSentences(...paragraphs)};
+}
+
+export function recommend(ranked: RankedPair): Recommendation {
+	const named = {...ranked, names: quotedNames(ranked.comparison)};
+	const {decision, pair} = ranked;
+	const {paragraphs, ...opening} =
+		decision.kind === 'choice' ? describeChoice(named, decision) : describeNoChoice(named);
+	const guess =
+		opening.better !== null &&
+		describeDecidingGuesses(pair[opening.better]) !== '' &&
+		'The recommendation may rest on a guess.';
+	const shared = joinSentences(
+		describeSharedChanges(ranked),
+		describeSharedRisks(ranked),
+		guess,
 		goalsText(pair),
-	];
-	const price = cheaperSide(comparison) === otherSide(better) ? ', at a higher price' : '';
-	const doesMore = haveOtherJobs(needs) && needs[otherSide(better)].length === 0;
-	const job = doesMore ? ' and does a bigger job' : '';
-	const headline = `${names[better]} is the better one${job}${price}`;
-	return {better, headline, reasons: prose(reasons)};
-}
-
-/** Different jobs come first, or else what is ready or will be. A trade is one advantage against another, and the lists below have the rest. */
-function explainTie({comparison, pair, advantages, needs}: RankedPair): string {
-	const names = quotedNames(comparison);
-	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
-	const {clause, note} = costText(comparison, 1);
-	const isTrade = first.length + needs[0].length > 0 && second.length + needs[1].length > 0;
-	const count = isTrade || haveOtherJobs(needs) ? 1 : NAMED_MAX;
-	const claims = prose([
-		claimText(names[0], [...textsOf(needs[0]), ...first.slice(0, count)], null),
-		claimText(names[1], [...textsOf(needs[1]), ...second.slice(0, count)], clause),
-	]);
-	const choice = describeChoiceAfterSteps(pair, names);
-	const trade = isTrade ? 'The trade: ' : '';
-	const readiness = readinessText(pair, names, 0);
-	if (haveOtherJobs(needs)) {
-		return prose([trade + claims, note, readiness, choice, goalsText(pair)]);
-	}
-	const lead = choice === null ? trade : 'Without the steps: ';
-	const rest = [choice, claims === '' ? null : lead + claims, note];
-	const hasFlaw = comparison.verdict.includes('not-ready');
-	return prose([...(hasFlaw ? [readiness, ...rest] : [...rest, readiness]), goalsText(pair)]);
-}
-
-/** Warns that the better design misses 2 ms although it meets its owner's limit, or that it may miss 2 ms where the other does not. */
-function missedTargetText({latency}: Comparison, better: 0 | 1): string | null {
-	const [winner, other] = [latency[better]?.belowTarget, latency[otherSide(better)]?.belowTarget];
-	if (winner === 'no') {
-		return `${other === 'no' ? 'Neither stays' : 'But it does not stay'} below ${TARGET_RTT_MS} ms.`;
-	}
-	return winner === 'unknown' && other === 'yes'
-		? `But it is unknown whether it stays below ${TARGET_RTT_MS} ms.`
-		: null;
-}
-
-const prose = (sentences: readonly (string | null)[]): string =>
-	sentences.filter(Boolean).join(' ');
-
-/** What a design offers and what it costs, or `null` if there is nothing to say of either. */
-function claimText(name: string, offers: readonly string[], cost: string | null): string | null {
-	const claims = [offers.join(', and '), cost].filter(Boolean);
-	return claims.length === 0 ? null : `${name} ${claims.join('. It ')}.`;
-}
-
-/** Chooses the advantages to name. A small difference is not named together with a severe one. */
-function namedOf(advantages: readonly Advantage[]): readonly string[] {
-	const weighty = advantages.filter(({weight}) => weight !== 'minor');
-	return (weighty.length > 0 ? weighty : advantages).slice(0, NAMED_MAX).map(({text}) => text);
-}
-
-const haveOtherJobs = (needs: RankedPair['needs']): boolean =>
-	needs.flat().some(({isSlight}) => isSlight !== true);
-
-const textsOf = (needs: readonly Need[]): readonly string[] => needs.map(({text}) => text);
-
-function tieText({comparison: {verdict}, advantages, needs}: RankedPair): string {
-	if (verdict.every(sideVerdict => sideVerdict === 'not-ready')) {
-		return `Neither is ready${haveOtherJobs(needs) ? ', and they do different jobs' : ''}`;
-	}
-	if (haveOtherJobs(needs)) {
-		return 'The two do different jobs';
-	}
-	return advantages.every(({length}) => length > 0)
-		? 'Neither is better in every respect'
-		: 'Neither is clearly better';
-}
-
-/** Compares the verdicts. The sentence begins with the side `lead`, whose name comes first in `names`. */
-function readinessText(pair: Side<ReportInput>, names: Side<string>, lead: 0 | 1): string | null {
-	const [leader, other] = [
-		verdictFactsOf(pair[lead].result),
-		verdictFactsOf(pair[otherSide(lead)].result),
-	];
-	const [first, second] = [leader, other].map(
-		facts => `${facts.isUntested ? 'has' : 'is'} ${describeVerdict(facts).toLowerCase()}`,
 	);
-	if (first !== second) {
-		return `${names[0]} ${first}; ${names[1]} ${second}.`;
+	return {
+		...opening,
+		paragraphs: [...paragraphs, shared].filter((text, index) => index === 0 || text !== ''),
+	};
+}
+
+function describeChoice(named: Named, decision: Favourite): Recommendation {
+	const {side} = decision;
+	const other = otherSide(side);
+	const design = named.pair[side];
+	const obstacle = describeObstacle(design.result);
+	const {reason, condition} = explainChoice(named, decision, named.names[other]);
+	const name = named.names[side];
+	return {
+		better: side,
+		tone: obstacle === null ? 'pass' : 'risk',
+		headline: obstacle === null ? `Buy ${name}` : `Choose ${name}, but do not buy it yet`,
+		paragraphs: [
+			joinSentences(obstacle, describeOwnChanges(named, side, 'It'), reason),
+			joinSentences(condition, describeOwnChanges(named, other, 'It then')),
+		],
+	};
+}
+
+/** Says why a design cannot be bought as it stands after its changes, or returns `null` if it can. */
+export function describeObstacle(result: Result): string | null {
+	const flaw = result.findings.find(isFatal);
+	if (flaw !== undefined) {
+		return `No known change makes it ready: ${describeRisk(flaw, result)}.`;
 	}
-	return leader.verdict === 'not-ready'
-		? null
-		: `Both have the verdict “${describeVerdict(leader)}”.`;
+	const [question] = listQuestions(result);
+	if (question !== undefined) {
+		return `A question is still open: ${joinSentences(...question.texts.map(text => `${text}.`))}`;
+	}
+	return result.verdict.startsWith('ready') ? null : 'Not every failure has been tested.';
+}
+
+function describeNoChoice(named: Named): Recommendation {
+	const {decision, names, needs, pair} = named;
+	const merits = SIDES.map(side =>
+		toSentences(nameAdvantages(named, side, {own: names[side], other: names[otherSide(side)]})),
+	);
+	const changes = joinSentences(...SIDES.map(side => describeOwnChanges(named, side, names[side])));
+	if (decision.kind === 'equal') {
+		const obstacle = describeObstacle(pair[0].result) ?? describeObstacle(pair[1].result);
+		return {
+			better: null,
+			tone: obstacle === null ? 'pass' : 'risk',
+			headline:
+				obstacle === null
+					? 'The two are equal, so buy either'
+					: 'The two are equal, but buy neither yet',
+			paragraphs: [
+				joinSentences('They cost the same, and no failure tells them apart.', obstacle),
+				changes,
+			],
+		};
+	}
+	const cost = describeCost(named, 0);
+	const price = cost === null ? whyIncomparable(named) : `${names[0]} ${cost}.`;
+	const jobs = SIDES.flatMap(side => needs[side].map(({text}) => `${names[side]} ${text}.`));
+	const question =
+		decision.kind === 'open-answer'
+			? [
+					`For ${names[decision.side]}, ${decision.question.texts.join('. ')}.`,
+					'The choice depends on that.',
+				]
+			: decision.kind === 'open-job'
+				? ['Which job does the cluster have to do?']
+				: ['Which of the two costs less? Buy that one.'];
+	return {
+		better: null,
+		tone: 'unknown',
+		headline: 'Answer one question first',
+		paragraphs: [joinSentences(...question, ...jobs, price), joinSentences(...merits), changes],
+	};
+}
+
+const summariesOf = ({changes}: Offer): readonly string[] =>
+	uniq(changes.map(({summary}) => asClause(summary)));
+
+const listSharedChanges = ({offers}: RankedPair): readonly string[] =>
+	intersection(summariesOf(offers[0]), summariesOf(offers[1])).toSorted();
+
+function describeSharedChanges(ranked: RankedPair): string | null {
+	const shared = listSharedChanges(ranked);
+	return shared.length === 0 ? null : `Both need ${joined(shared)}.`;
+}
+
+/** Names the gravest risk that neither design avoids, and a miss of 2 ms even where the owner allows it. */
+function describeSharedRisks(ranked: RankedPair): string {
+	const {pair, comparison, decision} = ranked;
+	const side = decision.kind === 'choice' ? decision.side : 0;
+	const {result} = pair[side];
+	const own = findExclusiveFindings(ranked, side);
+	const areSlow = comparison.latency.every(latency => latency?.belowTarget === 'no');
+	const [risk] = listRisksToDecide(result).filter(
+		finding =>
+			finding.unanswered !== true &&
+			finding.missesTwoMs !== true &&
+			!own.some(({id, failures}) => id === finding.id || intersects(failures, finding.failures)) &&
+			pair[otherSide(side)].result.findings.some(({id}) => id === finding.id),
+	);
+	return joinSentences(
+		risk && `Both have this risk: ${describeRisk(risk, result)}.`,
+		areSlow && `In both, round trips can exceed ${TARGET_RTT_MS} ms.`,
+	);
+}
+
+function describeOwnChanges(ranked: RankedPair, side: 0 | 1, name: string): string | null {
+	const own = difference(summariesOf(ranked.offers[side]), listSharedChanges(ranked));
+	return own.length === 0 ? null : `${name} needs ${joined(own)}.`;
 }
 
 /** Whether the designs were judged for different purposes, guessed or stated. The oldest results have none. */

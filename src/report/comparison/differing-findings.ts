@@ -69,6 +69,8 @@ export function isAccepted({pair}: ComparedPair, side: 0 | 1, finding: Finding):
 	return stated.length > 0 && stated.every(own => own === undefined || !isOpenFinding(own));
 }
 
+export const SIDES = [0, 1] as const;
+
 export const otherSide = (side: 0 | 1): 0 | 1 => (side === 0 ? 1 : 0);
 
 /** Whether the other design cannot show this side's finding: it has no guest network, a looser limit, no cluster that forms, or no run. */

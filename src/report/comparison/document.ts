@@ -4,30 +4,34 @@ import {groupBy} from '../../core/group-by.ts';
 import {priceText} from '../../core/money.ts';
 import {counted} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {joinSentences} from '../../judge/checks/_sentences.ts';
+import type {Finding} from '../../judge/scoring/findings/schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, facts, list, section, table, text as paragraph} from '../document/blocks.ts';
-import type {Blocks, Document, ListItem} from '../document/document.types.ts';
+import type {Blocks, Document, ListItem, Block} from '../document/document.types.ts';
+import type {ReportInput} from '../report.types.ts';
 import {findingItem} from '../sections/findings.ts';
 import {answersOf} from '../summary/answers.ts';
 import {comparedDowntime, downtimeNotes, downtimeText} from '../summary/downtime.ts';
-import {verdictFactsOf} from '../summary/findings.ts';
+import {verdictFactsOf, verdictText} from '../summary/findings.ts';
 import type {HardwareItem} from '../summary/hardware.ts';
-import {namesText} from '../summary/order.ts';
+import {namesText, orderOf} from '../summary/order.ts';
+import {describePurchase} from '../summary/step-purchase.ts';
 import type {TradeOff} from '../summary/trade-off.ts';
 import {scoreText, describeVerdict, CHECK_STATUS_WORDS} from '../words.ts';
 import {describeMerit} from './change-text.ts';
-import type {CheckComparison, Comparison, FigureComparison, Side} from './comparison.types.ts';
-import {
-	conclusionOf,
-	haveOtherGoals,
-	distinctFileNames,
-	NOT_COMPARED,
-	type RankedPair,
-} from './conclusion.ts';
-import {haveOneLimit, findExclusiveFindings, isAccepted} from './differing-findings.ts';
+import type {
+	CheckComparison,
+	Comparison,
+	FigureComparison,
+	Side,
+	ComparedPair,
+} from './comparison.types.ts';
+import {haveOtherGoals, distinctFileNames, NOT_COMPARED, recommend} from './conclusion.ts';
+import type {RankedPair, Offer} from './decision.types.ts';
+import {haveOneLimit, findExclusiveFindings, isAccepted, SIDES} from './differing-findings.ts';
 import {listDifferingFailures} from './differing-failures.ts';
 import {describeDecidingGuesses, describeGaps} from './caveats.ts';
-import {listNeededSteps} from './needed-steps.ts';
 import {hasPrices, totalCell} from './price.ts';
 import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
@@ -43,21 +47,22 @@ type Options = {
 /** The most items in a list. `--all` shows the rest. */
 const ITEMS_MAX = 6;
 
+/** The recommendation is for the designs after their changes, and the rest for the designs as they are `written`. */
 export function comparisonDocument(
 	ranked: RankedPair,
+	written: ComparedPair,
 	{all, changes, isPage = false}: Options,
 ): Document {
-	const {comparison, pair} = ranked;
+	const {comparison, pair} = written;
 	const {tradeOff, checks, evidence} = comparison;
 	const results = [pair[0].result, pair[1].result] as const;
-	const {headline, reasons} = conclusionOf(ranked);
-	const findings = ([0, 1] as const).map(side =>
-		findExclusiveFindings(ranked, side).map(finding =>
-			isAccepted(ranked, side, finding) ? {...finding, state: 'accepted' as const} : finding,
-		),
-	);
+	const {
+		headline,
+		paragraphs: [reason, ...paragraphs],
+	} = recommend(ranked);
+	const findings = SIDES.map(side => listOwnFindings(written, side));
 	const names = distinctFileNames(comparison);
-	const failures = listDifferingFailures(ranked, names);
+	const failures = listDifferingFailures(written, names);
 	const isComplete = all || isPage;
 	const max = isComplete ? Infinity : ITEMS_MAX;
 	// A finding says better than its check what is wrong.
@@ -65,22 +70,21 @@ export function comparisonDocument(
 	const shown = checks.filter(
 		({id, change}) => all || ((change === 'better' || change === 'worse') && !reported.has(id)),
 	);
-	const merits = ranked.changes
+	const merits = written.changes
 		.filter(change => change.kind === 'protection' || change.kind === 'harm')
 		.map(change => `${names[change.direction === 'worse' ? 0 : 1]} ${describeMerit(change)}.`);
 	const rest = `\`--all\` also shows equal figures, whole lists and ${counted(checks.length - shown.length, 'more check')}.`;
 	return {
-		title: `${headline}. ${reasons}`,
+		title: joinSentences(`${headline}.`, reason),
 		blocks: [
+			...paragraphs.map(paragraph),
 			table(
-				['', ...names],
-				[...quoteRows(comparison, results), ...figureRows(comparison, results, all)],
+				['As written', ...names],
+				[...quoteRows(written), ...figureRows(comparison, results, all)],
 			),
 			aside(notesOf(comparison, names, all).join(' ')),
-			...results.map((result, side) =>
-				section(`Needed in ${names[side] ?? ''}`, ...listNeededSteps(result).map(paragraph)),
-			),
-			section('Guessed', list(guessItems(ranked, names))),
+			...ranked.offers.map((offer, side) => changesSection(offer, names[side] ?? '')),
+			section('Guessed', list(guessItems(written, names))),
 			...answerSections(results, names),
 			...findings.map((sideFindings, side) =>
 				section(
@@ -113,7 +117,12 @@ export function comparisonDocument(
 	};
 }
 
-function guessItems({pair}: RankedPair, names: Side<string>): readonly ListItem[] {
+const listOwnFindings = (written: ComparedPair, side: 0 | 1): readonly Finding[] =>
+	findExclusiveFindings(written, side).map(finding =>
+		isAccepted(written, side, finding) ? {...finding, state: 'accepted'} : finding,
+	);
+
+function guessItems({pair}: ComparedPair, names: Side<string>): readonly ListItem[] {
 	const [first = '', second = ''] = pair.map(describeDecidingGuesses);
 	const items =
 		first === second
@@ -135,16 +144,36 @@ function answerSections(results: Side<Result>, names: Side<string>): Blocks {
 }
 
 /** The titles and the totals are shown even if they are equal. */
-function quoteRows(
-	{titles, totals}: Comparison,
-	results: Side<Result>,
-): readonly (readonly string[])[] {
-	const prices =
-		totals?.some(hasPrices) === true
-			? [totalCell(totals[0], results[0]), totalCell(totals[1], results[1])]
-			: [];
-	const cells = prices.map(({text, note}) => (note === '' ? text : `${text}. ${note}`));
-	return [['Title', ...titles], ...(cells.length === 0 ? [] : [['Total', ...cells]])];
+function quoteRows({comparison, pair}: ComparedPair): readonly (readonly string[])[] {
+	const isPriced = comparison.totals?.some(hasPrices) === true;
+	return [
+		['Title', ...comparison.titles],
+		...(isPriced ? [['Total', ...pair.map(describeTotal)]] : []),
+	];
+}
+
+function describeTotal(design: ReportInput): string {
+	const {text, note} = totalCell(design);
+	return note === '' ? text : `${text}. ${note}`;
+}
+
+function changesSection({changes, improved}: Offer, name: string): Block | null {
+	const steps = changes.map(change =>
+		joinSentences(
+			change.text,
+			change.isFree && 'Free.',
+			change.toBuy.length > 0 && `To buy: ${describePurchase(change)}.`,
+		),
+	);
+	const {amounts} = orderOf(improved.result.hardware ?? []);
+	const after = `${verdictText(improved.result)}${amounts === null ? '' : `; ${amounts}`}.`;
+	return steps.length === 0
+		? null
+		: section(
+				`Changes to ${name}`,
+				{...list(steps), isNumbered: true},
+				{...paragraph(after), label: 'With them'},
+			);
 }
 
 function figureRows(
@@ -167,8 +196,12 @@ function figureRows(
 			...score.map((sideScore, side) => (isScored(side) ? scoreText(sideScore) : 'not scored')),
 		],
 		['Guests', ...guests.map(count => String(count ?? 'unknown'))],
-		['Downtime per year', ...downtime.map(downtimeText)],
-		[typical.label, ...typical.texts],
+		...(verdict.includes('not-ready')
+			? []
+			: [
+					['Downtime per year', ...downtime.map(downtimeText)],
+					[typical.label, ...typical.texts],
+				]),
 	];
 	// Guests notice the storage's pause, so it is shown even if both designs have it.
 	const shown = figures.filter(
@@ -206,13 +239,13 @@ function figureRow(
 }
 
 function notesOf(comparison: Comparison, names: Side<string>, all: boolean): readonly string[] {
-	const {tradeOff, figures} = comparison;
+	const {tradeOff, figures, verdict} = comparison;
 	const [first, second] = tradeOff === undefined ? [] : comparedDowntime(tradeOff.downtime).texts;
 	const hasTransfers = figures.some(
 		figure => figure.kind === 'transfer' && (all || isTelling(figure)),
 	);
 	return [
-		...(tradeOff !== undefined && (all || first !== second)
+		...(tradeOff !== undefined && !verdict.includes('not-ready') && (all || first !== second)
 			? downtimeNotes(tradeOff.downtime, names)
 			: []),
 		...latencyNotes(comparison, all),

@@ -58,7 +58,7 @@ export function describeMissingLine(
 	return usual === null
 		? {text: 'Its result shows no extra harm.'}
 		: {
-				text: `As when it fails outright. ${usual.effect}`,
+				text: `As when its links go down. ${usual.effect}`,
 				...(usual.tone !== 'pass' && {tone: shortTone(usual.tone)}),
 			};
 }

@@ -21,27 +21,24 @@ type Measure = {
 	readonly words: (total: number) => string;
 	/** What stands for a total of 0. */
 	readonly zero: string;
-	/** The factor up to which a larger total is still the same job. */
-	readonly margin?: number;
 };
 
 /** Something that one design does beyond the other. */
 export type Need = {
 	/** Worded to follow the design's name. */
 	readonly text: string;
-	/** Whether it is only a little more of a size. It is named, but does not outweigh safety. */
+	/** Whether it is only a little more. It is named, but decides nothing. */
 	readonly isSlight?: boolean;
 };
 
-/** Two quotes for the same sizes can differ by this much through their units alone: 1 TiB is 1.1 TB. */
-const SIZE_MARGIN = 1.1;
+/** A total that is larger by up to a tenth is the same job. Two quotes can differ by that through their units alone: 1 TiB is 1.1 TB. */
+const MARGIN = 1.1;
 
 const size = (of: Measure['of'], format: (total: number) => string, noun: string): Measure => ({
 	of,
 	format,
 	words: total => `gives its guests ${format(total)}${noun}`,
 	zero: 'no stated size',
-	margin: SIZE_MARGIN,
 });
 
 /** The most telling first. */
@@ -81,11 +78,11 @@ export function listGreaterNeeds({unaccepted}: ComparedPair, side: 0 | 1): reado
 }
 
 const compareWorkload = (own: Network, other: Network): readonly Required<Need>[] =>
-	WORKLOAD.flatMap(({of, format = String, words, zero, margin = 1}) => {
+	WORKLOAD.flatMap(({of, format = String, words, zero}) => {
 		const [total, others] = [sumBy(own.workload.services, of), sumBy(other.workload.services, of)];
 		const text = `${words(total)} instead of ${others === 0 ? zero : format(others)}`;
 		return total > others && format(total) !== format(others)
-			? {text, isSlight: total <= margin * others}
+			? {text, isSlight: total <= MARGIN * others}
 			: [];
 	});
 

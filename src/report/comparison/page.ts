@@ -1,21 +1,27 @@
 /** Two designs on one page for the person who pays: totals and answers side by side, the needed steps, what speaks for each, and failures. */
 import {groupBy} from '../../core/group-by.ts';
-import {capital} from '../../core/text.ts';
+import {capital, joined} from '../../core/text.ts';
+import {joinSentences} from '../../judge/checks/_sentences.ts';
 import {aside, list, section, table} from '../document/blocks.ts';
 import type {Blocks, Document, ListItem, TableBlock, TableRow} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {evidenceText, termsText} from '../sheet/answers.ts';
 import {briefOf} from '../sheet/brief.ts';
+import {choiceList} from '../sheet/choices.ts';
 import {describeClusterPurchase} from '../sheet/purchase.ts';
+import {signatureBlock, NOTHING_APPROVED} from '../sheet/signature.ts';
 import type {QuestionAnswer, Tone} from '../summary/answer.types.ts';
 import {answersOf} from '../summary/answers.ts';
-import {shortTone} from '../summary/findings.ts';
+import {choicesOf} from '../summary/choices.ts';
+import {shortTone, verdictText} from '../summary/findings.ts';
 import {type HardwareItem, hardwareOf} from '../summary/hardware.ts';
 import {orderOf, pieceCount} from '../summary/order.ts';
 import {describeGoalForBuyer} from '../summary/verdict-scope.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
+import type {Advantage} from './advantages.ts';
 import type {Comparison, Side} from './comparison.types.ts';
-import {conclusionOf, distinctFileNames, NOT_COMPARED, type RankedPair} from './conclusion.ts';
+import {distinctFileNames, NOT_COMPARED, recommend, describeObstacle} from './conclusion.ts';
+import type {RankedPair, OfferChange} from './decision.types.ts';
 import {haveOneLimit} from './differing-findings.ts';
 import {
 	type ComparedFailureKind,
@@ -25,7 +31,6 @@ import {
 	outsideKindsOf,
 } from './failure-kinds.ts';
 import {describeDecidingGuesses, describeGaps} from './caveats.ts';
-import {listNeededSteps} from './needed-steps.ts';
 import {totalCell} from './price.ts';
 
 type Pair = Side<ReportInput>;
@@ -41,56 +46,61 @@ const NOTHING: Cell = {text: '–'};
 
 /** With `all`, the lists are complete, the table has the failures that both designs survive alike, and the parts follow. */
 export function comparisonPage(ranked: RankedPair, all = false): Document {
-	const {comparison, pair} = ranked;
+	const {comparison, pair, offers} = ranked;
 	const kinds = failureKindsOf(pair);
-	const outcome = conclusionOf(ranked);
-	const tone = outcome.better === null ? 'note' : briefOf(pair[outcome.better]).tone;
-	const [, newest = ''] = pair.map(({result}) => result.startedAt).toSorted();
+	const {better, tone, headline, paragraphs} = recommend(ranked);
+	const [, newest = ''] = offers.map(({written}) => written.result.startedAt).toSorted();
+	const hasChanges = offers.some(({changes}) => changes.length > 0);
 	return {
 		title: 'Two designs compared',
 		meta: dayAndMinute(newest),
 		isSideBySide: true,
 		blocks: [
-			{kind: 'answer', tone, word: outcome.headline, text: outcome.reasons},
-			table(['Design', ...headingsOf(comparison)], overviewRows(comparison, pair)),
-			aside(standardText(comparison, pair)),
+			{kind: 'answer', tone, word: headline, text: paragraphs.filter(Boolean).join('\n')},
+			table(['Design', ...headingsOf(comparison)], overviewRows(ranked)),
+			aside(joinSentences(hasChanges && AFTER_CHANGES, standardText(comparison, pair))),
 			...advantageSections(ranked, all),
 			failureTable(all ? kinds : kinds.filter(isTelling), pair),
-			aside(scopeText(ranked)),
+			aside(joinSentences(NOT_COMPARED, describeGaps(pair, SIDES))),
 			all ? partsTable(pair) : null,
+			...signingBlocks(ranked, better),
 		],
 	};
 }
 
-/** Only what concerns outages or lost data gets a tick. */
-function advantageSections({better, advantages}: RankedPair, all: boolean): Blocks {
-	const max = ADVANTAGES_MAX - Number(advantages.every(({length}) => length > 0));
-	const sections = advantages.map((sideAdvantages, side) =>
-		section(
-			`In favour of the ${side === 0 ? 'first' : 'second'}`,
-			list(
-				sideAdvantages.flatMap(({weight, text, details = [`${capital(text)}.`]}) =>
-					details.map((words): ListItem => ({
-						tone: weight === 'severe' ? 'pass' : null,
-						text: words,
-					})),
-				),
-				all ? Infinity : max,
-			),
-		),
-	);
-	return better === 1 ? sections.toReversed() : sections;
+const AFTER_CHANGES =
+	'The rows below the changes, and the rest of this page, are for the designs with those changes.';
+
+/** Only the recommended design has its risks listed, so a signature approves no other. */
+function signingBlocks({pair, offers, decision}: RankedPair, better: 0 | 1 | null): Blocks {
+	const side = decision.kind === 'equal' ? 0 : better;
+	if (side === null || describeObstacle(pair[side].result) !== null) {
+		return [signatureBlock(NOTHING_APPROVED)];
+	}
+	const choices = choicesOf(pair[side].result);
+	const design = `the ${side === 0 ? 'first' : 'second'} design`;
+	const changes = offers[side].changes.length > 0 ? ' with its changes' : '';
+	const ticks = choices.length > 0 ? ', and the choices ticked above' : '';
+	return [
+		choiceList(choices, true),
+		signatureBlock(`Signing approves ${design}${changes}${ticks}.`),
+	];
 }
 
-function scopeText({pair, advantages}: RankedPair): string {
-	const hasFigures = advantages.flat().some(({isFigure}) => isFigure === true);
-	return [
-		hasFigures && 'Downtime and transfer times are forecast.',
-		NOT_COMPARED,
-		describeGaps(pair, SIDES),
-	]
-		.filter(Boolean)
-		.join(' ');
+/** Speed gets no tick. */
+function advantageSections({decision, advantages}: RankedPair, all: boolean): Blocks {
+	const max = ADVANTAGES_MAX - Number(advantages.every(({length}) => length > 0));
+	const toItem = (advantage: Advantage): ListItem => ({
+		tone: advantage.weight === 'speed' ? null : 'pass',
+		text: 'harm' in advantage ? `With the other, ${advantage.harm}.` : `It ${advantage.merit}.`,
+	});
+	const sections = advantages.map((own, side) =>
+		section(
+			`In favour of the ${side === 0 ? 'first' : 'second'}`,
+			list(own.map(toItem), all ? Infinity : max),
+		),
+	);
+	return decision.kind === 'choice' && decision.side === 1 ? sections.toReversed() : sections;
 }
 
 /** Designs with the same title are told apart by their files. */
@@ -115,10 +125,16 @@ const noteRow = (title: string, notes: readonly (string | null)[]): TableRow =>
 		notes.map(note => ({text: '', note: note ?? ''})),
 	);
 
-function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
+function overviewRows({offers, pair}: RankedPair): readonly TableRow[] {
 	const goals = pair.map(({result}) => describeGoalForBuyer(result));
 	const evidence = pair.map(({result}) => evidenceText(result));
-	const steps = pair.map(({result}) => listNeededSteps(result).join(' '));
+	const changes = offers.map(offer => offer.changes.map(describeOfferChange).join(' '));
+	const written = offers.map(offer =>
+		joinSentences(
+			`${verdictText(offer.written.result)}.`,
+			totalCell(offer.written).text.replace(/.+/, text => `${capital(text)}.`),
+		),
+	);
 	const guesses = pair.map(describeDecidingGuesses);
 	const answers = pair.map(({result}) => answersOf(result));
 	const questions = [...groupBy(answers.flat(), ({id}) => id)].map(([id, [{label}]]) =>
@@ -135,23 +151,26 @@ function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
 			'What it is',
 			pair.map(({network}) => describeClusterPurchase(network)),
 		),
-		{
-			...rowOf(
-				'Total',
-				totals
-					? [totalCell(totals[0], pair[0].result), totalCell(totals[1], pair[1].result)]
-					: [NOTHING, NOTHING],
-			),
-			isTotal: true,
-		},
+		...(changes.some(Boolean)
+			? [
+					noteRow('As quoted', written),
+					noteRow(
+						'Changes',
+						changes.map(text => text || 'None.'),
+					),
+				]
+			: []),
+		{...rowOf('Total', pair.map(totalCell)), isTotal: true},
 		rowOf('Verdict', pair.map(verdictCell)),
-		...(steps.some(Boolean) ? [noteRow('Needed', steps)] : []),
 		...(guesses.some(Boolean) ? [noteRow('Guessed', guesses)] : []),
 		...questions,
 		...(goals[0] === goals[1] ? [] : [noteRow('Goal', goals)]),
 		...(evidence[0] === evidence[1] ? [] : [noteRow('Evidence', evidence)]),
 	];
 }
+
+const describeOfferChange = (change: OfferChange): string =>
+	`${change.summary} (${change.toBuy.length === 0 ? (change.isFree ? 'free' : 'not priced') : joined(change.toBuy)}).`;
 
 const answerCell = ({word, cause}: QuestionAnswer): string =>
 	[capital(word), cause].filter(Boolean).join(/^(?:if|in|within|for) /.test(cause) ? ' ' : ': ');

@@ -1,106 +1,136 @@
 /** What each of two designs costs, and which one costs less. A `TradeOff` has the second design's price minus the first's, for each currency. */
-import {priceText} from '../../core/money.ts';
+import {maxBy, uniq} from 'es-toolkit/array';
+import {sum, sumBy} from 'es-toolkit/math';
+import {isSameJson} from '../../core/merge-patch.ts';
+import {priceText, sumsOf, type Price} from '../../core/money.ts';
 import {joined} from '../../core/text.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
-import {describeStepsOnTop, pieceCount, type Total, totalTexts} from '../summary/order.ts';
-import {keptPrice, type TradeOff} from '../summary/trade-off.ts';
-import type {Comparison} from './comparison.types.ts';
-import {otherSide} from './differing-findings.ts';
+import type {ReportInput} from '../report.types.ts';
+import type {HardwareItem} from '../summary/hardware.ts';
+import {type Total, orderOf} from '../summary/order.ts';
+import {describeUnpriced, countUnpriced, namePieces} from '../summary/unpriced.ts';
+import type {ComparedPair, Side, Comparison} from './comparison.types.ts';
+import {otherSide, SIDES} from './differing-findings.ts';
 
 export const hasPrices = ({price, monthlyEur}: Total): boolean =>
 	price.length > 0 || monthlyEur !== null;
 
 /** A design's total, and what it leaves out. */
-export function totalCell(
-	total: Total,
-	result: Result,
-): {readonly text: string; readonly note: string} {
-	const {amounts, gaps} = totalTexts(total);
-	const steps =
-		amounts === null
-			? []
-			: describeStepsOnTop({
-					...result,
-					nextSteps: result.nextSteps.filter(({need}) => need === 'needed'),
-				});
-	return {text: amounts ?? 'no prices entered', note: [...gaps, ...steps].join(' ')};
+export function totalCell({result}: ReportInput): {readonly text: string; readonly note: string} {
+	const items = result.hardware ?? [];
+	const {amounts} = orderOf(items);
+	return {
+		text: amounts ?? 'no prices entered',
+		note: amounts === null ? '' : (describeUnpriced(items) ?? ''),
+	};
+}
+
+/** Hardware is usually written off over five years, so a rent counts for that long. */
+const MONTHS = 60;
+
+export type PriceGap = {
+	/** It is `null` if both cost the same. */
+	readonly cheaper: 0 | 1 | null;
+	/** What the dearer design costs more, as a share of the lower price. */
+	readonly share: number;
+};
+
+/** Returns `null` if nobody can tell which design costs less. */
+export function priceGapOf(compared: ComparedPair): PriceGap | null {
+	const {totals} = compared.comparison;
+	if (totals === undefined || whyIncomparable(compared) !== null) {
+		return null;
+	}
+	const costs = listCosts(totals);
+	const differing = costs.filter(([first, second]) => first !== second);
+	const [first = 0, second = 0] = maxBy(costs, sum) ?? [];
+	const [one] = differing;
+	return {
+		cheaper: one === undefined ? null : one[0] < one[1] ? 0 : 1,
+		share: first === second ? 0 : Math.abs(first - second) / Math.min(first, second),
+	};
+}
+
+/** What both designs cost over five years, for each currency. */
+function listCosts(totals: Side<Total>): readonly Side<number>[] {
+	const [first = [], second = []] = totals.map(({price, monthlyEur}) =>
+		sumsOf([...price, {amount: MONTHS * (monthlyEur ?? 0), currency: 'EUR'}]),
+	);
+	const amountIn = (prices: readonly Price[], currency: string): number =>
+		prices.find(price => price.currency === currency)?.amount ?? 0;
+	return uniq([...first, ...second].map(({currency}) => currency)).map(currency => [
+		amountIn(first, currency),
+		amountIn(second, currency),
+	]);
 }
 
 /** Says why the prices cannot be set against each other, or returns `null` if they can. */
-function whyIncomparable({tradeOff, totals}: Comparison): string | null {
-	if (tradeOff === undefined || totals === undefined) {
-		return 'The prices are unknown.';
+export function whyIncomparable(compared: ComparedPair): string | null {
+	const {totals} = compared.comparison;
+	if (totals?.every(hasPrices) !== true) {
+		return totals?.some(hasPrices) === true
+			? 'Only one of them has prices.'
+			: 'Neither has prices.';
 	}
-	if (!totals.every(hasPrices)) {
-		return totals.some(hasPrices) ? 'Only one of them has prices.' : 'Neither has prices.';
+	const lower = SIDES.filter(side =>
+		listCosts(totals).some(costs => costs[side] < costs[otherSide(side)]),
+	);
+	const [cheaper, alsoCheaper] = lower;
+	if (alsoCheaper !== undefined) {
+		return 'The prices are in different currencies, which are not converted.';
 	}
-	// A change that no price includes may only widen the difference.
-	const signs = [...tradeOff.price.map(({amount}) => amount), tradeOff.monthlyEur].map(Math.sign);
-	const {outdatedBy: first} = totals[0];
-	const {outdatedBy: second} = totals[1];
-	const units = Object.keys({...first, ...second});
-	const shifts = units.map(unit => Math.sign((second[unit] ?? 0) - (first[unit] ?? 0)));
-	if (shifts.some(shift => shift !== 0 && !signs.includes(shift))) {
-		return 'The prices cannot be compared, since hardware has changed after it was priced.';
+	if (cheaper === undefined) {
+		return hasUnpricedDifference(compared.comparison)
+			? 'The parts that differ have no price of their own.'
+			: null;
 	}
-	return tradeOff.price.some(price => tradeOff.price.some(other => price.amount * other.amount < 0))
-		? 'The prices are in different currencies, which are not converted.'
+	return countUnpricedMachines(compared, cheaper) >
+		countUnpricedMachines(compared, otherSide(cheaper))
+		? 'Some of the servers or arrays have no price.'
 		: null;
 }
 
-/** Returns the side that costs less to buy or to rent, and more in neither. */
-export function cheaperSide(comparison: Comparison): 0 | 1 | null {
-	const {price = [], monthlyEur = 0} = comparison.tradeOff ?? {};
-	const amounts = [...price.map(({amount}) => amount), monthlyEur].filter(amount => amount !== 0);
-	const signs = new Set(amounts.map(Math.sign));
-	if (whyIncomparable(comparison) !== null || signs.size !== 1) {
+const hasUnpricedDifference = ({tradeOff, totals}: Comparison): boolean =>
+	(tradeOff?.unpriced ?? 0) > 0 || !isSameJson(totals?.[0].outdatedBy, totals?.[1].outdatedBy);
+
+const hardwareIn = ({pair}: ComparedPair, side: 0 | 1): readonly HardwareItem[] =>
+	pair[side].result.hardware ?? [];
+
+/** These make up most of a price, so a total that lacks more of them than the other says nothing. */
+function countUnpricedMachines(compared: ComparedPair, side: 0 | 1): number {
+	const machines = countUnpriced(hardwareIn(compared, side)).filter(([noun]) =>
+		MACHINES.test(noun),
+	);
+	return sumBy(machines, ([, count]) => count);
+}
+
+const MACHINES = /^(?:(?:cluster )?node|storage (?:array|server)|array)$/;
+
+/** Says what a design costs more or less than the other, to follow its name. Returns `null` if the prices cannot be compared. */
+export function describeCost(compared: ComparedPair, side: 0 | 1): string | null {
+	const {tradeOff} = compared.comparison;
+	if (tradeOff === undefined || whyIncomparable(compared) !== null) {
 		return null;
 	}
-	return signs.has(1) ? 0 : 1;
+	const isLess = (amount: number): boolean => amount < 0 === (side === 1);
+	const words = ({amount, currency}: Price, period = ''): string =>
+		`${priceText({amount: Math.abs(amount), currency})}${period} ${isLess(amount) ? 'less' : 'more'}`;
+	const {price, monthlyEur} = tradeOff;
+	const rent = monthlyEur === 0 ? [] : [words({amount: monthlyEur, currency: 'EUR'}, ' a month')];
+	const isMixed = monthlyEur !== 0 && price.some(({amount}) => amount * monthlyEur < 0);
+	const overall = priceGapOf(compared)?.cheaper === side ? 'less' : 'more';
+	const amounts = joined([...price.map(one => words(one)), ...rent]) || 'the same';
+	return `costs ${amounts}${isMixed ? `, which is ${overall} over five years` : ''}`;
 }
 
-/** A total that lacks more prices than the other may only seem lower. */
-export function isSurelyCheaper(comparison: Comparison, side: 0 | 1): boolean {
-	const {totals} = comparison;
-	return (
-		totals !== undefined &&
-		cheaperSide(comparison) === side &&
-		totals[side].unpriced <= totals[otherSide(side)].unpriced
+/** Names what has no price in one design, beyond what has none in the other either. Patch cables decide no purchase. */
+export function describeUnpricedExcess(compared: ComparedPair, side: 0 | 1): string | null {
+	const [own = [], other = []] = [side, otherSide(side)].map(one =>
+		countUnpriced(hardwareIn(compared, one)),
 	);
-}
-
-type CostWords = {
-	/** What the design costs more or less, worded to follow its name. */
-	readonly clause: string | null;
-	/** A sentence on what that leaves out. It has no count, since each total has its own. */
-	readonly note: string | null;
-};
-
-export function costText(comparison: Comparison, side: 0 | 1): CostWords {
-	const {tradeOff} = comparison;
-	const reason = whyIncomparable(comparison);
-	if (reason !== null || tradeOff === undefined) {
-		return {clause: null, note: reason};
-	}
-	const amounts = joined(amountTexts(tradeOff, side));
-	const [first, second] = (comparison.totals ?? []).map(({outdatedBy}) =>
-		JSON.stringify(outdatedBy),
-	);
-	const kept = pieceCount(tradeOff.changed.filter(keptPrice).map(({after}) => after));
-	const note =
-		tradeOff.unpriced > kept || first !== second
-			? 'Some parts that differ have no price.'
-			: kept > 0
-				? 'Some parts that differ have the same price in both.'
-				: null;
-	return {clause: amounts === '' && note !== null ? null : `costs ${amounts || 'the same'}`, note};
-}
-
-function amountTexts({price, monthlyEur}: TradeOff, side: 0 | 1): readonly string[] {
-	const words = (amount: number, currency: string, period = ''): string =>
-		`${priceText({amount: Math.abs(amount), currency})}${period} ${amount < 0 === (side === 1) ? 'less' : 'more'}`;
-	return [
-		...price.map(({amount, currency}) => words(amount, currency)),
-		...(monthlyEur === 0 ? [] : [words(monthlyEur, 'EUR', ' a month')]),
-	];
+	const excess = [...own]
+		.map(([noun, count]) => [noun, count - (new Map(other).get(noun) ?? 0)] as const)
+		.filter(([noun, count]) => count > 0 && noun !== 'cable');
+	return excess.length === 0
+		? null
+		: joined(excess.map(([noun, count]) => namePieces(count, noun)));
 }

@@ -35,6 +35,7 @@ export type ConclusionBlock = {
 	readonly kind: 'answer';
 	readonly tone: Tone;
 	readonly word: string;
+	/** A page keeps its line breaks. */
 	readonly text?: string | undefined;
 };
 

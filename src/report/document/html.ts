@@ -66,7 +66,7 @@ export const blocksMarkup = (blocks: Blocks, place: Place = {level: 2, isWayBack
 function markupOf(block: Block, place: Place): Markup {
 	switch (block.kind) {
 		case 'answer':
-			return markup`<div id="answer" class="verdict ${block.tone}"><p class="verdict-word">${block.word}</p><p dir="auto">${prose(block.text ?? '')}</p></div>`;
+			return markup`<div id="answer" class="verdict ${block.tone}"><p class="verdict-word">${block.word}</p><p dir="auto">${(block.text ?? '').split('\n').map((line, index) => markup`${index === 0 ? null : markup`<br>\n`}${prose(line)}`)}</p></div>`;
 		case 'section':
 			return sectionMarkup(block, place);
 		case 'text':

@@ -41,8 +41,10 @@ export const PRINT_STYLE = `@media print {
 		table { margin: 6px 0 3px; } thead th:first-child { width: 13%; }
 		#answer + .scrolls td:has(.mark) { font-weight: 400; }
 	}
+	.signing { margin-top: auto; padding-top: 6px; break-inside: avoid; break-before: avoid; }
+	#reasons h2 { font-size: 17px; line-height: 21px; }
 	.signature {
-		display: flex; gap: 24px; margin-top: auto; padding-top: 28px; break-before: avoid; color: var(--soft);
+		display: flex; gap: 24px; padding-top: 26px; color: var(--soft);
 		span { flex: 2; border-top: 1px solid var(--ink); &:first-child { flex: 1; } }
 	}
 	.latency-bars { font-size: 9.5px; line-height: 12px; }

@@ -112,7 +112,8 @@ const PAGES = `.masthead, .side-by-side header { display: flex; flex-wrap: wrap;
 	a:not(:hover) { text-decoration: none; }
 }
 #prices p:not(.aside) { font-size: 1.15em; }
-.signature { display: none; }
+.signature { display: none; } .signing { margin-top: 1.2em; > :first-child { font-weight: 650; } }
+#reasons h2 { font-size: 1.5rem; .mark { width: 1.2em; } }
 #what-if { margin-top: 1.6rem; tbody th { width: 32%; } td:last-child { min-width: 9em; } }
 #costs tbody th { width: 30%; }
 :is(#what-if, #costs) tbody th { padding-left: 1.4em; text-indent: -1.4em; }

@@ -10,11 +10,11 @@ import {findingSections} from '../sections/findings.ts';
 import {harmSections} from '../sections/harm.ts';
 import {linkBlocks, slowestPathBlocks} from '../sections/latency.ts';
 import {allScenariosSection} from '../sections/scenarios.ts';
+import {stepBlocks} from '../sections/steps.ts';
 import {answersOf} from '../summary/answers.ts';
 import {transfersOf, transferText} from '../summary/transfers.ts';
 import {purposeText, readyForText, triedText} from '../summary/verdict-scope.ts';
 import {dimmed, type Lines, type Screen} from './lines.ts';
-import {stepBlocks} from '../sheet/steps.ts';
 
 /** The lines below the verdict: for which purposes it holds, and how much was tried. */
 export function verdictScopeLines(result: Result, screen: Screen): Lines {

@@ -1,36 +1,23 @@
 /** The checks that apply: in a report what no finding says, and with `--verbose` all of them, with what was required. */
 import {groupBy} from '../../core/group-by.ts';
-import {capital} from '../../core/text.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {categoryTitle, valueEntries} from '../words.ts';
 import {aside, counter, facts, list, section, table, text} from '../document/blocks.ts';
 import type {ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {checkTone} from '../summary/findings.ts';
-import {describePassedCheck} from '../summary/passed-check.ts';
 import {isReported, remedyBlock} from './findings.ts';
 import {EVIDENCE_TAGS} from '../../outcome/words/evidence.ts';
 
-/**
- * Lists the checks that warn in other words than any finding, and those of a live lab. The other passed ones are counted, and unfold to their titles.
- * The section itself is folded, unless a warning belongs to no finding.
- */
+/** Lists the checks that warn in other words than any finding. The section is folded, unless a warning belongs to no finding. */
 export function checksSection(result: Result): SectionBlock {
-	const {warnings, inLab, passed} = sortChecks(result);
+	const {warnings} = sortChecks(result);
 	const isCovered = warnings.every(({id}) =>
 		result.findings.some(finding => finding.checks.includes(id)),
 	);
-	const byEvidence = [...groupBy(passed, ({evidence}) => evidence)].map(([evidence, checks]) =>
-		section(capital(EVIDENCE_TAGS[evidence]), list(checks.map(describePassedCheck))),
-	);
 	const required = result.requirements.lines.map(line => `\`${line.text}\``).join(', ');
 	return {
-		...section(
-			'Checks',
-			listChecks([...warnings, ...inLab], result),
-			counter(inLab.length === 0 ? 'Passed' : 'Also passed', passed.length, ...byEvidence),
-			{...text(required), label: 'Required'},
-		),
+		...section('Checks', listChecks(warnings, result), {...text(required), label: 'Required'}),
 		id: 'checks',
 		role: isCovered ? 'folded' : undefined,
 	};

@@ -13,6 +13,7 @@ import {harmSections} from './harm.ts';
 import {latencySection} from './latency.ts';
 import {provenanceSection} from './provenance.ts';
 import {type ScenarioItems, scenariosSection} from './scenarios.ts';
+import {stepBlocks} from './steps.ts';
 
 /** What only a page can show. */
 export type PageParts = {
@@ -28,6 +29,7 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 	// Page 1 has the guesses that the verdict rests on.
 	const dependence = mayRestOnGuess(result) ? null : dependenceText(result, 'The verdict');
 	return [
+		{...section('Next steps', ...stepBlocks(result)), id: 'steps'},
 		costsSection(result, runs),
 		findingsSection(result, runs),
 		{...section('Expectations', ...testSections(result)), id: 'expectations'},

@@ -11,7 +11,7 @@ import {aside, section, table, text} from '../document/blocks.ts';
 import type {Blocks, SectionBlock, TableRow} from '../document/document.types.ts';
 import {anchor, replayLink} from '../page/parts.ts';
 import {explainOutsideMark} from '../sheet/what-if.ts';
-import {countedText, downtimeText} from '../summary/downtime.ts';
+import {countedText, downtimeText, shownDowntime} from '../summary/downtime.ts';
 import {shortTone} from '../summary/findings.ts';
 import {describeKey} from '../summary/key.ts';
 import {isInTable} from '../summary/risks.ts';
@@ -29,8 +29,8 @@ const FLOODED = 'A loop floods the network before anything fails, so no failure 
 
 /** The table, and beneath it what follows for a restart of the switches and for a whole year. */
 export function costsSection(result: Result, runs: readonly ScenarioRun[] = []): SectionBlock {
-	const {yearlyDowntime: downtime, checks} = result;
-	const watchdog = checks.find(({id}) => id === 'token-vs-watchdog');
+	const downtime = shownDowntime(result);
+	const watchdog = result.checks.find(({id}) => id === 'token-vs-watchdog');
 	const {columns, lines, minorLines, outsideLines} = shortTable(result);
 	const all = [...lines, ...minorLines, ...outsideLines];
 	const rows = all.map(line => ({

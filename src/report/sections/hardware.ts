@@ -4,7 +4,7 @@ import type {SectionBlock, TableBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {hardwareOf} from '../summary/hardware.ts';
 import {describeMadeUpParts} from '../summary/made-up-sizes.ts';
-import {describeStepsOnTop, orderOf} from '../summary/order.ts';
+import {orderOf} from '../summary/order.ts';
 import {workloadText} from '../summary/workload.ts';
 
 export function hardwareSection(input: ReportInput): SectionBlock {
@@ -22,7 +22,7 @@ export function hardwareSection(input: ReportInput): SectionBlock {
 	const blocks = [
 		order,
 		aside(describeMadeUpParts(input.network)),
-		text(total === null ? null : [total, ...describeStepsOnTop(input.result)].join(' ')),
+		text(total),
 		text(workloadText(input)),
 	];
 	return {...section('Hardware', ...blocks), id: 'hardware'};

@@ -1,12 +1,17 @@
 /** The verdict for the buyer: what it means, and why. */
-import {joined} from '../../core/text.ts';
-import {foundNoFlaw, listOpenFindings, isFatal} from '../../judge/scoring/findings/read.ts';
+import {joined, capital} from '../../core/text.ts';
+import {
+	foundNoFlaw,
+	listOpenFindings,
+	isFatal,
+	isOfCheck,
+} from '../../judge/scoring/findings/read.ts';
+import {describeRisk} from '../summary/risk-words.ts';
 import {VERDICT_MEANINGS, VERDICT_TONES} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
 
 import {verdictText} from '../summary/findings.ts';
-import {describeFinding} from './decisions.ts';
 import {leadingAnswersOf} from '../summary/answers.ts';
 
 type Brief = {
@@ -40,6 +45,6 @@ function meaningOf({result}: ReportInput): string {
 	}
 	const failed = leadingAnswersOf(result).filter(({tone}) => tone === 'fail');
 	return failed.length === 0
-		? describeFinding(flaw, result)
+		? `${isOfCheck(flaw) && flaw.title !== flaw.text ? flaw.title : capital(describeRisk(flaw, result))}.`
 		: `As planned, the cluster misses its goal for ${joined(failed.map(({label}) => label.toLowerCase()))}.`;
 }

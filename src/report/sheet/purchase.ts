@@ -1,9 +1,11 @@
 /** What is being bought, what it is for, and what it costs. */
+import {pick} from 'es-toolkit/object';
 import {uniq} from 'es-toolkit/array';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
-import {asName, counted, joined, oneOrMany} from '../../core/text.ts';
+import {isSameJson} from '../../core/merge-patch.ts';
+import {asName, counted, joined, oneOrMany, capital} from '../../core/text.ts';
 import {STACK_PRESETS} from '../../model/design/presets/stacks.ts';
 import {greatCircleKm} from '../../model/network/delays/distance.ts';
 import {LIGHT_MS_PER_KM} from '../../model/network/delays/table.ts';
@@ -14,8 +16,9 @@ import type {StorageAdapters} from '../../model/workload/storage/kind.ts';
 import {aside, section, text} from '../document/blocks.ts';
 import type {SectionBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
-import {hardwareOf} from '../summary/hardware.ts';
-import {describeStepsOnTop, isQuote, orderOf} from '../summary/order.ts';
+import {hardwareOf, type HardwareItem} from '../summary/hardware.ts';
+import {orderOf, sumHardwarePrices} from '../summary/order.ts';
+import {describeUnpriced} from '../summary/unpriced.ts';
 
 const STORAGE_WORDS: StorageAdapters<{readonly hasSingleCopies: boolean}, string> = {
 	ceph: () => 'Ceph',
@@ -102,14 +105,28 @@ function witnessText(network: Network): string {
 
 const kmText = (km: number): string => `${Number(km.toPrecision(2)).toLocaleString('en')} km`;
 
-/** The total, and what it leaves out. The list of hardware has the parts. */
+const sumsIn = (items: readonly HardwareItem[]) =>
+	pick(sumHardwarePrices(items), ['price', 'monthlyEur']);
+
+/** One sum for the design as it is, and one with its needed changes. The list of hardware has the parts. */
 export function priceSection({network, result}: ReportInput): SectionBlock {
-	const items = hardwareOf(network);
-	const {amounts, label, gaps} = orderOf(items);
-	const total =
-		amounts === null
-			? text('No prices were entered.')
-			: {...text(`${amounts}.`), label: items.some(isQuote) ? `${label} by the quote` : label};
-	const notes = amounts === null ? [] : [...gaps, ...describeStepsOnTop(result)];
-	return {...section('What it costs', total, aside(notes.join(' '))), id: 'prices'};
+	const before = hardwareOf(network);
+	const after = result.afterNeededSteps?.hardware ?? before;
+	const [first, second] = [orderOf(before).amounts, orderOf(after).amounts];
+	const changes = result.nextSteps.filter(
+		({need, kind}) => need === 'needed' && kind !== 'question',
+	);
+	const sums = isSameJson(sumsIn(before), sumsIn(after))
+		? second
+		: `${first ?? 'No price'} as planned, and ${second ?? 'no price'} with the ${oneOrMany(changes, 'change', 'changes')}`;
+	const untried = result.afterNeededSteps === undefined ? changes.flatMap(({toBuy}) => toBuy) : [];
+	const unpriced = describeUnpriced(after, [
+		...(result.afterNeededSteps?.beyondHardware ?? []),
+		...untried,
+	]);
+	const blocks =
+		sums === null
+			? [text('No prices were entered.')]
+			: [text(`${capital(sums)}.`), aside(unpriced)];
+	return {...section('What it costs', ...blocks), id: 'prices'};
 }

@@ -1,7 +1,7 @@
-/** The report's first page, for the buyer: the verdict with the four answers, what each failure does, the next steps, what it costs, and lines to sign on. */
+/** The report's first page, for the buyer: the verdict with the four answers, the decision, what it costs, what each failure does, and lines to sign on. */
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {aside, list, section, text} from '../document/blocks.ts';
+import {aside, section, text} from '../document/blocks.ts';
 import type {Blocks, SectionBlock} from '../document/document.types.ts';
 import {blocksMarkup, prose} from '../document/html.ts';
 import {inLabSection} from '../in-lab.ts';
@@ -10,16 +10,14 @@ import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText, mayRestOnGuess} from '../summary/assumed.ts';
 import {describeMadeUpSizes} from '../summary/made-up-sizes.ts';
 import {describeGoalForBuyer, triedText} from '../summary/verdict-scope.ts';
-import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import {answerList, evidenceText} from './answers.ts';
 import {briefOf} from './brief.ts';
+import {decisionSection, describeSigning} from './decision.ts';
 import {priceSection, describeClusterPurchase} from './purchase.ts';
-import {buyersStepBlocks} from './steps.ts';
+import {signatureBlock} from './signature.ts';
 import {explainOutsideMark, whatIfTable} from './what-if.ts';
 import {describeTableGap} from '../summary/short-table.ts';
-
-const SIGNATURE = markup`<p class="signature"><span>Date</span> <span>Name</span> <span>Signature</span></p>`;
 
 export function sheetOf(input: ReportInput): Markup {
 	const {result, network} = input;
@@ -31,10 +29,9 @@ export function sheetOf(input: ReportInput): Markup {
 </header>
 ${verdictMarkup(input)}
 <div id="basis">${blocksMarkup(basisBlocks(input))}</div>
+${blocksMarkup([decisionSection(input), priceSection(input)])}
 <div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
-<div id="reasons">${blocksMarkup(buyersStepBlocks(input))}</div>
-${blocksMarkup([priceSection(input), remarksSection(network)])}
-${SIGNATURE}</div>`;
+${blocksMarkup([remarksSection(network), signatureBlock(describeSigning(result))])}</div>`;
 }
 
 /** The sheet without its layout. It begins with the verdict. */
@@ -47,9 +44,9 @@ export function sheetBlocks(input: ReportInput): Blocks {
 		text([meaning, describeGoalForBuyer(result), caveat].filter(Boolean).join(' ')),
 		answerList(result),
 		...basisBlocks(input),
-		section('What each failure does', ...whatIfBlocks(result)),
-		...buyersStepBlocks(input),
+		decisionSection(input),
 		priceSection(input),
+		section('What each failure does', ...whatIfBlocks(result)),
 		remarksSection(network),
 	];
 }
@@ -74,7 +71,6 @@ function verdictMarkup(input: ReportInput): Markup {
 const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),
 	aside([explainOutsideMark(result), describeTableGap(result)].filter(Boolean).join(' ')),
-	list(shownSteps(result).otherRisks),
 ];
 
 /**

@@ -5,9 +5,9 @@ import {listStatements} from '../../judge/scoring/answers/statements/index.ts';
 import {
 	type Statement,
 	toCause,
-	toOpening,
 	toSentence,
 	toWord,
+	toLead,
 } from '../../judge/scoring/answers/statements/statement.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -71,5 +71,5 @@ const toAnswer = (statement: Statement): QuestionAnswer => ({
 	word: toWord(statement),
 	cause: toCause(statement),
 	text: toSentence(statement),
-	opening: toOpening(statement).replace(/[.:]$/, ''),
+	opening: toLead(statement),
 });

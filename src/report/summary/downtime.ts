@@ -3,11 +3,19 @@ import {uniq} from 'es-toolkit/array';
 import {formatDurationMs} from '../../core/units.ts';
 import {formatNameList} from '../../engines/readings/words.ts';
 import type {MinutesRange, YearlyDowntime} from '../../judge/impact/yearly-downtime.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
 
 type Side = YearlyDowntime | null;
 type Pair = readonly [first: Side, second: Side];
 
 const LEFT_OUT = 'Updates, software faults, mistakes and failed failovers are not counted.';
+
+/** A design that is not ready has no figure, since its flaws can do harm that no failure rate covers. */
+export const shownDowntime = ({
+	verdict,
+	yearlyDowntime,
+}: Partial<Pick<Result, 'verdict' | 'yearlyDowntime'>>): Side =>
+	verdict === 'not-ready' ? null : (yearlyDowntime ?? null);
 
 /** Rounds a duration to seconds, minutes or hours. Failure rates are rough, so more digits would be false precision. */
 function roughText(minutes: number): string {

@@ -37,7 +37,22 @@ export function nameLine(kinds: readonly Kind[], all: readonly Row[], tone: Tone
 	const shown = named.length > 0 ? named : kinds;
 	// Parts that stop some work are named, since “other” would not say which of them the line is about.
 	const isAllClear = tone === 'pass' && listStoppedWork(kinds.flat()).length === 0;
-	return partsText(shown.map(rows => partText(rows, all, isAllClear && shown.flat().length > 2)));
+	const [node, otherNode] = shown.flat().filter(row => row.part === 'node');
+	const owner = node === undefined || otherNode !== undefined ? null : nameInId(node);
+	return partsText(
+		shown.map(
+			rows => namePartOf(owner, rows) ?? partText(rows, all, isAllClear && shown.flat().length > 2),
+		),
+	);
+}
+
+/** Beside the only node of a line, its own part is `its Ceph cable` or `its tunnel server`. */
+function namePartOf(node: string | null, [row, other]: Kind): PartName | null {
+	const kind = failureKind(row);
+	const isOwn =
+		kind === 'overlay-server' ? row.title.endsWith(` on ${node}`) : row.role?.node === node;
+	const words = ['its', row.role?.use, kindName(kind, 1)].filter(Boolean).join(' ');
+	return isOwn && other === undefined ? {...plainPhrase(words), form: 'single'} : null;
 }
 
 /** Writes `any switch or cable` and `one of 2 switches or 7 cables`, with each opening once. */

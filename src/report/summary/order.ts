@@ -1,5 +1,4 @@
 /** The hardware as a list to order from: its lines, and a sum that says what it leaves out. */
-import {difference} from 'es-toolkit/array';
 import {sum} from 'es-toolkit/math';
 import {counted, joined} from '../../core/text.ts';
 import {
@@ -11,7 +10,6 @@ import {
 	type Unpriced,
 } from '../../core/money.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
 import {type HardwareItem, isItem} from './hardware.ts';
 
 type OrderLine = {
@@ -75,26 +73,6 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 		})),
 		...totalTexts(sumHardwarePrices(items)),
 	};
-}
-
-/** A total is that of the design as it stands, so this adds the total with the needed steps, and says which purchases neither includes. */
-export function describeStepsOnTop(result: Result): readonly string[] {
-	const {nextSteps, afterNeededSteps} = result;
-	const buying = nextSteps.filter(({toBuy}) => toBuy.length > 0);
-	const hardware = buying.some(({need}) => need === 'needed') ? afterNeededSteps?.hardware : [];
-	const {amounts, gaps, total} = orderOf(hardware ?? []);
-	const present = orderOf(result.hardware ?? []);
-	// What has to be bought only if the owner's hardware lacks a feature is in neither total.
-	if (amounts === null || total === present.total) {
-		return buying.length === 0 ? [] : ['The purchases in the steps come on top.'];
-	}
-	const isAll = buying.every(({need}) => need === 'needed');
-	const unlisted = afterNeededSteps?.beyondHardware ?? [];
-	return [
-		`With the needed steps: ${amounts}${unlisted.length === 0 ? '' : `, plus ${joined(unlisted)}`}.`,
-		...difference(gaps, present.gaps),
-		...(isAll ? [] : ['The purchases in the recommended steps come on top.']),
-	];
 }
 
 export function namesText(names: readonly string[]): string {

@@ -48,7 +48,7 @@ export type ShownSteps = {
 	/** The blockers that have no step, what the design is after the needed steps, and what can be done without them. */
 	readonly outcome: readonly string[];
 	readonly recommended: readonly ShownStep[];
-	/** Says that the failures in the verdict need no purchase, how much memory they leave, and what a witness would add. */
+	/** Says that nothing more has to be bought, how much memory the failures leave, and what a witness would add. */
 	readonly closing: readonly string[];
 	/** Points to a free remedy for a part that fails with its links up. */
 	readonly freeRemedy: string | null;
@@ -175,7 +175,7 @@ function closingText(result: Result, risksLeft: readonly Finding[]): string | nu
 	const awaitsOnlyRun = foundNoFlaw(result) && !result.findings.some(isGap);
 	return (isOpen && !awaitsOnlyRun) || risksLeft.length > 0
 		? null
-		: `${isOpen ? 'By the forecast, the' : 'The'} failures in the verdict need no purchase.`;
+		: `${isOpen ? 'By the forecast, you' : 'You'} need to buy nothing more.`;
 }
 
 /** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */
@@ -250,7 +250,7 @@ function reasonAfter(step: NextStep, earlier: readonly NextStep[], result: Resul
 }
 
 /** The assumption behind a blocker is quoted beneath the answers. */
-function assumptionText({need, assumption}: NextStep): string | null {
+export function assumptionText({need, assumption}: NextStep): string | null {
 	if (assumption === undefined) {
 		return null;
 	}
@@ -315,11 +315,12 @@ function benefitText(
 		);
 	const {consequences: all} = result;
 	const rows = all.filter(({id}) => failures.includes(id) && !stillLost.includes(id));
-	// Every kind of part is named, however long that is. A cold start only repeats the loss of its node.
+	// A cold start only repeats the loss of its node, and a cable that of its switch. The table has them.
 	const parts = rows.filter(row => row.class !== 'cold-start');
+	const larger = parts.filter(({id}) => !isOfKind(id, 'cable', 'daemon'));
 	const [first, ...others] = rows;
 	if (parts.length > 0) {
-		return `It helps if ${partsText(parts, all)} fails.`;
+		return `It helps if ${partsText(larger.length > 0 ? larger : parts, all)} fails.`;
 	}
 	return first === undefined ? null : `It helps in a ${failuresText([first, ...others], all)}.`;
 }

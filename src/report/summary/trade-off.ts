@@ -2,7 +2,8 @@
 import {counted, joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {type Price, priceText, sumsOf, times} from '../../core/money.ts';
-import {comparedDowntime, downtimeNotes} from './downtime.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {comparedDowntime, downtimeNotes, shownDowntime} from './downtime.ts';
 import {type HardwareItem, isItem} from './hardware.ts';
 import {isQuote, isUnpriced, linePrice, lineRent, pieceCount, sumHardwarePrices} from './order.ts';
 import type {YearlyDowntime} from '../../judge/impact/yearly-downtime.ts';
@@ -10,6 +11,7 @@ import type {YearlyDowntime} from '../../judge/impact/yearly-downtime.ts';
 type Side = {
 	readonly hardware: readonly HardwareItem[];
 	readonly yearlyDowntime?: YearlyDowntime | undefined;
+	readonly verdict?: Result['verdict'];
 };
 
 export type TradeOff = {
@@ -76,7 +78,7 @@ export function tradeOffOf(first: Side, second: Side): TradeOff {
 			...changed.filter(pair => !isPriced(pair)).map(pair => pair.after),
 		]),
 		hasPrices: ![...first.hardware, ...second.hardware].every(isUnpriced),
-		downtime: [first.yearlyDowntime ?? null, second.yearlyDowntime ?? null],
+		downtime: [shownDowntime(first), shownDowntime(second)],
 	};
 }
 
@@ -175,7 +177,7 @@ export function repairTradeOffTexts(tradeOff: TradeOff | undefined): readonly st
 	const figures = `${label}: ${texts.join(' → ')}.`;
 	return [
 		...(tradeOff.hasPrices ? [`Price: ${priceChangeText(tradeOff)}`] : []),
-		...(first === null && second === null
+		...(first === null || second === null
 			? []
 			: [[figures, ...downtimeNotes(tradeOff.downtime)].join(' ')]),
 	];

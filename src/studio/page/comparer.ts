@@ -1,5 +1,5 @@
 /** The worker that tests two designs in the simulator and compares them, as `ringproof compare` does. */
-import {rankProofs} from '../../app/compare/rank.ts';
+import {compareOffers} from '../../app/compare/compare-offers.ts';
 import {proveToCompare} from '../../app/prove/prove.ts';
 import {comparisonDocument} from '../../report/comparison/document.ts';
 import {formatErrorForPage} from '../play/error-text.ts';
@@ -10,9 +10,10 @@ type Designs = readonly [first: string, second: string];
 
 async function compare([first, second]: Designs): Promise<ComparerReply> {
 	try {
-		const firstProof = await proveToCompare(first, {file: 'Design A'});
-		const secondProof = await proveToCompare(second, {file: 'Design B'});
-		const {title, blocks} = comparisonDocument(await rankProofs([firstProof, secondProof]), {
+		const judgeText = (text: string, file: string) => proveToCompare(text, {file});
+		const pair = [await judgeText(first, 'Design A'), await judgeText(second, 'Design B')] as const;
+		const {ranked, written} = await compareOffers(pair, judgeText);
+		const {title, blocks} = comparisonDocument(ranked, written, {
 			all: false,
 			changes: [],
 			isPage: true,

@@ -2,6 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {latencyBars} from '../../report/drawing/latency-bars.ts';
 import {stateHeading} from '../../report/sections/findings.ts';
+import {stepBlocks} from '../../report/sections/steps.ts';
 import type {QuestionAnswer} from '../../report/summary/answer.types.ts';
 import {leadingAnswersOf} from '../../report/summary/answers.ts';
 import {slowestPathDrawing} from '../../report/drawing/slowest-path.ts';
@@ -14,7 +15,6 @@ import {
 } from '../../judge/scoring/findings/read.ts';
 import {verdictText} from '../../report/summary/findings.ts';
 import {blocksMarkup} from '../../report/document/html.ts';
-import {stepBlocks} from '../../report/sheet/steps.ts';
 import {purposeText, readyForText} from '../../report/summary/verdict-scope.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {explainOutsideMark} from '../../report/sheet/what-if.ts';

@@ -48,11 +48,11 @@ test('active-backup bonds stay on a hung switch and on a silent cable', t => {
 	t.deepEqual(countHarm(cable), ['holds', 0, 1, 0]);
 });
 
-test('a hang has a line of its own, and the answers say “outright” and keep their marks', t => {
+test('a hang has a line of its own, and the answers say “with its links down” and keep their marks', t => {
 	const result = withoutAdvice(twoBonds());
 	for (const answer of [result.answers.quorum, result.answers.guests]) {
 		t.like(answer, {state: 'partly', mark: 'pass', exceptions: [], findings: []});
-		t.regex(answer?.text ?? '', /fails? outright/);
+		t.regex(answer?.text ?? '', /fails with its links down/);
 	}
 	const {lines, outsideLines} = shortTable(result);
 	t.notRegex(JSON.stringify(lines.map(({cells}) => cells)), /hangs|stop|unreachable/);
@@ -66,7 +66,7 @@ test('a hang has a line of its own, and the answers say “outright” and keep 
 });
 
 test('a design that notices silent failures gets no further words', t => {
-	const words = /hangs|outright|links still up/;
+	const words = /hangs|links down|links still up/;
 	const result = withoutAdvice(twoBonds(FAST_LACP));
 	t.deepEqual(listSilentIds(result), []);
 	t.notRegex(firstScreen(result), words);

@@ -36,5 +36,5 @@ test('a pass of `splitBrain: none` names a second holder that was cut off, and y
 		expect: {splitBrain: 'none'},
 	});
 	t.is(outcome, 'passed');
-	t.is(claims[0]?.found, 'two servers held vip, but one was cut off, so nobody heard both');
+	t.is(claims[0]?.found, 'two servers held vip, but nobody heard both');
 });

@@ -17,7 +17,7 @@ test('a round trip under load is named with the traffic that causes it', t => {
 	t.like(latency, {about: 'ring-and-storage', decidingLoad: {traffic: 'guests'}});
 	tells(t, latency?.text, [
 		'if storage traffic fills the link',
-		'Unplanned traffic can take it up to 5.46',
+		'Unplanned traffic can raise that to 5.46',
 	]);
 });
 
@@ -39,7 +39,7 @@ test('the cause for which some guests stop is not given for those that run', t =
 		'dc, files and moodle stop (no path to storage);',
 	]);
 	tells(t, result.answers.guests?.text, [
-		'stop: dc, files and moodle (no path to storage), if',
+		'dc, files and moodle stop (no path to storage). Also, print and unifi are unreachable',
 		'print and unifi are unreachable',
 	]);
 });
@@ -51,7 +51,7 @@ test('guests that other users still reach are unreachable only for some', t => {
 	const result = forecast('gluster');
 	const flagged = result.consequences.filter(isForSomeUsers);
 	t.true(flagged.some(({id}) => id === 'cable:trunk'));
-	tells(t, result.answers.guests?.text, ['all 8 (for some users)']);
+	tells(t, result.answers.guests?.text, ['all 8 guests are unreachable (for some users)']);
 	t.false(forecast('school').consequences.some(isForSomeUsers));
 });
 
@@ -60,8 +60,10 @@ test('beside a daemon’s line, the last line does not speak for the other daemo
 	t.deepEqual(names.slice(-2), ['corosync on hv3', 'one of 2 switches or 12 other cables']);
 });
 
-test('the other failures that take guests are all counted, whatever their marks', t => {
-	tells(t, forecast('uneven-san').answers.guests?.text, ['6 other failures']);
+test('the failure that takes most guests is named, whatever its mark', t => {
+	tells(t, forecast('uneven-san').answers.guests?.text, [
+		'If the whole storage array “me5” fails, all 14 stop',
+	]);
 });
 
 test('a site counts as survived only if guests restart when it fails', t => {
@@ -83,16 +85,16 @@ test('slower traffic than the one that decides the mark is not kept quiet', t =>
 	const {latency} = withoutAdvice(readFileSync('topology/gallery/vswitch.yaml', 'utf8')).answers;
 	tells(t, latency?.text, [
 		'up to 11.7 ms if a migration',
-		'Unplanned traffic can take it up to 22.1',
+		'Unplanned traffic can raise that to 22.1',
 	]);
-	t.notRegex(forecast('stretched').answers.latency?.text ?? '', /traffic can take it/);
+	t.notRegex(forecast('stretched').answers.latency?.text ?? '', /traffic can raise/);
 });
 
 test('a planned load is named before a slower one that nobody planned', t => {
 	const result = forecast('planned-backup');
 	const {latency} = result.answers;
 	t.like(latency, {plannedLoad: {traffic: 'backup'}, decidingLoad: {traffic: 'guests'}});
-	t.regex(latency?.text ?? '', /if backups fill.*Unplanned traffic can take it up to 5\.46/);
+	t.regex(latency?.text ?? '', /if backups fill.*Unplanned traffic can raise that to 5\.46/);
 	t.deepEqual(hiddenRoundTrips(result), []);
 });
 

@@ -44,16 +44,23 @@ test('with an arbiter brick, only a run that cuts the network gives a tick', asy
 	t.is(splitBrainOf((await proveWithoutAdvice(text)).result)?.tone, 'pass');
 });
 
-for (const [what, role] of [
-	['a service', ''],
-	['a gateway', 'role: firewall, '],
-] as const) {
-	test(`the address of ${what} that a cut cable leaves on two servers is a split brain`, t => {
-		const answer = splitBrainOf(withoutAdvice(holders(role)));
-		t.regex(answer?.word ?? '', /^possible/);
-		t.regex(answer?.cause ?? '', /trunk/);
-	});
-}
+test('the address of a service that a cut cable leaves on two servers is a split brain', t => {
+	const answer = splitBrainOf(withoutAdvice(holders('')));
+	t.regex(answer?.word ?? '', /^possible/);
+	t.regex(answer?.cause ?? '', /trunk/);
+});
+
+test('two firewalls that a cut cable separates are a risk of their own, and no split brain', async t => {
+	const {result} = await proveWithoutAdvice(holders('role: firewall, '));
+	t.like(splitBrainOf(result), {tone: 'pass', word: 'none'});
+	t.like(
+		result.findings.find(({id}) => id === 'gateway-per-side'),
+		{state: 'to-decide'},
+	);
+	t.like(result.consequences.find(({id}) => id === 'cable:trunk')?.outcome.disruptions, [
+		{state: 'held-twice', cause: {kind: 'gateway-per-side'}},
+	]);
+});
 
 test('a saved run that does not say why its gateway was down gets no tick', async t => {
 	const {result} = await proveWithoutAdvice(holders('role: firewall, '));

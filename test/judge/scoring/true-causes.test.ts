@@ -141,7 +141,7 @@ test('guests that stay down are not called unreachable', t => {
 });
 
 test('a drawback names the new cost, and not a guest that was down already', t => {
-	t.regex(drawbacksOf('agency'), /n1 then costs more: web1 and web4 lose up to 16.min of data/);
+	t.regex(drawbacksOf('agency'), /n1 has a worse impact: web1 and web4 lose up to 16.min of data/);
 });
 
 test('a bond on one switch is not said to recover when that switch hangs', t => {

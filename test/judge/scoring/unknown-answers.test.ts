@@ -51,11 +51,7 @@ test('only a proof with every answer is plainly ready, and rules out a purchase 
 		const exitCodes = [false, true].map(strict => exitCodeOf(result, {strict}));
 		return [result.verdict, exitCodes, shownSteps(result).closing[0] ?? null];
 	};
-	t.deepEqual(await outcomeOf(design({})), [
-		'ready',
-		[0, 0],
-		'The failures in the verdict need no purchase.',
-	]);
+	t.deepEqual(await outcomeOf(design({})), ['ready', [0, 0], 'You need to buy nothing more.']);
 	for (const [id, text] of Object.entries(GAPS)) {
 		// Those rented servers also lose quorum with their hoster.
 		const exitCodes = id === 'gap:latency' ? [3, 3] : [0, 3];

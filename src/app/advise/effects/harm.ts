@@ -74,7 +74,7 @@ export function describeRepairHarm(
 		risksOfAllSteps.includes(finding) ? 'New risk of all needed steps together' : 'New risk';
 	const sentences = [
 		worst &&
-			`${isOfAllSteps ? 'With all needed steps together, a' : 'A'} failure of ${name(worst[1])} then costs more: ${worst[0]}.`,
+			`After ${isOfAllSteps ? 'all needed steps' : 'this change'}, a failure of ${name(worst[1])} has a worse impact: ${worst[0]}.`,
 		others.length > 0 && `So does a failure of ${name(others.flatMap(([, rows]) => rows))}.`,
 		...findings.map(finding => `${leadOf(finding)}: ${describeNewRisk(finding, after)}`),
 	];

@@ -50,15 +50,6 @@ export const wantsRepair = (finding: Finding, judgement: Judgement): boolean =>
 export const needsManualStep = (finding: Finding, judgement: Judgement): boolean =>
 	rowsOfFinding(finding, judgement).slice(0, 1).some(resumesByHand);
 
-/** Whether a finding asks for what settles one of the answers, such as a ping or the guests' network. */
-export const leavesAnswerOpen = ({id, unanswered}: Finding, {answers}: Judgement): boolean =>
-	unanswered === true &&
-	[answers.latency, answers.quorum, answers.guests].some(
-		answer =>
-			answer?.findings.includes(id) === true &&
-			(answer.mark === 'unknown' || id === 'ring-latency'),
-	);
-
 /** Returns the finding whose step says how to meet 2 ms: `ring-latency` if that is open, or else the one that reports the miss. `undefined` means no miss. */
 export function findTwoMsFinding(judgement: Judgement): Finding | undefined {
 	const open = listOpenFindings(judgement);

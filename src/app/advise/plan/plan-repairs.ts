@@ -12,6 +12,7 @@ import {
 	listRisksToDecide,
 	missesTwoMs,
 	isFatal,
+	leavesAnswerOpen,
 } from '../../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../../judge/scoring/next-steps.ts';
@@ -23,7 +24,6 @@ import {
 	acceptedIn,
 	findCounterpartFinding,
 	isRepaired,
-	leavesAnswerOpen,
 	leavesNothing,
 	listRemainingFindings,
 	needsManualStep,

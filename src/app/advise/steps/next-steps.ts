@@ -9,13 +9,14 @@ import {
 	rowsOfFinding,
 	listOpenFindings,
 	UNTESTED,
+	leavesAnswerOpen,
 } from '../../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {type NextStep, RECOMMENDED_MAX} from '../../../judge/scoring/next-steps.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {findPendingSplit} from '../plan/after-split.ts';
 import type {RepairPlan} from '../plan/plan-repairs.ts';
-import {needsManualStep, findTwoMsFinding, leavesAnswerOpen} from '../effects/repair-outcome.ts';
+import {needsManualStep, findTwoMsFinding} from '../effects/repair-outcome.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {asksForRoundTrip} from '../../../report/summary/steps.ts';

@@ -14,6 +14,7 @@ import {
 } from '../../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import type {NextStep} from '../../../judge/scoring/next-steps.ts';
+import {describeReason} from '../../../report/summary/risk-words.ts';
 import {isFree} from '../search/effort.ts';
 import type {RepairPlan} from '../plan/plan-repairs.ts';
 import {isMadeFor, resolvesFinding} from '../plan/planned-repair.ts';
@@ -26,7 +27,6 @@ import {
 	listSideEffects,
 } from '../effects/repair-outcome.ts';
 import {describeStepDrawbacks} from './drawbacks.ts';
-import {describeReason} from './step-reason.ts';
 import {hardwareOf} from '../../../report/summary/hardware.ts';
 import {listLargeOutages} from '../../../report/summary/large-outages.ts';
 import type {Variant} from '../search/search.ts';

@@ -11,21 +11,25 @@ import {describeManualTakeover} from '../../../judge/advice/general/_general-adv
 import {listPurchases} from '../../../judge/advice/_proposal.ts';
 import {findBlamedDistance} from '../../../judge/checks/latency/_distance-advice.ts';
 import {adviceForTwoMs} from '../../../judge/checks/latency/_speed-advice.ts';
-import {type Finding, rowsOfFinding, isGap} from '../../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	rowsOfFinding,
+	isGap,
+	leavesAnswerOpen,
+} from '../../../judge/scoring/findings/read.ts';
 import {adviceIn} from '../../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../../judge/scoring/judge.ts';
 import {type NextStep, NOT_SIMULATED} from '../../../judge/scoring/next-steps.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {describeReason} from '../../../report/summary/risk-words.ts';
 import {isFree} from '../search/effort.ts';
 import type {RepairPlan} from '../plan/plan-repairs.ts';
 import {
 	needsManualStep,
 	findCounterpartFinding,
 	findTwoMsFinding,
-	leavesAnswerOpen,
 } from '../effects/repair-outcome.ts';
 import {isGuess} from '../../../report/summary/findings.ts';
-import {describeReason} from './step-reason.ts';
 import {resumesByHand} from '../../../outcome/rows.ts';
 import {findById} from '../../../core/named-items.ts';
 

@@ -42,7 +42,7 @@ export async function judgeAsPullRequest(
 		? []
 		: listChanges(earlier, proof, {kinds: ['silent'], direction: 'worse'});
 	const ofSilent =
-		silent && `A failure with its links up then costs more: ${describeChange(silent)}.`;
+		silent && `A failure with its links up then has a worse impact: ${describeChange(silent)}.`;
 	const harm = joinSentences(set.harm, ...others, ofSilent);
 	return {
 		...set,

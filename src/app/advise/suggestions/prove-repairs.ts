@@ -10,12 +10,13 @@ import type {NextStep} from '../../../judge/scoring/next-steps.ts';
 import {isSimulated} from '../../../engines/simulator/unsupported.ts';
 import {specOf} from '../../../model/design/load-design.ts';
 import type {Design} from '../../design/design.ts';
+import type {SearchOutcome} from '../search-outcome.types.ts';
 import {type RepairSearchBudget, budgetFor} from '../search/budget.ts';
 import {includesChanges, isOutOfProportion, isWaste} from '../search/effort.ts';
 import {findRepair, findRepairs} from '../search/find-repair.ts';
 import {isVariantReady, type Prover, proverFor, type Simulate} from '../proofs/proofs.ts';
 import {provePlan} from '../proofs/prove-plan.ts';
-import {searchedBy, type SearchOutcome, withSearched} from '../remedies.ts';
+import {searchedBy, withSearched} from '../remedies.ts';
 import {
 	isRepaired,
 	isUnblocked,

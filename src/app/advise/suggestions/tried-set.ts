@@ -95,9 +95,10 @@ function repairTradeOff(candidate: Candidate, base: Candidate): TradeOff {
 	return {...found, unpriced: Math.max(found.unpriced + unlisted, Number(isUncounted))};
 }
 
-const tradeOffSideOf = ({design, judgement: {yearlyDowntime}}: Candidate) => ({
+const tradeOffSideOf = ({design, judgement: {yearlyDowntime, verdict}}: Candidate) => ({
 	hardware: hardwareOf(design.network),
 	yearlyDowntime,
+	verdict,
 });
 
 const statusIn = ({checks}: Judgement, id: string): string | undefined =>
@@ -183,7 +184,7 @@ function whyDowntimeRises(before: Candidate, after: Candidate): string | undefin
 	const {id, title, reason} = worst.row;
 	const old = findById(before.judgement.consequences, id);
 	return joinSentences(
-		`The downtime rises mainly because the loss of ${title} now costs more${reason === null ? '' : `: ${reason}`}.`,
+		`The downtime rises mainly because the loss of ${title} now has a worse impact${reason === null ? '' : `: ${reason}`}.`,
 		old &&
 			recoversByItself(old) &&
 			staysDown(worst.row) &&

@@ -80,7 +80,7 @@ export const gistOf = (finding: Finding, judged: WithFindings): string =>
 
 /** A check's title as a part of a sentence. Names and abbreviations keep their capital. */
 export const titleAsClause = ({title}: Pick<Finding, 'title'>): string =>
-	title.replace(/^(?!Ceph)[A-Z][a-z]*\b/, word => word.toLowerCase());
+	title.replace(/^(?!Ceph|Gluster|Pacemaker|Proxmox)[A-Z][a-z]*\b/, word => word.toLowerCase());
 
 /** Turns a check's passing title into `Unknown whether …`. */
 export function doubtTitle(title: string): string {
@@ -148,4 +148,16 @@ export const listObstacles = ({
 		finding =>
 			isBlocker(finding) ||
 			(finding.id === UNTESTED && checks.some(({id, gate}) => gate && finding.checks.includes(id))),
+	);
+
+/** Whether a finding asks for what settles one of the answers, such as a ping or the guests' network. */
+export const leavesAnswerOpen = (
+	{id, unanswered}: Finding,
+	{answers}: Pick<Result, 'answers'>,
+): boolean =>
+	unanswered === true &&
+	[answers.latency, answers.quorum, answers.guests].some(
+		answer =>
+			answer?.findings.includes(id) === true &&
+			(answer.mark === 'unknown' || id === 'ring-latency'),
 	);

@@ -131,7 +131,7 @@ const WORDS: Wording<Found, Scope, string> = {
 		}
 		return heldTwice.length === 0
 			? 'there was no split brain'
-			: `two servers held ${formatNameList(heldTwice)}, but one was cut off, so nobody heard both`;
+			: `two servers held ${formatNameList(heldTwice)}, but nobody heard both`;
 	},
 	command: describeCommand,
 	measurement({text, during, isForecast, isOfQueue}) {

@@ -75,7 +75,7 @@ const HOME_ALLOWS =
 const BY_NAME = {
 	// What owners of home clusters write that they live with.
 	home: {
-		title: `A lost node’s guests are restarted by hand; ${HOME_ALLOWS}`,
+		title: `A lost node’s guests may stay down until somebody acts; ${HOME_ALLOWS}`,
 		survive: {...NOTHING, component: 'run'},
 	},
 	// What owners of home clusters write that they live with.
@@ -85,7 +85,7 @@ const BY_NAME = {
 	},
 	// pve-docs, pvecm, Quorum: without it the cluster is read-only, and guests that run go on.
 	company: {
-		title: 'No high availability: guests are restarted by hand',
+		title: 'No high availability: a lost node’s guests may stay down until somebody acts',
 		survive: MANUAL_RESTART,
 	},
 	// pve-docs, ha-manager, Requirements: hardware redundancy at all levels.
@@ -95,7 +95,7 @@ const BY_NAME = {
 	},
 	// What a second site is paid for.
 	'two-sites': {
-		title: 'Two sites: survive the loss of either; guests are restarted by hand',
+		title: 'Two sites: survive the loss of either; its guests may stay down until somebody acts',
 		survive: {...MANUAL_RESTART, site: 'run', provider: 'run'},
 	},
 	// What a second site is paid for.

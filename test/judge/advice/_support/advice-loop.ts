@@ -1,6 +1,6 @@
 /** Follows the advice on a design as its owner would, and says where that does not end well. */
 import {parseDocument, type YAMLSeq} from 'yaml';
-import {rankDesigns} from '../../../../src/app/compare/rank.ts';
+import {rankDesigns} from '../../../_support/ranked.ts';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {advise, check, prove} from '../../../../src/app/index.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';

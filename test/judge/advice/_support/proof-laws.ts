@@ -86,7 +86,9 @@ function untoldHarm(before: Judgement, after: Judgement, steps: readonly NextSte
 		return [];
 	}
 	const drawbacks = steps.map(({drawback}) => drawback).join(' ');
-	const isCostStated = /costs more|no longer restart|does not move its guests/.test(drawbacks);
+	const isCostStated = /has a worse impact|no longer restart|does not move its guests/.test(
+		drawbacks,
+	);
 	const [failures, findings] = [
 		listWorseChanges('failure', before, after),
 		listWorseChanges('finding', before, after),

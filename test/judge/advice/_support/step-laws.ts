@@ -78,7 +78,7 @@ export function brokenLaws(text: string): readonly string[] {
 				repair.every(change => nextSteps.some(step => step.change === change)),
 		),
 		'nothing more is to buy only where no blocker stays':
-			left.length === 0 || !screen.includes('need no purchase'),
+			left.length === 0 || !screen.includes('need to buy nothing more'),
 		'no needed step can be left out': !needed.filter(isNoCorrection).some(isSpare),
 		'the recommended steps bring no blocker': blockersIn(
 			after(plan.final.proposals) ?? base.judgement,

@@ -135,7 +135,7 @@ test('a drawback names guests only with the failure that hits them', t => {
 	const text = before && after && describeRepairHarm(findRepairHarm(before, after, []), after);
 	t.regex(
 		text ?? '',
-		/^A failure of (node )?pve1 then costs more: vm1 .* So does a failure of .*pve2.*pve3/,
+		/^After this change, a failure of (node )?pve1 has a worse impact: vm1 .* So does a failure of .*pve2.*pve3/,
 	);
 });
 

@@ -176,16 +176,14 @@ test('without HA, nothing is bought for a second corosync link', t => {
 });
 
 test('the screen says where to stop', t => {
-	tells(t, screenOf(owner('h06')), ['The failures in the verdict need no purchase.']);
+	tells(t, screenOf(owner('h06')), ['You need to buy nothing more.']);
 	tells(t, screenOf(owner('r09')), ['Then it has no fatal flaw by the forecast']);
 	tells(t, screenOf(owner('n12')), ['by the forecast, but misses 2 ms.']);
-	tells(t, screenOf(shippedText('gallery/company')), [
-		'The failures in the verdict need no purchase.',
-	]);
-	t.notRegex(screenOf(owner('h09')), /need no purchase/);
+	tells(t, screenOf(shippedText('gallery/company')), ['You need to buy nothing more.']);
+	t.notRegex(screenOf(owner('h09')), /need to buy nothing more/);
 	const risky = screenOf(shippedText('gallery/two-rooms'));
-	t.notRegex(risky, /need no purchase/);
-	t.notRegex(screenOf(owner('r05')), /need no purchase|no fatal flaw/);
+	t.notRegex(risky, /need to buy nothing more/);
+	t.notRegex(screenOf(owner('r05')), /need to buy nothing more|no fatal flaw/);
 });
 
 test('a forecast whose only risk is what it has not tested says so', t => {

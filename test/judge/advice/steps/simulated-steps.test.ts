@@ -71,7 +71,7 @@ test('the steps are simulated for up to 24 nodes', t => {
 
 test('a step names the failure that it makes costlier', t => {
 	const [arbiter] = check(shippedText('dedibox-gluster')).result.nextSteps;
-	tells(t, arbiter?.drawback ?? '', ['costs more', 'rpn']);
+	tells(t, arbiter?.drawback ?? '', ['has a worse impact', 'rpn']);
 });
 
 const oneSwitch = (preset: string): string => `

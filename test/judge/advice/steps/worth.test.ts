@@ -2,7 +2,7 @@
 import test from 'ava';
 import {advise, check, init} from '../../../../src/app/index.ts';
 import {adviceDocument} from '../../../../src/cli/advise/advice-text.ts';
-import {buyersStepBlocks} from '../../../../src/report/sheet/steps.ts';
+import {decisionSection} from '../../../../src/report/sheet/decision.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
 import {tells} from '../../../_support/tells.ts';
 import {brokenLaws} from '../_support/step-laws.ts';
@@ -217,7 +217,7 @@ test('page 1 keeps the setting that settles a question about a timeout', t => {
 		const nextSteps = input.result.nextSteps.map(
 			step => ({...step, kind: 'question', reasonOf, text: 'Set the timeout.'}) as const,
 		);
-		const blocks = buyersStepBlocks({...input, result: {...input.result, nextSteps}});
+		const blocks = decisionSection({...input, result: {...input.result, nextSteps}});
 		return JSON.stringify(blocks).includes('Set the timeout.');
 	};
 	t.deepEqual(['time:guest-disk-timeout', 'gap:storage'].map(isPrinted), [true, false]);

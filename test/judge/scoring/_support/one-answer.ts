@@ -236,7 +236,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 	'only a yes has a tick, unless a part does worse with its links up': result =>
 		storedAnswers(result).every(({state, mark, text}) =>
 			state === 'partly' && mark === 'pass'
-				? hasSilentCost(result) && text.includes('outright')
+				? hasSilentCost(result) && text.includes('links down')
 				: (state === 'yes') === (mark === 'pass'),
 		),
 	'no word contradicts its mark': result =>
@@ -276,8 +276,8 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 			.every(
 				name => result.subjects.guests.find(guest => guest.name === name)?.highlyAvailable !== true,
 			),
-	'an answer says “outright” only if a row has a cost with its links up': result =>
-		hasSilentCost(result) || storedAnswers(result).every(({text}) => !text.includes('outright')),
+	'an answer says “links down” only if a row has a cost with its links up': result =>
+		hasSilentCost(result) || storedAnswers(result).every(({text}) => !text.includes('links down')),
 	'a design with an unknown answer is not plainly ready': result =>
 		result.verdict !== 'ready' ||
 		(storedAnswers(result).every(({mark}) => mark !== 'unknown') &&

@@ -8,13 +8,13 @@ const UNITS_BYTES: Readonly<Record<string, number>> = {MB: 1e6, GB: 1e9, TB: 1e1
 
 const readAmount = (text = ''): number => Number(text.replaceAll(',', ''));
 
-/** The words with which a goal allows an outage, by the kind of failure. A restart by hand allows that of any one node's guests. */
+/** The words with which a goal allows an outage, by the kind of failure. Guests that may stay down until somebody acts are those of any one node. */
 const ALLOWING_WORDS: Readonly<Record<string, RegExp>> = {
-	server: /by hand|network/,
-	cable: /by hand|network/,
-	uplink: /by hand|network/,
-	provider: /network|Two sites.*by hand/,
-	site: /shared part|Two sites.*by hand/,
+	server: /somebody acts|network/,
+	cable: /somebody acts|network/,
+	uplink: /somebody acts|network/,
+	provider: /network|Two sites.*somebody acts/,
+	site: /shared part|Two sites.*somebody acts/,
 };
 
 export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
@@ -111,19 +111,34 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 			},
 		),
 
-	'a total says that it lacks what the steps buy': ({text}) =>
+	'a total has what the needed steps buy, or names what has no price': ({text}) =>
 		testMatches(
 			text,
-			/## What it costs\s+\W*\w* ?[Tt]otal/g,
+			/## What it costs\s+(?:At least )?\d/g,
 			() =>
-				(readSection(text, 'Needed') + readSection(text, 'Recommended')).includes('To buy:') ===
-				/come on top|With the needed steps/.test(readSection(text, 'What it costs')),
+				!readSection(text, 'Needed').includes('To buy:') ||
+				/with the changes?\.|no price yet for/.test(readSection(text, 'What it costs')),
 		),
+
+	'a signature approves a purchase only of a design that is ready, or was simulated to become so':
+		({text, result}) =>
+			testMatches(
+				text,
+				/^## ✓ Buy(.*)$/gm,
+				after =>
+					Object.values(result.answers).every(
+						answer => answer?.mark !== 'unknown' || after !== '',
+					) &&
+					(after === ''
+						? result.verdict.startsWith('ready')
+						: result.afterNeededSteps?.evidence === 'simulated' &&
+							result.afterNeededSteps.blocker === null),
+			),
 
 	'nothing is left to buy only if nothing blocks and no step buys': ({text}) =>
 		testMatches(
 			text,
-			/need no purchase/g,
+			/need to buy nothing more/g,
 			() =>
 				!text.startsWith('# Not ready') &&
 				!(readSection(text, 'Needed') + readSection(text, 'Recommended')).includes('To buy:'),
@@ -166,7 +181,7 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 			words: `“${goal}” allows an outage by a ${kind}`,
 			isTrue:
 				goal.startsWith('Only the failures') ||
-				(ALLOWING_WORDS[kind] ?? /by hand|may stop everything/).test(goal),
+				(ALLOWING_WORDS[kind] ?? /somebody acts|may stop everything/).test(goal),
 		}));
 	},
 

@@ -80,7 +80,7 @@ export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 
 	'no node leaves more guests without HA down than the answer says': answerLaw(
 		GUESTS,
-		/stay down: ([^(]+) \((?:no HA|local disk)/g,
+		/fails, ([^(.]+?)(?: of \d+)?(?: guests)? stays? down \((?:no HA|local disk)/g,
 		(report, subject = '') =>
 			listAftermaths(report, 'node').every(
 				({guests}) =>
@@ -106,7 +106,7 @@ export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 
 	'where all guests stop, some run takes them all': answerLaw(
 		GUESTS,
-		/^Guests stop: all (\d+)/g,
+		/^If [^.]*, all (\d+) guests stop/g,
 		(report, count) =>
 			listAftermaths(report).some(({guests}) => guests.filter(isDown).length === Number(count)),
 	),

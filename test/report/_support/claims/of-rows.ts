@@ -79,7 +79,10 @@ const countGuests = ({aftermaths}: Line, ...states: GuestFate['state'][]): reado
 /** Reads how many guests come before a verb, such as the 8 of `up to 8 restart` or the 2 of `ad and web restart`. It is 0 if the cell lacks the verb. */
 function readCount(cell: string, verb: string): number {
 	const matches = cell.matchAll(
-		new RegExp(String.raw`(?:^|; )(?:in some cases, )?([^;(]+?) ${verb}`, 'g'),
+		new RegExp(
+			String.raw`(?:^|; )(?:in some cases, |if (?:it runs|they run) there, )?([^;(]+?) ${verb}`,
+			'g',
+		),
 	);
 	const subjects = [...matches].map(([, subject = '']) => subject);
 	return subjects

@@ -25,7 +25,10 @@ export const LAWS_OF_SUMMARIES: Readonly<Record<string, Law>> = {
 	'the data that is lost if a node fails is that of a node’s row': ({text, result}) =>
 		testMatches(
 			readGuestsAnswer(text),
-			new RegExp(`if their node( or site)? fails(?: outright)?, losing up to ${TIME}`, 'g'),
+			new RegExp(
+				`if their node( or site)? fails(?: with its links down)?, losing up to ${TIME}`,
+				'g',
+			),
 			(site, amount) => {
 				const rows = result.consequences.filter(
 					({part, id}) => part === 'node' || (Boolean(site) && id.startsWith('site:')),
@@ -56,7 +59,11 @@ export const LAWS_OF_SUMMARIES: Readonly<Record<string, Law>> = {
 			isEnough ? readSection(text, 'Needed') : '',
 			/It helps if (.*) fails\./g,
 			words => {
-				const unnamed = cured.filter(({id}) => !words.includes(id.split(':')[1] ?? ''));
+				// The cables of a part that is named go without saying.
+				const larger = cured.filter(({id}) => !id.startsWith('cable:'));
+				const unnamed = (larger.length > 0 ? larger : cured).filter(
+					({id}) => !words.includes(id.split(':')[1] ?? ''),
+				);
 				return unnamed.length <= countUnnamed(words);
 			},
 		);

@@ -19,7 +19,7 @@ const NO_EXACT_COUNT =
 export const testSomeCases = (cell: string, rows: readonly Row[]): readonly Claim[] =>
 	cell.split('; ').flatMap(words => {
 		const [, fate] = FATES_BY_VERB.find(([verb]) => verb.test(words)) ?? [];
-		const isOfSome = words.startsWith('in some cases, ');
+		const isOfSome = /^(?:in some cases|if (?:it runs|they run) there), /.test(words);
 		if (fate === undefined || (!isOfSome && NO_EXACT_COUNT.test(words))) {
 			return isOfSome ? {words, isTrue: false} : [];
 		}

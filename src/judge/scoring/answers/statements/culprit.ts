@@ -114,20 +114,24 @@ export function withSurvivedFirst<Said extends Statement>(
 		.filter(([, rows]) => rows.every(row => row.warning === undefined && survives(row)))
 		.sort(([a], [b]) => Number(b === 'node') - Number(a === 'node'))
 		.map(([kind]) => kindName(kind, 1));
+	const [short, whole] = SURVIVES[exception.question === 'quorum' ? 'quorum' : 'guests'];
 	return exception.tolerance === undefined || kinds.length === 0
 		? exception
 		: {
 				...exception,
 				word,
-				cause: FORMS.anyKind({
-					survives: exception.question === 'quorum' ? 'it holds' : 'they keep running or restart',
-					kinds,
-					isOutright,
-				}),
+				cause: FORMS.anyKind({survives: short, kinds, isOutright}),
+				prose: FORMS.anyKind({survives: whole, kinds, isOutright}),
 				remarks: [FORMS.quoted({text: toSentence(exception)})],
 				tolerance: undefined,
 			};
 }
+
+/** What survives, beside a column that names it and in a sentence of its own. */
+const SURVIVES = {
+	quorum: ['it holds', 'quorum holds'],
+	guests: ['they keep running or restart', 'guests keep running or restart'],
+} as const;
 
 type Survival<Said extends Statement> = {
 	readonly word: Said['word'];

@@ -12,7 +12,7 @@ import {explainUnknown, quoteFlaw} from './reasons.ts';
 import {stateRecovery} from './recovery.ts';
 import {listBehind, type Mark, markOf, type StatementOn} from './statement.ts';
 import {partName, withoutRedundantDaemons} from '../../../../outcome/words/failure-names.ts';
-import {FORMS, type FormText} from '../../../../outcome/words/forms.ts';
+import {FORMS, type FormText, describeLoss} from '../../../../outcome/words/forms.ts';
 import {listLostGuests} from '../../../../outcome/words/short-cells.ts';
 import {listRootCauses} from '../../../../outcome/words/shown-causes.ts';
 import type {Row} from '../../../../outcome/row.schema.ts';
@@ -157,6 +157,7 @@ function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: F
 	const [first, ...others] = listLostGuests(named, {guests: total});
 	// Guests that are late, run twice or never started are in no group of lost ones.
 	const quoted = first?.outcome === word ? first : undefined;
+	const culprit = nameCulprit(named, judged.consequences);
 	return {
 		word,
 		cause: FORMS.guestsLost({
@@ -168,8 +169,14 @@ function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: F
 			},
 			causes:
 				quoted === undefined ? listSharedRootCauses(named) : isAboveTable ? [] : quoted.causes,
-			culprit: nameCulprit(named, judged.consequences),
+			culprit,
 		}),
+		prose:
+			quoted &&
+			FORMS.alsoLost({
+				lost: describeLoss({...quoted, causes: isAboveTable ? [] : quoted.causes}),
+				culprit,
+			}),
 		remarks: [
 			...(quoted === undefined ? [] : others.slice(0, 1)).map(({text}) =>
 				FORMS.alsoLost({lost: text, culprit: null}),
@@ -199,16 +206,23 @@ function stateOwnUsers(judged: AnswerInput, mark: Mark): readonly FormText[] {
 }
 
 /** Names those of the failures that take every guest. An open question does not hide them. */
-function stateLossOfAll(judged: AnswerInput, rows: readonly Row[]): readonly FormText[] {
-	const total = judged.users.guests;
+const stateLossOfAll = (judged: AnswerInput, rows: readonly Row[]): readonly FormText[] =>
+	stateLossOf(judged, rows, judged.users.guests);
+
+/** Names those of the failures that take this many guests. */
+function stateLossOf(
+	judged: AnswerInput,
+	rows: readonly Row[],
+	count: number,
+): readonly FormText[] {
 	const [first, ...others] = rows.filter(
-		row => row.class !== 'cold-start' && countLostGuests(row) === total,
+		row => row.class !== 'cold-start' && countLostGuests(row) === count,
 	);
 	if (first === undefined) {
 		return [];
 	}
 	const culprit = nameCulprit([first, ...others], judged.consequences);
-	return listLostGuests([first, ...others], {guests: total}).map(({text}) =>
+	return listLostGuests([first, ...others], {guests: judged.users.guests}).map(({text}) =>
 		FORMS.alsoLost({lost: text, culprit}),
 	);
 }
@@ -216,7 +230,10 @@ function stateLossOfAll(judged: AnswerInput, rows: readonly Row[]): readonly For
 const listOutages = ({consequences}: AnswerInput): readonly Row[] =>
 	withoutRedundantDaemons(consequences.filter(takesGuests));
 
-/** Counts all failures that the answer does not name, if some of them need the same decision or repair, are of a kind that it names, or take more guests. */
+/**
+ * Names the failures that take more guests than those of the answer. Otherwise it counts the others,
+ * if some need the same decision or are of a kind that it names.
+ */
 function countMore(
 	judged: AnswerInput,
 	named: readonly Row[],
@@ -225,7 +242,6 @@ function countMore(
 	const others = listOutages(judged).filter(
 		row => row.class !== 'cold-start' && !named.includes(row),
 	);
-	const total = judged.users.guests;
 	const mostOf = (rows: readonly Row[]): number =>
 		maxOf(
 			rows.map(row => countLostGuests(row)),
@@ -233,8 +249,7 @@ function countMore(
 		);
 	const most = mostOf(others);
 	if (most > mostOf(named)) {
-		const all = most === total ? 'all ' : '';
-		return [FORMS.moreFailures({count: others.length, most: `up to ${all}${most}`})];
+		return stateLossOf(judged, others, most);
 	}
 	if (isAboveTable) {
 		return [];

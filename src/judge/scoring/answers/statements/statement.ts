@@ -1,4 +1,5 @@
 /** What an answer says: a mark, a word from a closed list, and a cause in one of the forms. */
+import {capital} from '../../../../core/text.ts';
 import {type Finding, type WithFindings} from '../../findings/read.ts';
 import type {StoredAnswer} from '../schema.ts';
 import {ANSWER_WORDS} from '../../../../outcome/words/form-values.ts';
@@ -16,6 +17,8 @@ export type StatementOn<Asked extends Question> = {
 	readonly word: keyof (typeof ANSWER_WORDS)[Asked];
 	/** It is missing where the word says all. */
 	readonly cause?: FormText | undefined;
+	/** Where there are no columns, this takes the place of the word's opening and of the cause. */
+	readonly prose?: FormText | undefined;
 	/** Whole sentences that follow the cause. */
 	readonly remarks?: readonly FormText[];
 	/** Why failures with the mark `accepted` are no flaw: the design accepts them, or its purpose allows them. */
@@ -34,7 +37,7 @@ export type Statement = {[Asked in Question]: StatementOn<Asked>}[Question];
 export const toWord = ({word, tolerance}: Statement): string =>
 	tolerance === undefined ? word : `${word} (${tolerance})`;
 
-/** The words that its sentence begins with. */
+/** The word as the opening of a sentence. */
 export function toOpening({question, word}: Statement): string {
 	const openings: Readonly<Record<string, string>> = ANSWER_WORDS[question];
 	return openings[word] ?? '';
@@ -46,9 +49,16 @@ export function toCause({cause, remarks = [], repeatsQuorum}: Statement): string
 	return [first, remarks.join(' ')].filter(Boolean).join('. ');
 }
 
+/** The words that its sentence begins with. */
+export const toLead = (statement: Statement): string =>
+	capital(statement.prose ?? toOpening(statement)).replace(/[.:]$/, '');
+
 export function toSentence(statement: Statement): string {
-	const {cause, tolerance, remarks = []} = statement;
-	const first = joinSentences(toOpening(statement), cause, tolerance && `(${tolerance})`);
+	const {cause, prose, tolerance, remarks = []} = statement;
+	// A condition follows its clause without a colon.
+	const opening = cause?.startsWith('if ') === true ? toLead(statement) : toOpening(statement);
+	const words = prose === undefined ? [opening, cause] : [toLead(statement)];
+	const first = joinSentences(...words, tolerance && `(${tolerance})`);
 	return [first.replace(/[.:]?$/, '.'), ...remarks].join(' ');
 }
 
