@@ -20,7 +20,7 @@ import {explainChoice, nameAdvantages} from './reasons.ts';
 export const NOT_COMPARED = 'Computing power and the speed of disks are not compared.';
 
 /** The headline continues with the first of the paragraphs. */
-export type Recommendation = Omit<Conclusion, 'reasons'> & {
+type Recommendation = Omit<Conclusion, 'reasons'> & {
 	readonly tone: Tone;
 	readonly paragraphs: readonly string[];
 };
@@ -66,7 +66,10 @@ function describeChoice(named: Named, decision: Favourite): Recommendation {
 		headline: obstacle === null ? `Buy ${name}` : `Choose ${name}, but do not buy it yet`,
 		paragraphs: [
 			joinSentences(obstacle, describeOwnChanges(named, side, 'It'), reason),
-			joinSentences(condition, describeOwnChanges(named, other, 'It then')),
+			joinSentences(
+				condition,
+				decision.by !== 'flaw' && describeOwnChanges(named, other, 'It then'),
+			),
 		],
 	};
 }
@@ -81,7 +84,9 @@ export function describeObstacle(result: Result): string | null {
 	if (question !== undefined) {
 		return `A question is still open: ${joinSentences(...question.texts.map(text => `${text}.`))}`;
 	}
-	return result.verdict.startsWith('ready') ? null : 'Not every failure has been tested.';
+	return result.verdict.startsWith('ready') && result.named !== true
+		? null
+		: 'Not every failure has been tested.';
 }
 
 function describeNoChoice(named: Named): Recommendation {

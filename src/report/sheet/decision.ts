@@ -34,7 +34,7 @@ function ruleOn(result: Result): Ruling {
 		return 'ask';
 	}
 	const isProven = after?.blocker === null && after.evidence === 'simulated';
-	return verdict.startsWith('ready') || isProven ? 'buy' : 'wait';
+	return (verdict.startsWith('ready') || isProven) && result.named !== true ? 'buy' : 'wait';
 }
 
 const isNeededQuestion = ({need, kind}: NextStep): boolean =>
