@@ -15,7 +15,8 @@ import type {
 } from '../../report/comparison/decision.types.ts';
 import {otherSide, SIDES} from '../../report/comparison/differing-findings.ts';
 import {priceGapOf, type PriceGap} from '../../report/comparison/price.ts';
-import {listQuestions} from '../../report/sheet/decision.ts';
+import type {ReportInput} from '../../report/report.types.ts';
+import {listUndecidedFindings, toChoice} from '../../report/summary/choices.ts';
 
 type Weighed = Omit<RankedPair, 'decision'>;
 
@@ -165,9 +166,13 @@ function findDecidingQuestion(weighed: Weighed, decision: Decision): Decision | 
 	return sortBy(open, [({question}) => String(question.texts)])[0];
 }
 
-function listOwnQuestions({pair}: Weighed, side: 0 | 1): readonly Choice[] {
-	const others = listQuestions(pair[otherSide(side)].result).flatMap(({findings}) => findings);
-	return listQuestions(pair[side].result).filter(({findings}) => !intersects(findings, others));
+function listOwnQuestions({unaccepted}: Weighed, side: 0 | 1): readonly Choice[] {
+	const questionsOf = ({result}: ReportInput): readonly Choice[] =>
+		listUndecidedFindings(result)
+			.map(finding => toChoice(finding, result))
+			.filter(({kind}) => kind === 'question');
+	const others = questionsOf(unaccepted[otherSide(side)]).flatMap(({findings}) => findings);
+	return questionsOf(unaccepted[side]).filter(({findings}) => !intersects(findings, others));
 }
 
 /** Returns the side of which something is true, or `null` if it is true of both or of neither. */

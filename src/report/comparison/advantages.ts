@@ -19,7 +19,7 @@ import {takesGuests} from '../../outcome/rows.ts';
 import {FORMS} from '../../outcome/words/forms.ts';
 import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
-import {comparedDowntime} from '../summary/downtime.ts';
+import {comparedDowntime, shownDowntime} from '../summary/downtime.ts';
 import {describeRisk, describeWorstFailure} from '../summary/risk-words.ts';
 import {describeMerit} from './change-text.ts';
 import type {ComparedPair, Comparison, FigureComparison, Side} from './comparison.types.ts';
@@ -89,7 +89,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		...ofFailures,
 		...targetAdvantage(comparison, side, avoided),
 		...difference(protections, repeated).map(({merit}) => ({weight: 'tolerated' as const, merit})),
-		...(haveSameScope ? downtimeAdvantage(comparison, side) : []),
+		...(haveSameScope ? downtimeAdvantage(pair, side) : []),
 	];
 	const isLevel = ofSafety.length === 0 && haveSameScope && haveSameRequirements(compared);
 	const all = [
@@ -234,8 +234,8 @@ function survivalAdvantage(
 }
 
 /** Compares the yearly downtimes, if both count the same failures. */
-function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advantage[] {
-	const {downtime = [null, null]} = tradeOff ?? {};
+function downtimeAdvantage([first, second]: Side<ReportInput>, side: 0 | 1): readonly Advantage[] {
+	const downtime = [shownDowntime(first.result), shownDowntime(second.result)] as const;
 	const {minutes, texts, isWithoutRoom} = comparedDowntime(downtime);
 	const other = otherSide(side);
 	if (minutes === null) {

@@ -158,7 +158,7 @@ test('every format answers the third question, and says who accepted what stops 
 	const texts = await Promise.all(
 		[html, markdown, junit, github].map(async ({render}) => render(proof)),
 	);
-	t.regex(texts[0] ?? '', /<a href="#costs">Guests /);
+	t.regex(texts[0] ?? '', /<a href="#costs">(?:Guests |If [^<]* (?:stop|stay|unreachable))/);
 	for (const text of texts.slice(1)) {
 		t.regex(text, /Do the guests stay available\?/);
 	}

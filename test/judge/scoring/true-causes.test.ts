@@ -21,8 +21,14 @@ const drawbacksOf = (name: string): string =>
 		.result.nextSteps.map(({drawback}) => drawback)
 		.join(' ');
 
+/** Otherwise a switch that does no more than the loss of its site is only a risk. */
+const withSwitchesRequired = (name: string): string =>
+	design(name)
+		.replace(/purpose: two-sites-ha/, '$&, survive: {shared: restart}')
+		.replace(/purpose: two-sites(?!-)/, '$&, survive: {shared: frozen}');
+
 test('a step names the speed at which it buys its switches', t => {
-	const {nextSteps} = check(design('brewery')).result;
+	const {nextSteps} = check(withSwitchesRequired('brewery')).result;
 	const step = nextSteps.find(({change}) => change?.startsWith('second-switch:') === true);
 	const rateBps = step?.parts?.find(({kind}) => kind === 'switches')?.rateBps ?? 0;
 	t.is(rateBps, 1e9);
@@ -30,7 +36,7 @@ test('a step names the speed at which it buys its switches', t => {
 });
 
 test('a switch that takes over a faster trunk names that speed too', t => {
-	const texts = check(design('two-halls')).result.nextSteps.map(({text}) => text);
+	const texts = check(withSwitchesRequired('two-halls')).result.nextSteps.map(({text}) => text);
 	t.regex(texts.join(), /second switch of 10 Gbit\/s .* the same uplinks \(25 Gbit\/s\)/);
 });
 
@@ -141,7 +147,10 @@ test('guests that stay down are not called unreachable', t => {
 });
 
 test('a drawback names the new cost, and not a guest that was down already', t => {
-	t.regex(drawbacksOf('agency'), /n1 has a worse impact: web1 and web4 lose up to 16.min of data/);
+	t.regex(
+		drawbacksOf('agency'),
+		/n1 (?:or power feed ups1 )?has a worse impact: web1 and web4 lose up to 16.min of data/,
+	);
 });
 
 test('a bond on one switch is not said to recover when that switch hangs', t => {

@@ -150,8 +150,13 @@ export const LAWS: Readonly<Record<string, Law>> = {
 		broken: (before, after) => {
 			const [was, is] = [before, after].map(({answers}) => answers.guests);
 			const timeOf = (text = '') => /restart (?:within|in) \d+ \w+/i.exec(text)?.[0].toLowerCase();
-			// A watchdog that resets its node may now stop a guest for good, which blocks.
-			const wasYes = was?.mark === 'pass' && blockersOf(after).length === 0;
+			// A watchdog that resets its node may now stop a guest for good. That blocks, or is a risk if the loss of its site stops it too.
+			const isSwitchRisk = after.findings.some(
+				({state, failures}) =>
+					state === 'to-decide' &&
+					failures.some(id => id.startsWith('switch:') && is?.exceptions.includes(id) === true),
+			);
+			const wasYes = was?.mark === 'pass' && blockersOf(after).length === 0 && !isSwitchRisk;
 			return [
 				differs('quorum', before.answers.quorum?.state, after.answers.quorum?.state),
 				wasYes && differs('the guests', ['partly', 1], [is?.state, is?.withoutHa]),

@@ -102,7 +102,7 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 	'a total is the sum of the hardware’s rows': ({text}) =>
 		testMatches(
 			readSection(text, 'What it costs'),
-			/[Tt]otal:\W* \D*([\d,.]+) EUR(?! a month)/g,
+			/^What it costs\s+(?:At least )?([\d,.]+) EUR(?! a month)/g,
 			total => {
 				const rows = readSection(text, 'Hardware').matchAll(/^(?:\|[^|]*){4}\| ([\d,.]+) EUR \|/gm);
 				return (
