@@ -45,13 +45,7 @@ function findFavourite(weighed: Weighed): Decision {
 	const gap = priceGapOf(weighed);
 	const safer = findSafer(weighed);
 	if (safer !== null && isWorthItsPrice(safer, gap)) {
-		// A lower price is a better reason than a small advantage.
-		const isOfPrice = gap?.cheaper === safer.side && isMinor(safer);
-		return {
-			kind: 'choice',
-			side: safer.side,
-			by: isOfPrice ? 'price' : (REASONS[safer.weight] ?? 'safety'),
-		};
+		return {kind: 'choice', side: safer.side, by: reasonFor(safer, gap)};
 	}
 	const withFewer = (isCounted: (change: OfferChange) => boolean) => {
 		const count = (side: 0 | 1): number => offers[side].changes.filter(isCounted).length;
@@ -74,6 +68,10 @@ function findFavourite(weighed: Weighed): Decision {
 }
 
 type Safer = {readonly side: 0 | 1; readonly weight: Weight};
+
+/** A lower price is a better reason than a small advantage. */
+const reasonFor = (safer: Safer, gap: PriceGap | null): Favourite['by'] =>
+	gap?.cheaper === safer.side && isMinor(safer) ? 'price' : (REASONS[safer.weight] ?? 'safety');
 
 /** Speed is no reason to pay an unknown price. */
 function isWorthItsPrice({side, weight}: Safer, gap: PriceGap | null): boolean {

@@ -47,7 +47,7 @@ export function findExclusiveFindings(compared: ComparedPair, side: 0 | 1): read
 }
 
 /** The findings of one design that the other could show too, and does not. */
-export const unsharedFindings = (compared: ComparedPair, side: 0 | 1): readonly Finding[] =>
+const unsharedFindings = (compared: ComparedPair, side: 0 | 1): readonly Finding[] =>
 	findExclusiveFindings(compared, side).filter(finding => !isOutOfSight(finding, compared, side));
 
 /** The other design's findings that count in favour of this one. */

@@ -125,10 +125,6 @@ function piecesByName({hardware}: Side): ReadonlyMap<string, HardwareItem> {
 const pricesOf = ({price, monthlyEur}: HardwareItem): string =>
 	JSON.stringify([price?.amount, price?.currency, monthlyEur]);
 
-/** Whether a changed piece has a price, and the same one as before. */
-export const keptPrice = ({before, after}: TradeOff['changed'][number]): boolean =>
-	!isUnpriced(after) && after.unpriced === undefined && pricesOf(before) === pricesOf(after);
-
 const kindOf = (piece: HardwareItem): string =>
 	JSON.stringify([piece.item, piece.specification, piece.ports, pricesOf(piece)]);
 

@@ -44,7 +44,8 @@ export function listNewOsdHosts(design: DesignAsWritten, ceph: Ceph): readonly N
 					useForClusterNetwork(draft, {device: host, port: way.join(draft)});
 				}
 			};
-			const joinText = way?.how ? `Connect ${host} to Ceph’s cluster network ${way.how}.` : null;
+			const how = way?.how ?? '';
+			const joinText = how === '' ? null : `Connect ${host} to Ceph’s cluster network ${how}.`;
 			return end !== undefined && way === undefined ? [] : {host, joinText, change};
 		});
 }
