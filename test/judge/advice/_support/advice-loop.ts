@@ -1,7 +1,7 @@
 /** Follows the advice on a design as its owner would, and says where that does not end well. */
 import {parseDocument, type YAMLSeq} from 'yaml';
-import {rankDesigns} from '../../../_support/ranked.ts';
-import {openDesign} from '../../../../src/app/design/design.ts';
+import {checkToCompare} from '../../../../src/app/check/check.ts';
+import {compareOffers} from '../../../../src/app/compare/compare-offers.ts';
 import {advise, check, prove} from '../../../../src/app/index.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {conclusionOf} from '../../../../src/report/comparison/conclusion.ts';
@@ -55,15 +55,19 @@ export async function brokenPatchLaws(
 	return broken({
 		'the patched design is ready with every seed': proofs.every(isReady),
 		'the patch does not lower the score': patch.score >= advice.score,
-		'a comparison does not prefer the design without the patch': betterOf(text, changedText) !== 0,
+		'a comparison does not prefer the design without the patch':
+			(await betterOf(text, changedText)) !== 0,
 	});
 }
 
 /** Which of two designs `compare` prefers, by their forecasts. */
-export function betterOf(first: string, second: string): 0 | 1 | null {
-	const inputOf = (text: string) => ({...check(text), network: openDesign(text).network});
-	const pair = [inputOf(first), inputOf(second)] as const;
-	return conclusionOf(rankDesigns(pair)).better;
+export async function betterOf(first: string, second: string): Promise<0 | 1 | null> {
+	const forecast = (text: string, file: string) => checkToCompare(text, {file});
+	const {ranked} = await compareOffers(
+		[forecast(first, 'a.yaml'), forecast(second, 'b.yaml')],
+		forecast,
+	);
+	return conclusionOf(ranked).better;
 }
 
 const broken = (laws: Readonly<Record<string, boolean>>): readonly string[] =>

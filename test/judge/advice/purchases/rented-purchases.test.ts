@@ -84,7 +84,7 @@ traffic: {migration: {limit: 400Mbit}, replication: {limit: 400Mbit}}
 requirements: {purpose: company-ha}
 `;
 
-test('a second link that saves quorum raises the score, and a comparison does not reject it', t => {
+test('a second link that saves quorum raises the score, and a comparison does not reject it', async t => {
 	const [oneLink, twoLinks] = [
 		atHetzner('[{over: vmbr1}]'),
 		atHetzner('[{over: vmbr1}, {over: eth0}]'),
@@ -93,8 +93,8 @@ test('a second link that saves quorum raises the score, and a comparison does no
 	t.true(before.nextSteps.some(({change}) => change === 'second-ring-link:eth0'));
 	t.true(after.score > before.score);
 	t.false(listOpenFindings(after).some(({id}) => id === 'redundant-ring-links'));
-	t.not(betterOf(oneLink, twoLinks), 0);
-	t.not(betterOf(twoLinks, oneLink), 1);
+	t.not(await betterOf(oneLink, twoLinks), 0);
+	t.not(await betterOf(twoLinks, oneLink), 1);
 });
 
 test('an assumption that names no check gets a note', t => {
