@@ -29,7 +29,7 @@ test('price and downtime say what they leave out', t => {
 	const run = check(priced);
 	t.regex(
 		JSON.stringify(priceSection(run)),
-		/at least 900 EUR.*leaves out \d+ parts without a price/,
+		/At least 900 EUR.*no price yet for 3 cluster nodes, .*26 cables/,
 	);
 	t.regex(
 		JSON.stringify(costsSection(run.result, [])),
@@ -83,7 +83,7 @@ test('Markdown has the order of the sheet, and leaves the downtime and the guess
 	const [sheet = '', rest = ''] = (await markdown.render(check(SAN))).split('## For the engineer');
 	t.regex(
 		sheet,
-		/latency.*quorum.*guests.*## What each failure does.*Not judged.*## What it costs.*## Hardware/s,
+		/latency.*quorum.*guests.*Do not buy yet.*Not judged.*## What it costs.*## What each failure does.*## Hardware/s,
 	);
 	for (const words of [/Downtime per year/, /A takeover/]) {
 		t.notRegex(sheet, words);
@@ -123,5 +123,5 @@ test('no line has a tick where the storage’s pause is not known', t => {
 
 test('data at risk heads the answer on guests before an outage does', t => {
 	const {answers} = check(shippedText('campus-san')).result;
-	t.regex(answers.guests?.text ?? '', /^Guests are at risk: nodes can overwrite.* other failures/);
+	t.regex(answers.guests?.text ?? '', /^Guests are at risk: nodes can overwrite.* all 6 stop/);
 });

@@ -253,7 +253,10 @@ test.serial('the author’s remarks stand above the lines to sign on, and stay t
 		viewport: SHEET,
 	});
 	await page.emulateMedia({media: 'print'});
-	t.regex(await page.locator('.sheet').innerText(), /Remarks.*Deliver by May\.\s+Date\s+Name/s);
+	t.regex(
+		await page.locator('.sheet').innerText(),
+		/Remarks.*Deliver by May\.\s+Signing approves[^\n]*\s+Date\s+Name/s,
+	);
 	t.is(await page.locator('#remarks :is(script, img)').count(), 0);
 	t.deepEqual(incidents, []);
 });

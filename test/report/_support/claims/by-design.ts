@@ -101,7 +101,7 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 
 	'a total is the sum of the hardware’s rows': ({text}) =>
 		testMatches(
-			readSection(text, 'What it costs'),
+			text.includes('| Whole quote') ? '' : readSection(text, 'What it costs'),
 			/^What it costs\s+(?:At least )?([\d,.]+) EUR(?! a month)/g,
 			total => {
 				const rows = readSection(text, 'Hardware').matchAll(/^(?:\|[^|]*){4}\| ([\d,.]+) EUR \|/gm);
