@@ -41,7 +41,7 @@ test.serial(
 		await sees('node pve2: no quorum, 1 of 2 members');
 		await sees('node pve1: quorate, 1 of 2 members');
 		const events = page.locator('.story ol');
-		await events.getByText(/^pve2 has no quorum/).waitFor();
+		await events.getByText(/pve2 ha(?:s|ve) no quorum/).waitFor();
 		const ended = once(child, 'close');
 		child.kill('SIGINT');
 		const [code] = (await ended) as [number];

@@ -32,7 +32,7 @@ test('price and downtime say what they leave out', t => {
 		/At least 900 EUR.*no price yet for 3 cluster nodes, .*26 cables/,
 	);
 	t.regex(
-		JSON.stringify(costsSection(run.result, [])),
+		JSON.stringify(costsSection(check(SAN).result, [])),
 		/ to .* or more\..*Not counted.*storage array/,
 	);
 });
